@@ -67,7 +67,8 @@ fn bare(servers: u64) -> f64 {
                 idle += 1;
                 flow.stop(Time(now));
                 flow.complete(Time(now));
-                let [work, response, turnaround] = [now - started, started - arrived, now - arrived].map(Duration);
+                let [work, response, turnaround] =
+                    [now - started, started - arrived, now - arrived].map(Duration);
                 stats.record(Sample::new(work, response, turnaround - work, turnaround), 1, None);
             }
         }
@@ -145,7 +146,8 @@ fn pending_timers() -> u64 {
     let mut rng = Rng::stream(1, "timers");
     let mut pending = EventQueue::default();
     let set = |pending: &mut EventQueue<u32>, at, timer| pending.set(Time(at), Rank::Timer, timer);
-    let mut ids: Vec<_> = (0..TIMERS as u32).map(|timer| set(&mut pending, rng.below(1 << 30), timer)).collect();
+    let mut ids: Vec<_> =
+        (0..TIMERS as u32).map(|timer| set(&mut pending, rng.below(1 << 30), timer)).collect();
     let mut now = 0;
     let mut fired = 0;
     for step in 0..TIMERS {
@@ -166,7 +168,8 @@ fn pending_timers() -> u64 {
 #[cfg(not(target_arch = "wasm32"))]
 mod native {
     use super::{
-        EVENTS_MAX, TASKS, TIMERS, Trace, bare, bare_timers, black_box, pending_timers, run_traced, run_untraced, start,
+        EVENTS_MAX, TASKS, TIMERS, Trace, bare, bare_timers, black_box, pending_timers, run_traced,
+        run_untraced, start,
     };
     use criterion::{Criterion, Throughput, criterion_group};
 
@@ -178,7 +181,8 @@ mod native {
             let mut trace = Trace::new(EVENTS_MAX);
             group.bench_function("bare", |b| b.iter(|| black_box(bare(servers))));
             group.bench_function("world", |b| b.iter(|| black_box(run_untraced(&start))));
-            group.bench_function("traced", |b| b.iter(|| black_box(run_traced(&start, &mut trace))));
+            group
+                .bench_function("traced", |b| b.iter(|| black_box(run_traced(&start, &mut trace))));
             group.finish();
         }
     }
@@ -199,7 +203,10 @@ criterion::criterion_main!(native::benches);
 
 #[cfg(target_arch = "wasm32")]
 mod browser {
-    use super::{EVENTS_MAX, Trace, bare, bare_timers, black_box, pending_timers, run_traced, run_untraced, start};
+    use super::{
+        EVENTS_MAX, Trace, bare, bare_timers, black_box, pending_timers, run_traced, run_untraced,
+        start,
+    };
     use wasm_bindgen_test::{Criterion, wasm_bindgen_bench, wasm_bindgen_test_configure};
 
     wasm_bindgen_test_configure!(run_in_dedicated_worker);
@@ -210,8 +217,12 @@ mod browser {
             let start = start(servers);
             let mut trace = Trace::new(EVENTS_MAX);
             c.bench_function(&format!("mm{servers}/bare"), |b| b.iter(|| black_box(bare(servers))));
-            c.bench_function(&format!("mm{servers}/world"), |b| b.iter(|| black_box(run_untraced(&start))));
-            c.bench_function(&format!("mm{servers}/traced"), |b| b.iter(|| black_box(run_traced(&start, &mut trace))));
+            c.bench_function(&format!("mm{servers}/world"), |b| {
+                b.iter(|| black_box(run_untraced(&start)))
+            });
+            c.bench_function(&format!("mm{servers}/traced"), |b| {
+                b.iter(|| black_box(run_traced(&start, &mut trace)))
+            });
         }
         c.bench_function("timers/bare", |b| b.iter(|| black_box(bare_timers())));
         c.bench_function("timers/pending", |b| b.iter(|| black_box(pending_timers())));

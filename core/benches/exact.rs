@@ -39,9 +39,15 @@ fn vectors(seed: u64) -> Instance {
     let rng = &mut Rng::stream(seed, "vectors");
     let capacity = [1_000, 4_096];
     let max = |capacity: u64| capacity * [50, 62, 75][seed as usize % 3] / 100;
-    let items: Vec<Vec<u64>> =
-        (0..ITEMS).map(|_| capacity.map(|capacity| draw(rng, capacity / 10, max(capacity))).to_vec()).collect();
-    Box::new(move || steps(&vector_packing::search(&capacity, &items, Budget::SECONDS).expect("every item fits a bin")))
+    let items: Vec<Vec<u64>> = (0..ITEMS)
+        .map(|_| capacity.map(|capacity| draw(rng, capacity / 10, max(capacity))).to_vec())
+        .collect();
+    Box::new(move || {
+        steps(
+            &vector_packing::search(&capacity, &items, Budget::SECONDS)
+                .expect("every item fits a bin"),
+        )
+    })
 }
 
 /// Generates a minimum-cost instance with ten nodes of random sizes and prices, one large node, and some pairs of items that must not share a node.
@@ -55,7 +61,8 @@ fn nodes(seed: u64) -> Instance {
     let mut nodes: Vec<Node> = (0..10).map(|_| node(rng)).collect();
     nodes.push(Node { capacity: vec![64, 128], cost: 900 });
     let max = [3, 4, 5][seed as usize % 3];
-    let items: Vec<Vec<u64>> = (0..ITEMS).map(|_| vec![draw(rng, 1, max), draw(rng, 1, 2 * max)]).collect();
+    let items: Vec<Vec<u64>> =
+        (0..ITEMS).map(|_| vec![draw(rng, 1, max), draw(rng, 1, 2 * max)]).collect();
     let apart = [(0, 1), (2, 3), (4, 9)];
     Box::new(move || steps(&min_cost::search(&nodes, &items, &apart, Budget::SECONDS)))
 }
@@ -63,13 +70,17 @@ fn nodes(seed: u64) -> Instance {
 /// Generates a generalised assignment instance as in Osman (1995), with five agents whose capacities are 80 to 95 % of an even share.
 fn agents(seed: u64) -> Instance {
     let rng = &mut Rng::stream(seed, "agents");
-    let mut table =
-        |min, max| -> Vec<Vec<u64>> { (0..5).map(|_| (0..ITEMS).map(|_| draw(rng, min, max)).collect()).collect() };
-    let cost: Vec<Vec<i64>> = table(15, 25).iter().map(|row| row.iter().map(|&cost| cost as i64).collect()).collect();
+    let mut table = |min, max| -> Vec<Vec<u64>> {
+        (0..5).map(|_| (0..ITEMS).map(|_| draw(rng, min, max)).collect()).collect()
+    };
+    let cost: Vec<Vec<i64>> =
+        table(15, 25).iter().map(|row| row.iter().map(|&cost| cost as i64).collect()).collect();
     let load = table(5, 25);
     let share = [80, 88, 95][seed as usize % 3];
     let capacity: Vec<u64> = load.iter().map(|row| row.iter().sum::<u64>() * share / 500).collect();
-    Box::new(move || steps(&generalized_assignment::search(&cost, &load, &capacity, Budget::SECONDS)))
+    Box::new(move || {
+        steps(&generalized_assignment::search(&cost, &load, &capacity, Budget::SECONDS))
+    })
 }
 
 /// Returns every problem's name and instances, with the hardest instance first.
@@ -89,8 +100,14 @@ fn solve_all(instances: &[Instance]) -> u64 {
 }
 
 /// The placement policies that search for an optimum.
-const RULES: [&str; 6] =
-    ["assignment", "knapsack", "vector_packing", "generalized_assignment", "linear_relaxation", "min_cost"];
+const RULES: [&str; 6] = [
+    "assignment",
+    "knapsack",
+    "vector_packing",
+    "generalized_assignment",
+    "linear_relaxation",
+    "min_cost",
+];
 
 /// Generates decisions for the policy `rule`. In each, 15 tasks wait for eight nodes, some of which are partly occupied.
 fn decisions(rule: &'static str) -> Vec<Instance> {
@@ -101,7 +118,8 @@ fn decision(rule: &str, seed: u64) -> Instance {
     let rng = &mut Rng::stream(seed, "decision");
     let policy = PlacePolicy::new(rule).expect("the table has it");
     let node = |rng: &mut Rng, id: u16| {
-        let capacity = Resources { cpu: 4_000 << draw(rng, 0, 2), memory: 8_000 << draw(rng, 0, 2), disk: 0 };
+        let capacity =
+            Resources { cpu: 4_000 << draw(rng, 0, 2), memory: 8_000 << draw(rng, 0, 2), disk: 0 };
         let mut node = NodeState::idle(NodeId(id), format!("w{id}"), 1);
         node.capacity = capacity;
         node.free = capacity;
@@ -121,7 +139,11 @@ fn decision(rule: &str, seed: u64) -> Instance {
         work: Duration(draw(rng, 100_000, 9_000_000)),
         key: Key::Task(TaskId(id)),
         region: RegionId(0),
-        demand: Resources { cpu: draw(rng, 500, max) as u32, memory: draw(rng, 500, 2 * max) as u32, disk: 0 },
+        demand: Resources {
+            cpu: draw(rng, 500, max) as u32,
+            memory: draw(rng, 500, 2 * max) as u32,
+            disk: 0,
+        },
         weight: draw(rng, 1, 9) as u32,
     };
     let waiting: Vec<Request<'static>> = (0..ITEMS as u32).map(|id| task(rng, id)).collect();
@@ -176,8 +198,12 @@ mod browser {
     #[wasm_bindgen_bench]
     fn exact(c: &mut Criterion) {
         for (name, instances) in problems() {
-            c.bench_function(&format!("{name}, 15 items/all 60"), |b| b.iter(|| black_box(solve_all(&instances))));
-            c.bench_function(&format!("{name}, 15 items/the hardest"), |b| b.iter(|| black_box(instances[0]())));
+            c.bench_function(&format!("{name}, 15 items/all 60"), |b| {
+                b.iter(|| black_box(solve_all(&instances)))
+            });
+            c.bench_function(&format!("{name}, 15 items/the hardest"), |b| {
+                b.iter(|| black_box(instances[0]()))
+            });
         }
         for rule in RULES {
             let instances = decisions(rule);

@@ -69,7 +69,14 @@ fn measure(scenario: Scenario, clock: fn() -> f64, memory: fn() -> f64) -> Measu
     session.act(Input::Crash("w1".to_owned())).expect("w1 is up");
     let branch_ms = clock() - began;
     session.seek(Time(HOUR));
-    Measured { events, simulating_ms, mean_ms: sum / SEEKS as f64, longest_ms: longest, branch_ms, mb: memory() }
+    Measured {
+        events,
+        simulating_ms,
+        mean_ms: sum / SEEKS as f64,
+        longest_ms: longest,
+        branch_ms,
+        mb: memory(),
+    }
 }
 
 fn describe(name: &str, measured: &Measured) -> String {
@@ -97,7 +104,8 @@ fn main() {
     fn memory() -> f64 {
         let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
         let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:"));
-        line.and_then(|line| line.trim().trim_end_matches(" kB").parse::<f64>().ok()).unwrap_or(0.0) / 1_024.0
+        line.and_then(|line| line.trim().trim_end_matches(" kB").parse::<f64>().ok()).unwrap_or(0.0)
+            / 1_024.0
     }
     // `cargo test --benches` only checks that the benchmark builds.
     if !std::env::args().any(|argument| argument == "--bench") {

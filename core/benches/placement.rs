@@ -12,8 +12,8 @@
 use criterion::{BatchSize, Criterion, criterion_group, criterion_main};
 use std::hint::black_box;
 use switchyard::kube::{
-    Container, Effect, Node, NodeAffinity, NodeId, NodeTerm, PodTemplate, PodTerm, Profile, Requirement, Scheduler,
-    Search, Selector, SpreadConstraint, Taint, TemplateId, Weighted,
+    Container, Effect, Node, NodeAffinity, NodeId, NodeTerm, PodTemplate, PodTerm, Profile,
+    Requirement, Scheduler, Search, Selector, SpreadConstraint, Taint, TemplateId, Weighted,
 };
 
 const NODES: u32 = 10_000;
@@ -25,7 +25,8 @@ const UNTAINTED_SCORE: i64 = 300;
 type CpuAndMemory = [i64; 2];
 
 fn sizes(node: u32) -> CpuAndMemory {
-    [[4_000, 16 << 30], [8_000, 32 << 30], [16_000, 32 << 30], [32_000, 128 << 30]][node as usize * 7 % 4]
+    [[4_000, 16 << 30], [8_000, 32 << 30], [16_000, 32 << 30], [32_000, 128 << 30]]
+        [node as usize * 7 % 4]
 }
 
 fn request(kind: usize) -> CpuAndMemory {
@@ -51,14 +52,20 @@ fn plain_scan(nodes: &mut [[ResourceUsage; 2]]) -> Vec<u32> {
         let mut best = -1;
         let mut winner = 0;
         for (id, usages) in nodes.iter().enumerate() {
-            let lacks = |resource: usize| requested[resource] > usages[resource].allocatable - usages[resource].taken;
+            let lacks = |resource: usize| {
+                requested[resource] > usages[resource].allocatable - usages[resource].taken
+            };
             if lacks(0) || lacks(1) {
                 continue;
             }
             let taken = |resource: usize| usages[resource].taken + requested[resource];
-            let least_allocated =
-                |resource: usize| (usages[resource].allocatable - taken(resource)) * 100 / usages[resource].allocatable;
-            let fraction = |resource: usize| (taken(resource) as f64 / usages[resource].allocatable as f64).min(1.0);
+            let least_allocated = |resource: usize| {
+                (usages[resource].allocatable - taken(resource)) * 100
+                    / usages[resource].allocatable
+            };
+            let fraction = |resource: usize| {
+                (taken(resource) as f64 / usages[resource].allocatable as f64).min(1.0)
+            };
             let deviation = ((fraction(0) - fraction(1)) / 2.0).abs();
             let balanced = ((1.0 - deviation) * 100.0) as i64;
             let total = UNTAINTED_SCORE + (least_allocated(0) + least_allocated(1)) / 2 + balanced;
@@ -68,20 +75,27 @@ fn plain_scan(nodes: &mut [[ResourceUsage; 2]]) -> Vec<u32> {
             }
         }
         assert!(best >= 0, "there is room for all");
-        nodes[winner].iter_mut().zip(requested).for_each(|(usage, requested)| usage.taken += requested);
+        nodes[winner]
+            .iter_mut()
+            .zip(requested)
+            .for_each(|(usage, requested)| usage.taken += requested);
         winner as u32
     };
     (0..PODS).map(place_pod).collect()
 }
 
 fn rows() -> Vec<[ResourceUsage; 2]> {
-    (0..NODES).map(|node| sizes(node).map(|allocatable| ResourceUsage { allocatable, taken: 0 })).collect()
+    (0..NODES)
+        .map(|node| sizes(node).map(|allocatable| ResourceUsage { allocatable, taken: 0 }))
+        .collect()
 }
 
 fn scheduler(search: Search, remembered: usize) -> (Scheduler, Vec<TemplateId>) {
     let profile = Profile { search, remembered, ..Profile::default() };
     let mut scheduler = Scheduler::new(profile).expect("the profile is sound");
-    let quantities = |[cpu, memory]: CpuAndMemory| [("cpu".to_owned(), cpu), ("memory".to_owned(), memory)].into();
+    let quantities = |[cpu, memory]: CpuAndMemory| {
+        [("cpu".to_owned(), cpu), ("memory".to_owned(), memory)].into()
+    };
     for node in 0..NODES {
         let allocatable = quantities(sizes(node));
         let node = Node { name: format!("node-{node}"), allocatable, ..Node::default() };
@@ -121,9 +135,14 @@ fn placement(criterion: &mut Criterion) {
         ("scheduler, tournament, forgetful", Search::Index, 0),
     ] {
         let (initial, templates) = scheduler(search, remembered);
-        assert_eq!(place_pods(&mut initial.clone(), &templates, PODS), expected, "the decisions are the same");
+        assert_eq!(
+            place_pods(&mut initial.clone(), &templates, PODS),
+            expected,
+            "the decisions are the same"
+        );
         group.bench_function(name, |bencher| {
-            let run = |scheduler: &mut Scheduler| black_box(place_pods(scheduler, &templates, PODS));
+            let run =
+                |scheduler: &mut Scheduler| black_box(place_pods(scheduler, &templates, PODS));
             bencher.iter_batched_ref(|| initial.clone(), run, BatchSize::LargeInput);
         });
     }
@@ -141,18 +160,29 @@ fn with_selective_pods(search: Search) -> (Scheduler, Vec<TemplateId>) {
             node.labels.insert("disk".to_owned(), "fast".to_owned());
         }
         if id % 7 == 0 {
-            node.taints = vec![Taint { key: "spot".into(), value: String::new(), effect: Effect::PreferNoSchedule }];
+            node.taints = vec![Taint {
+                key: "spot".into(),
+                value: String::new(),
+                effect: Effect::PreferNoSchedule,
+            }];
         }
         scheduler.update_node(NodeId(id), node).expect("the node is sound");
     }
-    let fast = NodeTerm { labels: [Requirement::equals("disk", "fast")].into_iter().collect(), ..NodeTerm::default() };
+    let fast = NodeTerm {
+        labels: [Requirement::equals("disk", "fast")].into_iter().collect(),
+        ..NodeTerm::default()
+    };
     let template = |kind: u32| {
-        let requests = [("cpu".to_owned(), 200), ("memory".to_owned(), i64::from(kind + 1) << 28)].into();
-        let node_affinity =
-            NodeAffinity { required: None, preferred: vec![Weighted { weight: 10, term: fast.clone() }] };
+        let requests =
+            [("cpu".to_owned(), 200), ("memory".to_owned(), i64::from(kind + 1) << 28)].into();
+        let node_affinity = NodeAffinity {
+            required: None,
+            preferred: vec![Weighted { weight: 10, term: fast.clone() }],
+        };
         let containers = vec![Container { requests, ..Container::default() }];
         let node_selector = [zone(kind % 3)].into();
-        let pod = PodTemplate { containers, node_selector, node_affinity, ..PodTemplate::default() };
+        let pod =
+            PodTemplate { containers, node_selector, node_affinity, ..PodTemplate::default() };
         scheduler.template(pod).expect("the pod is sound")
     };
     let templates = (0..6).map(template).collect();
@@ -164,19 +194,27 @@ fn with_anti_affinity() -> (Scheduler, Vec<TemplateId>) {
     let mut scheduler = Scheduler::default();
     for id in 0..1_000 {
         let name = format!("node-{id}");
-        let labels = [("zone".to_owned(), format!("{}", id % 10)), ("host".to_owned(), name.clone())].into();
+        let labels =
+            [("zone".to_owned(), format!("{}", id % 10)), ("host".to_owned(), name.clone())].into();
         let allocatable = [("cpu".to_owned(), 8_000), ("memory".to_owned(), 32 << 30)].into();
-        scheduler.add_node(Node { name, labels, allocatable, ..Node::default() }).expect("the node is sound");
+        scheduler
+            .add_node(Node { name, labels, allocatable, ..Node::default() })
+            .expect("the node is sound");
     }
     let template = |app: &str| {
         let selector = Some([Requirement::equals("app", app)].into_iter().collect::<Selector>());
-        let spread =
-            vec![SpreadConstraint { topology_key: "zone".into(), selector: selector.clone(), ..Default::default() }];
-        let anti_affinity = vec![PodTerm { selector, topology_key: "host".into(), ..PodTerm::default() }];
+        let spread = vec![SpreadConstraint {
+            topology_key: "zone".into(),
+            selector: selector.clone(),
+            ..Default::default()
+        }];
+        let anti_affinity =
+            vec![PodTerm { selector, topology_key: "host".into(), ..PodTerm::default() }];
         let labels = [("app".to_owned(), app.to_owned())].into();
         scheduler.template(PodTemplate { labels, spread, anti_affinity, ..PodTemplate::default() })
     };
-    let templates = ["a", "b", "c"].map(template).map(|template| template.expect("the pod is sound")).to_vec();
+    let templates =
+        ["a", "b", "c"].map(template).map(|template| template.expect("the pod is sound")).to_vec();
     (scheduler, templates)
 }
 
@@ -186,14 +224,19 @@ fn choices(criterion: &mut Criterion) {
     let by_scan = with_selective_pods(Search::Scan);
     let by_index = with_selective_pods(Search::Index);
     let expected = place_pods(&mut by_scan.0.clone(), &by_scan.1, 1_000);
-    assert_eq!(place_pods(&mut by_index.0.clone(), &by_index.1, 1_000), expected, "the decisions are the same");
+    assert_eq!(
+        place_pods(&mut by_index.0.clone(), &by_index.1, 1_000),
+        expected,
+        "the decisions are the same"
+    );
     for (name, pods, (initial, templates)) in [
         ("1,000 choosy pods, every node", 1_000, by_scan),
         ("1,000 choosy pods, tournament", 1_000, by_index),
         ("300 pods apart", 300, with_anti_affinity()),
     ] {
         group.bench_function(name, |bencher| {
-            let run = |scheduler: &mut Scheduler| black_box(place_pods(scheduler, &templates, pods));
+            let run =
+                |scheduler: &mut Scheduler| black_box(place_pods(scheduler, &templates, pods));
             bencher.iter_batched_ref(|| initial.clone(), run, BatchSize::LargeInput);
         });
     }

@@ -46,7 +46,11 @@ const EXIT_NO: u8 = 3;
 const EXIT_UNKNOWN: u8 = 4;
 
 #[derive(Parser)]
-#[command(name = "switchyard", version, about = "A deterministic simulator of a distributed scheduler")]
+#[command(
+    name = "switchyard",
+    version,
+    about = "A deterministic simulator of a distributed scheduler"
+)]
 #[command(mut_subcommands = json::add_json_alias)]
 struct Cli {
     #[command(subcommand)]
@@ -199,7 +203,11 @@ fn exit_with_clap_error(error: &clap::Error) -> ! {
 fn exit_with_usage(name: &str, kind: ErrorKind, message: &str) -> ! {
     let mut program = command();
     program.build();
-    program.find_subcommand_mut(name).expect("a command passes its own name").error(kind, message).exit()
+    program
+        .find_subcommand_mut(name)
+        .expect("a command passes its own name")
+        .error(kind, message)
+        .exit()
 }
 
 impl Command {
@@ -220,7 +228,8 @@ fn solve(file: &str) -> Result<ExitCode> {
 
 fn schema() -> Result<ExitCode> {
     let mut out = output::open(None)?;
-    serde_json::to_writer_pretty(&mut out, &switchyard::scenario::schema()).map_err(io::Error::from)?;
+    serde_json::to_writer_pretty(&mut out, &switchyard::scenario::schema())
+        .map_err(io::Error::from)?;
     writeln!(out)?;
     out.flush()?;
     Ok(ExitCode::SUCCESS)

@@ -54,10 +54,11 @@
 
 pub use switchyard_laboratory as lab;
 pub use switchyard_playground::{
-    admit, balance, batch, builtin, causality, check, class, clock, cluster, consensus, cost, detect, dist, exercise,
-    expect, export, failure, graph, guard, heal, hint, homework, ids, import, jobs, kube, ledger, link, markup,
-    optimize, partition, pending, place, policy, predicate, predict, progress, queue, race, retry, rng, scale,
-    scenario, session, standby, stats, subject, swarm, trace, view, world,
+    admit, balance, batch, builtin, causality, check, class, clock, cluster, consensus, cost,
+    detect, dist, exercise, expect, export, failure, graph, guard, heal, hint, homework, ids,
+    import, jobs, kube, ledger, link, markup, optimize, partition, pending, place, policy,
+    predicate, predict, progress, queue, race, retry, rng, scale, scenario, session, standby,
+    stats, subject, swarm, trace, view, world,
 };
 pub use switchyard_solve as solve;
 

@@ -23,7 +23,8 @@ static PEAK_BYTES: AtomicUsize = AtomicUsize::new(0);
 // SAFETY: the system's allocator does all the work.
 unsafe impl GlobalAlloc for CountingAllocator {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
-        PEAK_BYTES.fetch_max(CURRENT_BYTES.fetch_add(layout.size(), Relaxed) + layout.size(), Relaxed);
+        PEAK_BYTES
+            .fetch_max(CURRENT_BYTES.fetch_add(layout.size(), Relaxed) + layout.size(), Relaxed);
         // SAFETY: the caller upholds the contract of `GlobalAlloc::alloc`.
         unsafe { System.alloc(layout) }
     }
@@ -64,8 +65,9 @@ fn run(name: &str, lines: usize, line: impl Fn(usize) -> String) -> usize {
     let _guard = TEST_LOCK.lock().unwrap_or_else(PoisonError::into_inner);
     let before = CURRENT_BYTES.load(Relaxed);
     PEAK_BYTES.store(before, Relaxed);
-    let incoming = Incoming::new(BufReader::new(GeneratedFile { line, next: 0, lines, buffer: Vec::new() }))
-        .expect("a log begins");
+    let incoming =
+        Incoming::new(BufReader::new(GeneratedFile { line, next: 0, lines, buffer: Vec::new() }))
+            .expect("a log begins");
     let format = incoming.log(None, name).expect("it is a log");
     let scenario = import::open_log(format, name, incoming).expect("the log is whole").scenario;
     let mut world = World::new(&scenario).expect("the log makes a scenario");
@@ -85,7 +87,10 @@ fn a_million_jobs_take_memory_in_proportion() {
             let submit = id * 20;
             let run = id * 7_919 % 900;
             let processors = 1 << (id % 7);
-            format!("{id} {submit} -1 {run} {processors} -1 -1 {processors} 1000 -1 1 {} 1 -1 1 -1 -1 -1\n", id % 300)
+            format!(
+                "{id} {submit} -1 {run} {processors} -1 -1 {processors} 1000 -1 1 {} 1 -1 1 -1 -1 -1\n",
+                id % 300
+            )
         }
     };
     let small_run = run("log.swf", MILLION / 10, job);

@@ -83,14 +83,19 @@ async fn check_playground(name: &str, theme: &str, chinese: bool) -> Result<()> 
 
 /// Returns the source code of axe-core, or `None` if it is unavailable.
 pub fn axe() -> Result<Option<String>> {
-    let Some(axe) = needed("axe-core", tools::node_file("axe-core/axe.min.js")?) else { return Ok(None) };
+    let Some(axe) = needed("axe-core", tools::node_file("axe-core/axe.min.js")?) else {
+        return Ok(None);
+    };
     fs::read_to_string(&axe).map(Some).with_context(|| format!("cannot read {}", axe.display()))
 }
 
 /// Waits until a worker is busy, so that there are cards, bars and lines to check.
 async fn until_something_runs(page: &Page) -> Result<()> {
     let script = "return document.querySelector('.run, .crate, .pod') !== null";
-    page.wait_for("work on a card", async || Ok(page.evaluate::<bool>(script, Vec::new()).await?.then_some(()))).await
+    page.wait_for("work on a card", async || {
+        Ok(page.evaluate::<bool>(script, Vec::new()).await?.then_some(()))
+    })
+    .await
 }
 
 /// Runs axe-core on the current page and fails if it reports a violation.
@@ -104,9 +109,11 @@ pub async fn check_accessibility(page: &Page, axe: &str, description: &str) -> R
     Ok(())
 }
 
-const TABS: &str = r#"return [...document.querySelectorAll("[role=tab]")].map((tab) => tab.dataset.testid);"#;
+const TABS: &str =
+    r#"return [...document.querySelectorAll("[role=tab]")].map((tab) => tab.dataset.testid);"#;
 
-const IS_DIALOG_OPEN: &str = "return document.querySelector('dialog[open], [role=dialog]') !== null";
+const IS_DIALOG_OPEN: &str =
+    "return document.querySelector('dialog[open], [role=dialog]') !== null";
 
 const CLICK: &str = r#"
 const one = document.querySelector(`[data-testid^="${arguments[0]}"]`);

@@ -10,14 +10,19 @@ async fn jobs_show_their_stages_and_a_race_frees_two_gangs() -> Result<()> {
     visit("jobs_show_their_stages", async |page| {
         page.simulate_first_visit_with_cluster_view().await?;
         open_at(page, "mapreduce", 210).await?;
-        page.expect_text("batch-job", &["map 64 of 64 done", "reduce 12 of 12 done", "done after"]).await?;
+        page.expect_text("batch-job", &["map 64 of 64 done", "reduce 12 of 12 done", "done after"])
+            .await?;
         open_at(page, "team-queues", 90).await?;
         page.expect_text("batch-queue", &["production", "50 %, guaranteed 50 %"]).await?;
         page.expect_text("batch-preempted", &["12"]).await?;
         is_accessible(page, "the jobs").await?;
         open_at(page, "gang-deadlock", 110).await?;
         page.expect_text("batch-job", &["holds slots for 4"]).await?;
-        page.expect_text("narration", &["12 tasks are unfinished, stuck since 0:18.025", "(deadlock)"]).await?;
+        page.expect_text(
+            "narration",
+            &["12 tasks are unfinished, stuck since 0:18.025", "(deadlock)"],
+        )
+        .await?;
         page.type_text("v").await?;
         page.expect_text("lane-1-name", &["gangs: backfill"]).await?;
         page.expect_text("race-verdict", &["B", "Most jobs done: 3, against 1"]).await?;

@@ -20,23 +20,31 @@ async fn acting_in_the_past_leaves_two_futures_that_can_be_compared() -> Result<
         page.scrub(0.03).await?;
         let start = page.link().await?.at;
         page.press_with_shift(Key::Right).await?;
-        let later =
-            page.wait_for("a later moment", async || Ok(Some(page.link().await?.at).filter(|at| *at > start))).await?;
+        let later = page
+            .wait_for("a later moment", async || {
+                Ok(Some(page.link().await?.at).filter(|at| *at > start))
+            })
+            .await?;
         page.press_with_shift(Key::Left).await?;
-        page.wait_for("the moment before", async || Ok((page.link().await?.at == start).then_some(()))).await?;
+        page.wait_for("the moment before", async || {
+            Ok((page.link().await?.at == start).then_some(()))
+        })
+        .await?;
         page.click("worker-w1").await?;
         page.click("crash").await?;
         page.expect_text("branches", &["First run", "Branch 2"]).await?;
         page.expect_text("twig-0", &["First run"]).await?;
         page.press(&[Key::Escape]).await?;
         page.press_with_shift(Key::Right).await?;
-        let end = page
-            .wait_for("the same later moment", async || Ok(Some(page.link().await?).filter(|link| link.at > later)));
+        let end = page.wait_for("the same later moment", async || {
+            Ok(Some(page.link().await?).filter(|link| link.at > later))
+        });
         let link = end.await?;
 
         // The page must agree with a native session on the input and on the first event that differs.
         page.type_text("m").await?;
-        let page_text = page.expect_text("parting", &["crash w1", "Branch 2", "w1 crashes"]).await?;
+        let page_text =
+            page.expect_text("parting", &["crash w1", "Branch 2", "w1 crashes"]).await?;
         let mut session = Session::new(link.scenario.clone()).map_err(to_anyhow)?;
         let crashed = BranchId(1);
         session.seek(later);
@@ -51,9 +59,15 @@ async fn acting_in_the_past_leaves_two_futures_that_can_be_compared() -> Result<
         let right = right?;
         ensure!(matches!(left.kind, EventKind::NodeCrashed { .. }) && left.seq == right.seq);
         let marked: Option<String> = attribute(page, "parting", "seq").await?;
-        ensure!(marked == Some(left.seq.0.to_string()), "the page says {page_text:?}, the core {}", left.seq);
+        ensure!(
+            marked == Some(left.seq.0.to_string()),
+            "the page says {page_text:?}, the core {}",
+            left.seq
+        );
         // The divergence is marked on both timelines and above them.
-        let marks: u32 = page.evaluate("return document.querySelectorAll('.parted-line').length", vec![]).await?;
+        let marks: u32 = page
+            .evaluate("return document.querySelectorAll('.parted-line').length", vec![])
+            .await?;
         ensure!(marks == 3, "{marks} marks");
         let at: Option<String> = attribute(page, "parted-line", "at").await?;
         ensure!(at == Some(divergence.at.0.to_string()));
@@ -61,14 +75,22 @@ async fn acting_in_the_past_leaves_two_futures_that_can_be_compared() -> Result<
         // Both cluster views are drawn with their connecting lines and show the same time, also after seeking.
         let stages: [Stage; 2] = page.evaluate(STAGES, vec![]).await?;
         let now = link.at.0.to_string();
-        ensure!(stages.iter().all(|stage| stage.now == now && stage.nodes == 5 && stage.workers == 8), "{stages:?}");
-        ensure!(stages.iter().all(|stage| stage.rail_path_len > 40 && stage.width > 400.0), "{stages:?}");
+        ensure!(
+            stages.iter().all(|stage| stage.now == now && stage.nodes == 5 && stage.workers == 8),
+            "{stages:?}"
+        );
+        ensure!(
+            stages.iter().all(|stage| stage.rail_path_len > 40 && stage.width > 400.0),
+            "{stages:?}"
+        );
         ensure!(stages[0].down == ["w1", "w7"] && stages[1].down == ["w7"], "{stages:?}");
         page.press_with_shift(Key::Left).await?;
         page.wait_for("both stages to go back", async || {
             let [left, right]: [Stage; 2] = page.evaluate(STAGES, vec![]).await?;
-            Ok((left.now == right.now && left.now != now && left.now == page.link().await?.at.0.to_string())
-                .then_some(()))
+            Ok((left.now == right.now
+                && left.now != now
+                && left.now == page.link().await?.at.0.to_string())
+            .then_some(()))
         })
         .await?;
         page.press_with_shift(Key::Right).await?;
@@ -105,35 +127,47 @@ async fn undo_and_redo_cover_inputs_scenarios_and_branches() -> Result<()> {
         page.click("worker-w1").await?;
         page.click("crash").await?;
         let crashed = page
-            .wait_for("the crash", async || Ok(Some(page.link().await?).filter(|link| link.inputs().len() == 1)))
+            .wait_for("the crash", async || {
+                Ok(Some(page.link().await?).filter(|link| link.inputs().len() == 1))
+            })
             .await?;
         press_with_control(page, &['z']).await?;
         let undone = page.wait_for("the crash undone", async || {
             Ok(Some(page.link().await?).filter(|link| link.inputs().is_empty()))
         });
         let undone = undone.await?;
-        ensure!((undone.at, undone.fingerprint) == (before.at, before.fingerprint), "undone leads back");
+        ensure!(
+            (undone.at, undone.fingerprint) == (before.at, before.fingerprint),
+            "undone leads back"
+        );
         page.expect_text("note", &["Undone: crash w1"]).await?;
         press_with_control(page, &[char::from(Key::Shift), 'z']).await?;
-        let redone = page
-            .wait_for("the crash again", async || Ok(Some(page.link().await?).filter(|link| link.inputs().len() == 1)));
+        let redone = page.wait_for("the crash again", async || {
+            Ok(Some(page.link().await?).filter(|link| link.inputs().len() == 1))
+        });
         let redone = redone.await?;
-        ensure!((redone.at, redone.fingerprint) == (crashed.at, crashed.fingerprint), "done again is the same");
+        ensure!(
+            (redone.at, redone.fingerprint) == (crashed.at, crashed.fingerprint),
+            "done again is the same"
+        );
 
         // Undoing a change of scenario restores the previous scenario with its inputs.
         page.choose("scenario", "stale-leader").await?;
         page.play(false).await?;
-        page.wait_for(
-            "the other scenario",
-            async || Ok((page.link().await?.scenario != redone.scenario).then_some(())),
-        )
+        page.wait_for("the other scenario", async || {
+            Ok((page.link().await?.scenario != redone.scenario).then_some(()))
+        })
         .await?;
         page.click("undo").await?;
         let restored = page.wait_for("the scenario back", async || {
-            Ok(Some(page.link().await?).filter(|link| link.scenario == redone.scenario && link.inputs().len() == 1))
+            Ok(Some(page.link().await?)
+                .filter(|link| link.scenario == redone.scenario && link.inputs().len() == 1))
         });
         let restored = restored.await?;
-        ensure!((restored.at, restored.fingerprint) == (redone.at, redone.fingerprint), "with what was done");
+        ensure!(
+            (restored.at, restored.fingerprint) == (redone.at, redone.fingerprint),
+            "with what was done"
+        );
         // Undo also restores a deleted branch with its name.
         page.type_text("o").await?;
         page.expect_text("branches", &["First run", "Branch 2"]).await?;
@@ -142,15 +176,21 @@ async fn undo_and_redo_cover_inputs_scenarios_and_branches() -> Result<()> {
         page.press(&[Key::Tab]).await?;
         page.expect_text("branches", &["what if"]).await?;
         page.click("delete-1").await?;
-        page.wait_for("the branch to go", async || Ok(page.text("branch-1").await?.is_none().then_some(()))).await?;
+        page.wait_for("the branch to go", async || {
+            Ok(page.text("branch-1").await?.is_none().then_some(()))
+        })
+        .await?;
         page.press(&[Key::Escape]).await?;
-        page.wait_for("the sheet to go", async || Ok(page.text("branches-sheet").await?.is_none().then_some(())))
-            .await?;
+        page.wait_for("the sheet to go", async || {
+            Ok(page.text("branches-sheet").await?.is_none().then_some(()))
+        })
+        .await?;
         page.click("undo").await?;
         page.expect_text("branches", &["First run", "what if"]).await?;
         // The timer that hides the notification must not close the menu.
         page.click("menu").await?;
-        let gone = async || Ok(page.text("note").await?.unwrap_or_default().is_empty().then_some(()));
+        let gone =
+            async || Ok(page.text("note").await?.unwrap_or_default().is_empty().then_some(()));
         page.wait_for("the note to go", gone).await?;
         ensure!(page.text("menu-sheet").await?.is_some(), "the menu closed by itself");
         Ok(())
@@ -174,24 +214,36 @@ async fn breakpoint_pauses_at_exactly_the_matching_event() -> Result<()> {
         page.press(&[Key::Escape]).await?;
         page.set_speed("+", "20×").await?;
         page.play(true).await?;
-        page.wait_for("the stop", async || Ok((!page.snapshot().await?.playing).then_some(()))).await?;
+        page.wait_for("the stop", async || Ok((!page.snapshot().await?.playing).then_some(())))
+            .await?;
         page.expect_text("note", &["task T7 finished", "T7"]).await?;
         let link = page.link().await?;
 
         // The page pauses right after the completion is recorded, in the same state as a native session.
         let mut session = Session::new(link.scenario.clone()).map_err(to_anyhow)?;
         session.seek(Time(link.at.0 + 1));
-        let done = |kind: &EventKind| matches!(kind, EventKind::TaskCompleted { task, .. } if task.0 == 6);
-        let event = session.trace().iter().find(|event| done(&event.kind)).cloned().context("T7 is done by then")?;
+        let done =
+            |kind: &EventKind| matches!(kind, EventKind::TaskCompleted { task, .. } if task.0 == 6);
+        let event = session
+            .trace()
+            .iter()
+            .find(|event| done(&event.kind))
+            .cloned()
+            .context("T7 is done by then")?;
         session.visit(event.seq);
         ensure!(link.at == event.at && link.fingerprint == Some(session.fingerprint().value()));
 
         // Jump forward to the next leader change, then back to the previous completion.
         page.click("open-stops").await?;
         page.click("jump-forward-leader-change").await?;
-        let next = page.wait_for("a jump", async || Ok(Some(page.link().await?.at).filter(|at| *at > link.at))).await?;
+        let next = page
+            .wait_for("a jump", async || Ok(Some(page.link().await?.at).filter(|at| *at > link.at)))
+            .await?;
         page.click("jump-back-completion").await?;
-        page.wait_for("a jump back", async || Ok(Some(page.link().await?.at).filter(|at| *at < next))).await?;
+        page.wait_for("a jump back", async || {
+            Ok(Some(page.link().await?.at).filter(|at| *at < next))
+        })
+        .await?;
         Ok(())
     })
     .await

@@ -15,7 +15,8 @@ async fn enter(page: &Page, id: &str, text: &str) -> Result<()> {
 
 async fn wait_for_search(page: &Page) -> Result<()> {
     page.find("build-use").await?;
-    page.wait_for_js("the search ends", "!document.querySelector('[data-testid=build-progress]')").await
+    page.wait_for_js("the search ends", "!document.querySelector('[data-testid=build-progress]')")
+        .await
 }
 
 #[tokio::test]
@@ -23,7 +24,15 @@ async fn builder_sizes_a_tier_with_a_slow_server_and_shares_the_answer_by_link()
     visit("builder_servers", async |page| {
         page.open_and_pause().await?;
         let add_server = "nodes.0.count-more";
-        page.click_all(&["new", "template-server", add_server, add_server, "build-slow", "build-clients"]).await?;
+        page.click_all(&[
+            "new",
+            "template-server",
+            add_server,
+            add_server,
+            "build-slow",
+            "build-clients",
+        ])
+        .await?;
         enter(page, "workload.0.arrivals.poisson.rate", "10").await?;
         page.expect_text("build-tiers", &["10 /s", "server3"]).await?;
         page.expect_text("build-headline", &["server1 is the bottleneck"]).await?;
@@ -32,7 +41,9 @@ async fn builder_sizes_a_tier_with_a_slow_server_and_shares_the_answer_by_link()
         page.expect_text("build-verdict", &["Not met"]).await?;
         page.click("build-find").await?;
         wait_for_search(page).await?;
-        let answer = page.expect_text("build-answer", &["The fewest", "5 of 5 seeds", "confidence interval"]).await?;
+        let answer = page
+            .expect_text("build-answer", &["The fewest", "5 of 5 seeds", "confidence interval"])
+            .await?;
         if let Some(axe) = axe()? {
             check_accessibility(page, &axe, "the builder").await?;
         }

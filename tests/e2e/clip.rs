@@ -39,11 +39,21 @@ async fn open(page: &Page, seconds: u32) -> Result<()> {
 async fn save_and_play(page: &Page, extension: &str, seconds: u32) -> Result<()> {
     page.click(&format!("save-{extension}")).await?;
     let is_saved = "return window.kept?.name.endsWith(arguments[0]) || null";
-    page.wait_for("the clip", async || page.evaluate::<Option<bool>>(is_saved, vec![json!(extension)]).await).await?;
-    let played: DecodedClip =
-        page.evaluate(&format!("{}\nreturn play(window.kept)", include_str!("clip/play.js")), vec![]).await?;
-    ensure!(played.name.ends_with(&format!("-0-02.000.{extension}")) && played.width == 640, "{played:?}");
-    ensure!((played.seconds - f64::from(seconds)).abs() < 0.01 && played.changed > 500, "{played:?}");
+    page.wait_for("the clip", async || {
+        page.evaluate::<Option<bool>>(is_saved, vec![json!(extension)]).await
+    })
+    .await?;
+    let played: DecodedClip = page
+        .evaluate(&format!("{}\nreturn play(window.kept)", include_str!("clip/play.js")), vec![])
+        .await?;
+    ensure!(
+        played.name.ends_with(&format!("-0-02.000.{extension}")) && played.width == 640,
+        "{played:?}"
+    );
+    ensure!(
+        (played.seconds - f64::from(seconds)).abs() < 0.01 && played.changed > 500,
+        "{played:?}"
+    );
     ensure!(played.bytes < 200_000 * seconds, "{played:?}");
     Ok(())
 }
@@ -56,8 +66,14 @@ async fn a_clip_is_cancelled_or_saved_and_plays() -> Result<()> {
         page.click("save-gif").await?;
         page.find("clip-progress").await?;
         page.click("save-gif").await?;
-        page.wait_for("no progress", async || Ok(page.text("clip-progress").await?.is_none().then_some(()))).await?;
-        ensure!(page.evaluate::<bool>("return !window.kept", vec![]).await?, "a cancelled clip was saved");
+        page.wait_for("no progress", async || {
+            Ok(page.text("clip-progress").await?.is_none().then_some(()))
+        })
+        .await?;
+        ensure!(
+            page.evaluate::<bool>("return !window.kept", vec![]).await?,
+            "a cancelled clip was saved"
+        );
         page.choose("clip-length", "2").await?;
         save_and_play(page, "webm", 2).await?;
         save_and_play(page, "gif", 2).await?;

@@ -34,7 +34,10 @@ const SCROLLS_SIDEWAYS: &str =
 /// Waits for an answer that contains `expected`, and checks that it is accessible and needs no horizontal scrolling.
 async fn expect_answer(page: &Page, expected: &str) -> Result<()> {
     page.expect_text("cluster-answer", &[expected]).await?;
-    ensure!(!page.evaluate::<bool>(SCROLLS_SIDEWAYS, Vec::new()).await?, "{expected}: it scrolls sideways");
+    ensure!(
+        !page.evaluate::<bool>(SCROLLS_SIDEWAYS, Vec::new()).await?,
+        "{expected}: it scrolls sideways"
+    );
     match axe()? {
         Some(axe) => check_accessibility(page, &axe, expected).await,
         None => Ok(()),
@@ -84,14 +87,25 @@ async fn the_example_answers_its_four_questions() -> Result<()> {
 async fn dropped_files_stay_local_and_are_anonymised_in_links() -> Result<()> {
     visit("dropped_files_stay_here", async |page| {
         page.open("").await?;
-        page.evaluate::<()>(DROP, vec![json!(["pods.json", PODS]), json!(["nodes.yaml", NODES])]).await?;
-        page.expect_text("cluster-origin", &["2 nodes, 1 pod, 1 pending", "Nothing leaves this machine"]).await?;
+        page.evaluate::<()>(DROP, vec![json!(["pods.json", PODS]), json!(["nodes.yaml", NODES])])
+            .await?;
+        page.expect_text(
+            "cluster-origin",
+            &["2 nodes, 1 pod, 1 pending", "Nothing leaves this machine"],
+        )
+        .await?;
         page.expect_text("cluster-view", &["acme-<b>", "have at most 2 free (acme-2)"]).await?;
         page.click("share").await?;
         let link = page.find("cluster-link").await?.prop("value").await?.context("a link")?;
         expect_answer(page, "acme-2").await?;
-        ensure!(!String::from_utf8(from_link(&link)?.bytes)?.contains("acme"), "a name is in the link");
-        ensure!(page.client.current_url().await?.fragment().is_none(), "the address holds something");
+        ensure!(
+            !String::from_utf8(from_link(&link)?.bytes)?.contains("acme"),
+            "a name is in the link"
+        );
+        ensure!(
+            page.client.current_url().await?.fragment().is_none(),
+            "the address holds something"
+        );
 
         page.client.goto("about:blank").await?;
         page.client.goto(&link).await?;
@@ -108,7 +122,8 @@ async fn a_folder_is_read_a_bad_dump_is_refused_and_a_dump_still_runs() -> Resul
     visit("a_folder_is_read", async |page| {
         page.open("").await?;
         open_file(page, "bad-dump.yaml", NODES.replace("cpu: 2", "cpu: 2x").as_bytes()).await?;
-        page.expect_text("cluster-error", &["bad-dump.yaml", "line 4", "status.allocatable.cpu"]).await?;
+        page.expect_text("cluster-error", &["bad-dump.yaml", "line 4", "status.allocatable.cpu"])
+            .await?;
 
         let folder = scratch()?.join("cluster-folder");
         fs::create_dir_all(folder.join("inner"))?;
@@ -118,7 +133,11 @@ async fn a_folder_is_read_a_bad_dump_is_refused_and_a_dump_still_runs() -> Resul
         let path = folder.to_str().context("a path in Unicode")?;
         for kind in ["dragEnter", "dragOver", "drop"] {
             let data = json!({ "items": [], "files": [path], "dragOperationsMask": 1 });
-            page.chromium("Input.dispatchDragEvent", json!({ "type": kind, "x": 400, "y": 400, "data": data })).await?;
+            page.chromium(
+                "Input.dispatchDragEvent",
+                json!({ "type": kind, "x": 400, "y": 400, "data": data }),
+            )
+            .await?;
         }
         page.expect_text("cluster-origin", &["2 nodes, 1 pod, 1 pending"]).await?;
 

@@ -73,8 +73,11 @@ async fn drain_shows_what_blocks_it() -> Result<()> {
         wait_for_state(page, "db", "ready").await?;
         page.click("worker-node1").await?;
         page.click("drain").await?;
-        page.expect_text("inspector", &["draining", "The disruption budget blocks evicting db-1: 2 ready, 2 required"])
-            .await?;
+        page.expect_text(
+            "inspector",
+            &["draining", "The disruption budget blocks evicting db-1: 2 ready, 2 required"],
+        )
+        .await?;
         page.click("service-db").await?;
         page.click("scale-up").await?;
         page.event("node1 is drained").await?;
@@ -111,7 +114,14 @@ spec: {nodeSelector: {zone: nowhere}, containers: [{image: x}]}
 
 /// Invalid CPU requests, each with the expected position, path and part of the error message.
 const BAD: &[(&str, [&str; 3])] = &[
-    ("cpu: 100x", ["line 9, column 68", "spec.template.spec.containers.0.resources.requests.cpu", "no suffix \"x\""]),
+    (
+        "cpu: 100x",
+        [
+            "line 9, column 68",
+            "spec.template.spec.containers.0.resources.requests.cpu",
+            "no suffix \"x\"",
+        ],
+    ),
     ("cpu: -1", ["line 9, column 68", "requests.cpu", "-1 is negative"]),
     ("cpu: 1e22", ["line 2, column 1", "Deployment front.requests.cpu", "out of range"]),
     ("cpu: [1]", ["line 9, column 68", "requests.cpu", "a list where a quantity"]),
@@ -123,7 +133,8 @@ async fn manifest_runs_and_unschedulable_pods_show_the_reason() -> Result<()> {
     visit("a_manifest_runs_and_what_cannot_be_placed_says_why", async |page| {
         page.open("").await?;
         open_file(page, "shop.k8s.yaml", MANIFEST.as_bytes()).await?;
-        for (service, expected) in [("front", "ready"), ("huge", "starts"), ("elsewhere", "starts")] {
+        for (service, expected) in [("front", "ready"), ("huge", "starts"), ("elsewhere", "starts")]
+        {
             wait_for_state(page, service, expected).await?;
         }
         page.click("service-huge").await?;
@@ -134,7 +145,8 @@ async fn manifest_runs_and_unschedulable_pods_show_the_reason() -> Result<()> {
         page.click("container-elsewhere-1").await?;
         page.expect_text("funnel", &["Labels", "zone", "nowhere"]).await?;
         page.set_speed("+", "100×").await?;
-        page.wait_for("the end", async || Ok((!page.snapshot().await?.playing).then_some(()))).await?;
+        page.wait_for("the end", async || Ok((!page.snapshot().await?.playing).then_some(())))
+            .await?;
         page.expect_text("control", &["3/5"]).await.map(drop)
     })
     .await
@@ -142,7 +154,8 @@ async fn manifest_runs_and_unschedulable_pods_show_the_reason() -> Result<()> {
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn invalid_manifest_is_rejected_with_its_position_and_leaves_the_run_unchanged() -> Result<()> {
+async fn invalid_manifest_is_rejected_with_its_position_and_leaves_the_run_unchanged() -> Result<()>
+{
     visit("a_bad_manifest_is_refused_at_its_place", async |page| {
         page.open_and_pause().await?;
         let before = page.snapshot().await?;
@@ -150,16 +163,26 @@ async fn invalid_manifest_is_rejected_with_its_position_and_leaves_the_run_uncha
         for level in 1..5_000 {
             writeln!(alias_bomb, "a{level}: &a{level} [*a{}]", level - 1)?;
         }
-        let cycle = "services:\n  a: {image: x, depends_on: [b]}\n  b: {image: x, depends_on: [a]}\n";
-        let bad =
-            BAD.iter().map(|(cpu, expected)| ("bad.k8s.yaml", MANIFEST.replace("cpu: 100m", cpu), expected.to_vec()));
+        let cycle =
+            "services:\n  a: {image: x, depends_on: [b]}\n  b: {image: x, depends_on: [a]}\n";
+        let bad = BAD.iter().map(|(cpu, expected)| {
+            ("bad.k8s.yaml", MANIFEST.replace("cpu: 100m", cpu), expected.to_vec())
+        });
         let other_cases = [
             ("bombs.k8s.yaml", alias_bomb, vec!["a63.0", "nested more than 64 deep"]),
-            ("cycle.compose.yaml", cycle.to_owned(), vec!["line 2, column 29", "services.a.depends_on", "a → b → a"]),
+            (
+                "cycle.compose.yaml",
+                cycle.to_owned(),
+                vec!["line 2, column 29", "services.a.depends_on", "a → b → a"],
+            ),
         ];
         for (name, text, expected) in bad.chain(other_cases) {
             open_file(page, name, text.as_bytes()).await?;
-            page.expect_text("banner", &[&[&*format!("{name} was not opened")], &expected[..]].concat()).await?;
+            page.expect_text(
+                "banner",
+                &[&[&*format!("{name} was not opened")], &expected[..]].concat(),
+            )
+            .await?;
             ensure!(page.snapshot().await? == before, "{name} touched the run");
             page.click("dismiss").await?;
         }

@@ -24,8 +24,11 @@ use crate::harness::{Page, root, visit};
 
 /// Returns a Markdown lesson that contains the embed snippet.
 fn lesson(site: &str) -> Result<String> {
-    let parameters = [("scenario", "leader-crash"), ("views", "stage,lanes"), ("at", "3s"), ("language", "en")];
-    let value = |key: &str| parameters.iter().find(|(name, _)| *name == key).map(|(_, value)| (*value).to_owned());
+    let parameters =
+        [("scenario", "leader-crash"), ("views", "stage,lanes"), ("at", "3s"), ("language", "en")];
+    let value = |key: &str| {
+        parameters.iter().find(|(name, _)| *name == key).map(|(_, value)| (*value).to_owned())
+    };
     let options = EmbedOptions::read(value).map_err(|error| anyhow::anyhow!(error))?;
     let snippet = Snippet {
         form: SnippetForm::Element,
@@ -66,7 +69,8 @@ fn outputs(text: &str, packages: Option<&Path>) -> Result<BTreeMap<String, Strin
     if let Some(folder) = needed("Python-Markdown", tools::python_markdown()?) {
         let mut python = Command::new("python3");
         python.args(["-m", "markdown", "-x", "extra", "-x", "smarty"]).env("PYTHONPATH", folder);
-        html_by_converter.extend(converted(text, &mut python)?.map(|html| ("Python-Markdown".to_owned(), html)));
+        html_by_converter
+            .extend(converted(text, &mut python)?.map(|html| ("Python-Markdown".to_owned(), html)));
     }
     for format in ["markdown", "commonmark_x"] {
         let html = converted(text, Command::new("pandoc").args(["-f", format, "-t", "html5"]))?;
@@ -86,7 +90,10 @@ async fn edited(page: &Page, packages: &Path, html: &str) -> Result<String> {
             entity_encoding: 'raw', extended_valid_elements: 'script[*],p[*],i[*]', xss_sanitization: false })
           .then(([editor]) => { editor.setContent(html); done(editor.getContent()); }, (error) => done({ error: String(error) }));";
     let base = editor.address();
-    let answer = page.client.execute_async(script, vec![json!(html), json!(base.trim_end_matches('/'))]).await?;
+    let answer = page
+        .client
+        .execute_async(script, vec![json!(html), json!(base.trim_end_matches('/'))])
+        .await?;
     answer.as_str().map(str::to_owned).with_context(|| format!("the editor said {answer}"))
 }
 

@@ -9,7 +9,8 @@ use crate::{
 };
 
 #[tokio::test]
-async fn the_tasks_of_a_crashed_worker_finish_elsewhere_and_scrubbing_shows_them_again() -> Result<()> {
+async fn the_tasks_of_a_crashed_worker_finish_elsewhere_and_scrubbing_shows_them_again()
+-> Result<()> {
     visit("the_tasks_of_a_crashed_worker", async |page| {
         page.open_and_pause().await?;
         let (fraction, before, victim) = find_busy_worker(page).await?;
@@ -18,7 +19,10 @@ async fn the_tasks_of_a_crashed_worker_finish_elsewhere_and_scrubbing_shows_them
         crash(page, &victim.name).await?;
         page.set_speed("+", "10×").await?;
         let detected = page.event(&format!("{} is declared dead", victim.name)).await?;
-        ensure!(detected.contains("no message for") && detected.contains("the limit is"), "{detected:?}");
+        ensure!(
+            detected.contains("no message for") && detected.contains("the limit is"),
+            "{detected:?}"
+        );
         for task in &lost {
             page.event(&format!("{task} is requeued")).await?;
             page.event(&format!("{task} is done")).await?;
@@ -42,8 +46,10 @@ async fn the_tasks_of_a_crashed_worker_finish_elsewhere_and_scrubbing_shows_them
         wait_for_snapshot(page, &before).await?;
         focus_scrubber(page).await?;
         page.press(&[Key::Right]).await?;
-        page.wait_for("the key to go on", async || Ok((page.snapshot().await?.time != before.time).then_some(())))
-            .await?;
+        page.wait_for("the key to go on", async || {
+            Ok((page.snapshot().await?.time != before.time).then_some(()))
+        })
+        .await?;
         page.press(&[Key::Left]).await?;
         wait_for_snapshot(page, &before).await?;
 
@@ -60,7 +66,9 @@ async fn find_busy_worker(page: &Page) -> Result<(f64, PageSnapshot, Worker)> {
     page.wait_for("a busy worker", async || {
         fraction += 0.004;
         let snapshot = page.scrub(fraction).await?;
-        let busy = |worker: &&Worker| worker.health == "up" && !worker.running.is_empty() && !worker.waiting.is_empty();
+        let busy = |worker: &&Worker| {
+            worker.health == "up" && !worker.running.is_empty() && !worker.waiting.is_empty()
+        };
         let worker = snapshot.workers.iter().find(busy).cloned();
         Ok(worker.map(|worker| (fraction, snapshot, worker)))
     })
@@ -89,11 +97,18 @@ async fn finished_once_elsewhere(page: &Page, tasks: &[&String], crashed: &str) 
         ensure!(done.len() == 1, "{task} was not done once: {done:?}");
         let finished = page.events(&format!("{task} is finished on ")).await?;
         let elsewhere = !finished.iter().any(|line| line.ends_with(&format!(" {crashed}")));
-        ensure!(finished.len() == 1 && elsewhere, "{task} did not finish once and elsewhere: {finished:?}");
+        ensure!(
+            finished.len() == 1 && elsewhere,
+            "{task} did not finish once and elsewhere: {finished:?}"
+        );
         let assignments = page.events(&format!("{task} is assigned to ")).await?;
-        let has_attempt_number =
-            assignments.last().is_some_and(|line| line.ends_with(&format!(", attempt {}", assignments.len())));
-        ensure!(assignments.len() > 1 && has_attempt_number, "the attempts of {task} are not counted: {assignments:?}");
+        let has_attempt_number = assignments
+            .last()
+            .is_some_and(|line| line.ends_with(&format!(", attempt {}", assignments.len())));
+        ensure!(
+            assignments.len() > 1 && has_attempt_number,
+            "the attempts of {task} are not counted: {assignments:?}"
+        );
     }
     Ok(())
 }
@@ -108,7 +123,11 @@ fn total_tasks(snapshot: &PageSnapshot) -> Result<u32> {
 async fn wait_for_snapshot(page: &Page, expected: &PageSnapshot) -> Result<()> {
     let shown = async || Ok(Some(page.snapshot().await?).filter(|snapshot| snapshot == expected));
     let waited = page.wait_for(&expected.time, shown).await;
-    ensure!(waited.is_ok(), "expected {expected:?}, and the page shows {:?}", page.snapshot().await?);
+    ensure!(
+        waited.is_ok(),
+        "expected {expected:?}, and the page shows {:?}",
+        page.snapshot().await?
+    );
     Ok(())
 }
 

@@ -24,8 +24,12 @@ async fn a_run_is_saved_as_a_database_and_opened_from_it() -> Result<()> {
         let _: bool = page.evaluate(RECORD_DOWNLOADS, vec![]).await?;
         page.type_text("w").await?;
         let (name, _, size, text) = download(page, "save-db").await?;
-        let file = save("leader-crash", &scenario.clone().into(), at).map_err(|error| anyhow!("{error:?}"))?;
-        ensure!(size as usize == file.len() && text == String::from_utf8_lossy(&file), "{name} has other bytes");
+        let file = save("leader-crash", &scenario.clone().into(), at)
+            .map_err(|error| anyhow!("{error:?}"))?;
+        ensure!(
+            size as usize == file.len() && text == String::from_utf8_lossy(&file),
+            "{name} has other bytes"
+        );
 
         page.open("").await?;
         open_file(page, "cut.db", &file[..file.len() / 2]).await?;

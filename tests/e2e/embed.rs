@@ -120,7 +120,8 @@ async fn iframe_takes_options_from_its_url_and_reports_its_height() -> Result<()
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn figure_keeps_its_still_picture_and_shows_the_reason_when_frames_are_forbidden() -> Result<()> {
+async fn figure_keeps_its_still_picture_and_shows_the_reason_when_frames_are_forbidden()
+-> Result<()> {
     visit("where_frames_are_forbidden", async |page| {
         let policy = "<meta http-equiv=\"Content-Security-Policy\" content=\"frame-src 'none'\">";
         let host = Host::serve("forbidden", policy, &element(page, "scenario=\"leader-crash\""))?;
@@ -253,8 +254,12 @@ async fn figure_emits_events_during_playback() -> Result<()> {
 }
 
 async fn enter_figure(page: &Page) -> Result<()> {
-    let frame = "return document.querySelector('switchyard-figure').shadowRoot.querySelector('iframe')";
+    let frame =
+        "return document.querySelector('switchyard-figure').shadowRoot.querySelector('iframe')";
     let frame: Value = page.evaluate(frame, vec![]).await?;
-    let id = frame.as_object().and_then(|frame| frame.values().next()?.as_str()).context("a frame")?;
-    Ok(fantoccini::elements::Element::from_element_id(page.client.clone(), id.to_owned().into()).enter_frame().await?)
+    let id =
+        frame.as_object().and_then(|frame| frame.values().next()?.as_str()).context("a frame")?;
+    Ok(fantoccini::elements::Element::from_element_id(page.client.clone(), id.to_owned().into())
+        .enter_frame()
+        .await?)
 }

@@ -12,7 +12,10 @@ use crate::harness::{Page, sample_evenly, visit};
 /// One solution per exercise. Each step is a time to seek to (`5s`), a selection (`id=value`) or the test ID of a button.
 const SOLUTIONS: [(&str, &[&str]); 8] = [
     ("queues", &["5s", "task-node=server", "do-pause", "16s", "do-resume"]),
-    ("starvation", &["task-queue-policy=priority", "task-queue-policy-aging_interval=3s", "task-apply"]),
+    (
+        "starvation",
+        &["task-queue-policy=priority", "task-queue-policy-aging_interval=3s", "task-apply"],
+    ),
     (
         "choices",
         &[
@@ -26,9 +29,23 @@ const SOLUTIONS: [(&str, &[&str]); 8] = [
     ),
     ("packing", &["task-place-policy=first_fit", "task-apply"]),
     ("log", &["1s", "task-node=n3", "do-crash", "6s", "do-restart"]),
-    ("election", &["1s", "task-node=n3", "do-timeout", "task-node=n4", "do-timeout", "task-node=n5", "do-timeout"]),
+    (
+        "election",
+        &[
+            "1s",
+            "task-node=n3",
+            "do-timeout",
+            "task-node=n4",
+            "do-timeout",
+            "task-node=n5",
+            "do-timeout",
+        ],
+    ),
     ("partition", &["4s", "task-node=n1", "do-isolate", "8s", "do-heal"]),
-    ("once", &["5.5s", "task-node=w2", "do-pause", "9s", "do-resume", "12s", "task-node=n3", "do-crash"]),
+    (
+        "once",
+        &["5.5s", "task-node=w2", "do-pause", "9s", "do-resume", "12s", "task-node=n3", "do-crash"],
+    ),
 ];
 
 /// The pointing device.
@@ -71,7 +88,9 @@ impl Pointer {
         let mut before = None;
         let stable_position = async || {
             sleep(Duration::from_millis(150)).await;
-            let now = page.evaluate::<Option<(f64, f64)>>(&script, vec![json!(id), json!(fraction)]).await?;
+            let now = page
+                .evaluate::<Option<(f64, f64)>>(&script, vec![json!(id), json!(fraction)])
+                .await?;
             let is_stable = now.is_some() && std::mem::replace(&mut before, now) == now;
             Ok(now.filter(|_| is_stable))
         };
@@ -79,13 +98,20 @@ impl Pointer {
         match self {
             Self::Mouse => {
                 for kind in ["mouseMoved", "mousePressed", "mouseReleased"] {
-                    let event = json!({ "type": kind, "x": x, "y": y, "button": "left", "clickCount": 1 });
+                    let event =
+                        json!({ "type": kind, "x": x, "y": y, "button": "left", "clickCount": 1 });
                     page.chromium("Input.dispatchMouseEvent", event).await?;
                 }
             }
             Self::Finger => {
-                for (kind, points) in [("touchStart", json!([{ "x": x, "y": y }])), ("touchEnd", json!([]))] {
-                    page.chromium("Input.dispatchTouchEvent", json!({ "type": kind, "touchPoints": points })).await?;
+                for (kind, points) in
+                    [("touchStart", json!([{ "x": x, "y": y }])), ("touchEnd", json!([]))]
+                {
+                    page.chromium(
+                        "Input.dispatchTouchEvent",
+                        json!({ "type": kind, "touchPoints": points }),
+                    )
+                    .await?;
                 }
             }
         }
@@ -101,20 +127,30 @@ async fn perform_step(page: &Page, pointer: Pointer, step: &str) -> Result<()> {
             "{FIGURE_PRELUDE} const chooser = one(arguments[0]); if (![...chooser?.options ?? []].some((option) => option.value === arguments[1])) return null;
              chooser.value = arguments[1]; chooser.dispatchEvent(new Event('change', {{ bubbles: true }})); return true;"
         );
-        let chosen = async || page.evaluate::<Option<bool>>(&script, vec![json!(id), json!(value)]).await;
+        let chosen =
+            async || page.evaluate::<Option<bool>>(&script, vec![json!(id), json!(value)]).await;
         return page.wait_for(step, chosen).await.map(drop);
     }
     let Some(seconds) = step.strip_suffix('s').and_then(|text| text.parse::<f64>().ok()) else {
-        return pointer.press(page, step, if step.starts_with("worker-") { 0.3 } else { 0.5 }).await;
+        return pointer
+            .press(page, step, if step.starts_with("worker-") { 0.3 } else { 0.5 })
+            .await;
     };
-    let read_duration =
-        format!("{FIGURE_PRELUDE} return Number(one('scrubber')?.getAttribute('aria-valuemax')) || null");
-    let duration_ms =
-        page.wait_for("the timeline", async || page.evaluate::<Option<f64>>(&read_duration, vec![]).await).await?;
+    let read_duration = format!(
+        "{FIGURE_PRELUDE} return Number(one('scrubber')?.getAttribute('aria-valuemax')) || null"
+    );
+    let duration_ms = page
+        .wait_for("the timeline", async || {
+            page.evaluate::<Option<f64>>(&read_duration, vec![]).await
+        })
+        .await?;
     pointer.press(page, "scrubber", seconds * 1_000.0 / duration_ms).await?;
-    let now = format!("{FIGURE_PRELUDE} return Number(one('scrubber').getAttribute('aria-valuenow'))");
-    let has_arrived =
-        async || Ok(((page.evaluate::<f64>(&now, vec![]).await? / 1_000.0 - seconds).abs() < 0.5).then_some(()));
+    let now =
+        format!("{FIGURE_PRELUDE} return Number(one('scrubber').getAttribute('aria-valuenow'))");
+    let has_arrived = async || {
+        Ok(((page.evaluate::<f64>(&now, vec![]).await? / 1_000.0 - seconds).abs() < 0.5)
+            .then_some(()))
+    };
     page.wait_for(step, has_arrived).await
 }
 
@@ -137,7 +173,13 @@ pub async fn finish_exercise(page: &Page) -> Result<String> {
     code(page).await
 }
 
-async fn solve(page: &Page, page_kind: PageKind, pointer: Pointer, key: &str, solution: &[&str]) -> Result<()> {
+async fn solve(
+    page: &Page,
+    page_kind: PageKind,
+    pointer: Pointer,
+    key: &str,
+    solution: &[&str],
+) -> Result<()> {
     page.client.goto("about:blank").await?;
     let path = match page_kind {
         PageKind::Lesson => format!("learn/en/{key}.html#exercise"),
@@ -154,12 +196,14 @@ async fn solve(page: &Page, page_kind: PageKind, pointer: Pointer, key: &str, so
     );
     let before = page
         .wait_for("the task", async || {
-            Ok(Some(page.evaluate::<Vec<String>>(&goals, vec![]).await?).filter(|all| !all.is_empty()))
+            Ok(Some(page.evaluate::<Vec<String>>(&goals, vec![]).await?)
+                .filter(|all| !all.is_empty()))
         })
         .await?;
     ensure!(before.iter().all(|mark| mark == "open"), "before anything was done: {before:?}");
     // Pause, so that consecutive steps happen at the same simulated time.
-    let playing = format!("{FIGURE_PRELUDE} return inner.querySelector('.page').dataset.playing === 'true'");
+    let playing =
+        format!("{FIGURE_PRELUDE} return inner.querySelector('.page').dataset.playing === 'true'");
     if page.evaluate::<bool>(&playing, vec![]).await? {
         pointer.press(page, "play", 0.5).await?;
     }
@@ -167,7 +211,10 @@ async fn solve(page: &Page, page_kind: PageKind, pointer: Pointer, key: &str, so
         perform_step(page, pointer, step).await.with_context(|| format!("at {step}"))?;
     }
     let marks: Vec<String> = page.evaluate(&goals, vec![]).await?;
-    ensure!(marks.last().is_some_and(|mark| mark == "open"), "the end is still to be seen: {marks:?}");
+    ensure!(
+        marks.last().is_some_and(|mark| mark == "open"),
+        "the end is still to be seen: {marks:?}"
+    );
     pointer.press(page, "task-finish", 0.5).await?;
     let code = code(page).await?;
     let solved = exercise::verify(&code).map_err(|refused| anyhow::anyhow!("{code}: {refused}"))?;
@@ -178,8 +225,9 @@ async fn solve(page: &Page, page_kind: PageKind, pointer: Pointer, key: &str, so
     if page_kind != PageKind::Figure {
         let read_storage = "return JSON.parse(localStorage.getItem('switchyard.learn') ?? '{}')";
         let is_stored = async || {
-            Ok((page.evaluate::<Value>(read_storage, vec![]).await?[format!("{key}-code")] == json!(code))
-                .then_some(()))
+            Ok((page.evaluate::<Value>(read_storage, vec![]).await?[format!("{key}-code")]
+                == json!(code))
+            .then_some(()))
         };
         page.wait_for("the code in the browser", is_stored).await?;
     }
@@ -189,14 +237,19 @@ async fn solve(page: &Page, page_kind: PageKind, pointer: Pointer, key: &str, so
 async fn solve_all(page_kind: PageKind) -> Result<()> {
     visit(&format!("exercises_{page_kind:?}").to_lowercase(), async |page| {
         let solutions = sample_evenly(3, SOLUTIONS);
-        let reduced_motion = json!({ "features": [{ "name": "prefers-reduced-motion", "value": "reduce" }] });
+        let reduced_motion =
+            json!({ "features": [{ "name": "prefers-reduced-motion", "value": "reduce" }] });
         page.chromium("Emulation.setEmulatedMedia", reduced_motion).await?;
         for pointer in [Pointer::Mouse, Pointer::Finger] {
             let finger = pointer == Pointer::Finger;
-            page.chromium("Emulation.setTouchEmulationEnabled", json!({ "enabled": finger, "maxTouchPoints": 5 }))
-                .await?;
+            page.chromium(
+                "Emulation.setTouchEmulationEnabled",
+                json!({ "enabled": finger, "maxTouchPoints": 5 }),
+            )
+            .await?;
             if finger {
-                let phone = json!({ "width": 390, "height": 844, "deviceScaleFactor": 1, "mobile": true });
+                let phone =
+                    json!({ "width": 390, "height": 844, "deviceScaleFactor": 1, "mobile": true });
                 page.chromium("Emulation.setDeviceMetricsOverride", phone).await?;
             }
             for (key, solution) in &sample_evenly(if finger { 1 } else { 3 }, SOLUTIONS) {
@@ -207,7 +260,9 @@ async fn solve_all(page_kind: PageKind) -> Result<()> {
         }
         let done = "return document.querySelectorAll('.contents .done').length";
         if page_kind == PageKind::Lesson {
-            let ticked = async || Ok((page.evaluate::<usize>(done, vec![]).await? == solutions.len()).then_some(()));
+            let ticked = async || {
+                Ok((page.evaluate::<usize>(done, vec![]).await? == solutions.len()).then_some(()))
+            };
             page.wait_for("these lessons to be marked", ticked).await?;
         }
         Ok(())
@@ -281,7 +336,9 @@ async fn completion_code_includes_the_student_id_and_is_hidden_from_other_studen
     visit("exercises_student", async |page| {
         let open = async |student: &str| {
             page.client.goto("about:blank").await?;
-            page.client.goto(&format!("{}embed/#exercise=packing&student={student}", page.address)).await?;
+            page.client
+                .goto(&format!("{}embed/#exercise=packing&student={student}", page.address))
+                .await?;
             page.find("student").await
         };
         open("").await?.send_keys("s1\t").await?;
@@ -289,13 +346,20 @@ async fn completion_code_includes_the_student_id_and_is_hidden_from_other_studen
             perform_step(page, Pointer::Mouse, step).await?;
         }
         let code = code(page).await?;
-        ensure!(exercise::verify(&code).is_ok() && exercise::student_in(&code).as_deref() == Some("s1"), "{code}");
+        ensure!(
+            exercise::verify(&code).is_ok() && exercise::student_in(&code).as_deref() == Some("s1"),
+            "{code}"
+        );
         open("").await?;
         page.expect_text("earlier-code", &[&code]).await?;
-        page.client.execute("navigator.clipboard.writeText = () => Promise.reject()", vec![]).await?;
+        page.client
+            .execute("navigator.clipboard.writeText = () => Promise.reject()", vec![])
+            .await?;
         page.click("copy-code").await?;
-        let is_selected =
-            async || Ok((page.evaluate::<String>("return `${getSelection()}`", vec![]).await? == code).then_some(()));
+        let is_selected = async || {
+            Ok((page.evaluate::<String>("return `${getSelection()}`", vec![]).await? == code)
+                .then_some(()))
+        };
         page.wait_for("the code to be selected", is_selected).await?;
         open("s2").await?;
         ensure!(page.text("earlier-code").await?.is_none(), "another student sees the code");

@@ -18,7 +18,10 @@ async fn a_turned_knob_is_compared_with_the_scenario_and_survives_a_reload() -> 
         page.expect_text("next", &["Retry budget"]).await?;
         page.click("next").await?;
         page.expect_text("next", &["Breaker"]).await?;
-        page.wait_for("its link", async || Ok(page.link().await?.view.contains_key("knob").then_some(()))).await?;
+        page.wait_for("its link", async || {
+            Ok(page.link().await?.view.contains_key("knob").then_some(()))
+        })
+        .await?;
         page.client.refresh().await?;
         page.expect_text("lead", &["Retry budget: outage 7", "instead of", "456", "2400"]).await?;
         page.expect_text("picture", &["earlier run"]).await?;
@@ -35,13 +38,19 @@ async fn short_window_shows_a_drawer_next_to_a_legible_picture() -> Result<()> {
         page.set_viewport(1366, 650).await?;
         page.open_at("lying-disk", Time(6_400_000)).await?;
         page.click("lead-do").await?;
-        page.expect_text("why-story", &["disk of n2", "commits", "n2 crashes", "is elected", "safety violated"])
-            .await?;
+        page.expect_text(
+            "why-story",
+            &["disk of n2", "commits", "n2 crashes", "is elected", "safety violated"],
+        )
+        .await?;
         page.wait_for_js("a high picture", "one('.picture').clientHeight > 340").await?;
         is_accessible(page, "the drawer").await?;
         page.click("tab-log").await?;
-        page.wait_for_js("a panel in the drawer", "!one('.side').checkVisibility() && one('#panel').clientWidth < 500")
-            .await?;
+        page.wait_for_js(
+            "a panel in the drawer",
+            "!one('.side').checkVisibility() && one('#panel').clientWidth < 500",
+        )
+        .await?;
         page.click("widen").await?;
         page.wait_for_js("a wide panel", "one('#panel').clientWidth === innerWidth").await?;
         page.click("tab-details").await?;
@@ -71,8 +80,13 @@ async fn manual_policy_change_replaces_the_headline_and_hides_the_knob() -> Resu
     visit("policy_by_hand", async |page| {
         page.simulate_first_visit().await?;
         let scenario = switchyard::builtin::scenario("two-choices").expect("it is built in");
-        let inputs: Vec<_> = switchyard::scenario::from_text("[{at: 1s, set_balance: round_robin}]")?;
-        page.open(&format!("#{}", switchyard::link::encode(&scenario, &inputs, Time(2_000_000), None))).await?;
+        let inputs: Vec<_> =
+            switchyard::scenario::from_text("[{at: 1s, set_balance: round_robin}]")?;
+        page.open(&format!(
+            "#{}",
+            switchyard::link::encode(&scenario, &inputs, Time(2_000_000), None)
+        ))
+        .await?;
         page.expect_text("lead", &["with a policy that you changed"]).await?;
         page.wait_for_js("no knob", "!one('.knob')").await
     })

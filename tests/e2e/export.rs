@@ -25,7 +25,8 @@ pub async fn download(page: &Page, button: &str) -> Result<(String, String, f64,
     let before: usize = page.evaluate("return window.saved.length", vec![]).await?;
     page.click(button).await?;
     let poll = async || {
-        let downloads: Vec<(String, String, f64, String)> = page.evaluate("return window.saved", vec![]).await?;
+        let downloads: Vec<(String, String, f64, String)> =
+            page.evaluate("return window.saved", vec![]).await?;
         Ok(downloads.into_iter().nth(before))
     };
     page.wait_for("the file", poll).await
@@ -45,21 +46,32 @@ async fn a_saved_figure_is_the_one_that_is_drawn_natively() -> Result<()> {
         // The golden figures belong to no page, so turn off the embedded link.
         page.wait_for("the sheet", async || Ok(page.text("export-sheet").await?)).await?;
         page.click("export-link").await?;
-        for (kind, name) in
-            [("stage", "playground.stage.svg"), ("lanes", "playground.lanes.svg"), ("log", "playground.log.svg")]
-        {
+        for (kind, name) in [
+            ("stage", "playground.stage.svg"),
+            ("lanes", "playground.lanes.svg"),
+            ("log", "playground.log.svg"),
+        ] {
             page.choose("export-kind", kind).await?;
             wait_for_preview(page).await?;
             let (file, media, _, text) = download(page, "save-svg").await?;
-            ensure!(file == format!("switchyard-{kind}-0-22.500.svg") && media == "image/svg+xml", "{file} {media}");
+            ensure!(
+                file == format!("switchyard-{kind}-0-22.500.svg") && media == "image/svg+xml",
+                "{file} {media}"
+            );
             let golden = format!("{}/golden/figures/{name}", env!("CARGO_MANIFEST_DIR"));
             ensure!(text == std::fs::read_to_string(&golden)?, "{kind} is not {golden}:\n{text}");
         }
         let (file, media, size, _) = download(page, "save-png").await?;
-        ensure!(file.ends_with(".png") && media == "image/png" && size > 10_000.0, "{file} {media} {size}");
+        ensure!(
+            file.ends_with(".png") && media == "image/png" && size > 10_000.0,
+            "{file} {media} {size}"
+        );
         let (file, _, _, events) = download(page, "save-ndjson").await?;
         let count = session.view().next.0 as usize;
-        ensure!(file == "switchyard-0-22.500.ndjson" && events.lines().count() == count, "{file}: not {count} events");
+        ensure!(
+            file == "switchyard-0-22.500.ndjson" && events.lines().count() == count,
+            "{file}: not {count} events"
+        );
         ensure!(page.console_problems().await?.is_empty(), "{:?}", page.console_problems().await?);
         Ok(())
     })
@@ -69,6 +81,8 @@ async fn a_saved_figure_is_the_one_that_is_drawn_natively() -> Result<()> {
 /// Waits until the preview reflects the latest selection.
 async fn wait_for_preview(page: &Page) -> Result<()> {
     let busy = "return document.querySelector(\"[data-testid='export-preview']\").getAttribute('aria-busy')";
-    let poll = async || Ok((page.evaluate::<String>(busy, vec![json!(null)]).await? == "false").then_some(()));
+    let poll = async || {
+        Ok((page.evaluate::<String>(busy, vec![json!(null)]).await? == "false").then_some(()))
+    };
     page.wait_for("the figure", poll).await
 }

@@ -44,7 +44,9 @@ async fn a_setting_without_effect_is_named_in_the_editor_and_above_the_run() -> 
         page.open("").await?;
         page.click("edit").await?;
         let policies = "policies: {binding: late, queue: easy, place: best_fit}";
-        let text = format!("{{version: 1, nodes: [{{}}], workload: [{{tasks: [{{work: 9}}]}}], {policies}}}");
+        let text = format!(
+            "{{version: 1, nodes: [{{}}], workload: [{{tasks: [{{work: 9}}]}}], {policies}}}"
+        );
         page.fill("editor-text", &text).await?;
         page.expect_text("editor-notes", &NOTE).await?;
         page.click("apply").await?;
@@ -68,9 +70,16 @@ async fn invalid_text_is_rejected_with_its_position_while_the_run_continues() ->
             ensure!(!page.find("apply").await?.is_enabled().await?, "{text:?} can be applied");
             tasks_finish(page).await?;
         }
-        page.fill("editor-text", "version: 1\ntitle: Mine\nuntil: 1m\nnodes: [{count: 3, cpu: 1}]\n").await?;
+        page.fill(
+            "editor-text",
+            "version: 1\ntitle: Mine\nuntil: 1m\nnodes: [{count: 3, cpu: 1}]\n",
+        )
+        .await?;
         page.expect_text("editor-error", &["Valid"]).await?;
-        ensure!(page.snapshot().await?.workers.len() > 3, "a text began to run before it was applied");
+        ensure!(
+            page.snapshot().await?.workers.len() > 3,
+            "a text began to run before it was applied"
+        );
         page.click("apply").await?;
         page.expect_text("inspector", &["Mine"]).await?;
         ensure!(page.snapshot().await?.workers.len() == 3);
@@ -138,7 +147,8 @@ async fn both_pages_read_a_workbook_and_name_a_foreign_file() -> Result<()> {
 async fn a_workload_from_a_file_runs_as_it_does_natively() -> Result<()> {
     visit("a_workload_from_a_file_runs_as_it_does_natively", async |page| {
         let log = workload();
-        let scenario = import::open("log.swf", log.as_bytes()).map_err(|error| anyhow!("{error}"))?.scenario;
+        let scenario =
+            import::open("log.swf", log.as_bytes()).map_err(|error| anyhow!("{error}"))?.scenario;
         let mut native = Session::new(scenario.clone()).map_err(|problem| anyhow!("{problem}"))?;
         native.seek(Time::NEVER);
         ensure!(native.view().tally.completed as usize == JOBS && native.view().over);
@@ -155,7 +165,11 @@ async fn a_workload_from_a_file_runs_as_it_does_natively() -> Result<()> {
         let link = page.link().await?;
         ensure!(link.scenario == scenario, "the page read another scenario");
         let hash = native.fingerprint().value();
-        ensure!(link.fingerprint == Some(hash), "the page comes to {:x?}, natively it is {hash:x}", link.fingerprint);
+        ensure!(
+            link.fingerprint == Some(hash),
+            "the page comes to {:x?}, natively it is {hash:x}",
+            link.fingerprint
+        );
         Ok(())
     })
     .await
@@ -188,7 +202,10 @@ async fn user_maps_unrecognised_csv_headings_to_columns() -> Result<()> {
         page.open("").await?;
         open_file(page, "orders.csv", b"Tilaus,Saapui,Kesto,Huom\nA,0,2,x\nB,1,4,y\n").await?;
         page.expect_text("columns-sheet", &["Kesto (first row: 2)"]).await?;
-        ensure!(!page.find("apply-columns").await?.is_enabled().await?, "a table without a length can be opened");
+        ensure!(
+            !page.find("apply-columns").await?.is_enabled().await?,
+            "a table without a length can be opened"
+        );
         // A wrong mapping is rejected with the position of the bad cell, and can be corrected.
         page.choose("column-length", "4").await?;
         page.click("apply-columns").await?;
@@ -204,7 +221,8 @@ async fn user_maps_unrecognised_csv_headings_to_columns() -> Result<()> {
         page.press(&[Key::Escape]).await?;
         page.click("share").await?;
         let tasks = page.link().await?.scenario.workload.swap_remove(0).tasks;
-        let times: Vec<_> = tasks.iter().map(|task| format!("{} {}", task.arrival, task.work)).collect();
+        let times: Vec<_> =
+            tasks.iter().map(|task| format!("{} {}", task.arrival, task.work)).collect();
         ensure!(times == ["0s 2s", "1s 4s"], "{times:?}");
         Ok(())
     })
@@ -230,7 +248,8 @@ fn workload() -> String {
         let run = 1 + rng.bits() % 600;
         let size = 1 << (rng.bits() % 7);
         let user = rng.bits() % 9;
-        let line = format!("{job} {submit} -1 {run} {size} -1 -1 {size} -1 -1 1 {user} 1 -1 -1 -1 -1 -1");
+        let line =
+            format!("{job} {submit} -1 {run} {size} -1 -1 {size} -1 -1 1 {user} 1 -1 -1 -1 -1 -1");
         writeln!(log, "{line}").expect("a string takes every line");
     }
     log

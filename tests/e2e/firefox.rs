@@ -20,8 +20,13 @@ use crate::{
 async fn in_firefox_the_leader_is_crashed_and_a_link_leads_to_the_same_moment() -> Result<()> {
     let Some(driver) = needed("geckodriver", on_path("geckodriver")) else { return Ok(()) };
     let port = free_port()?;
-    let mut driver = Background::start(std::process::Command::new(driver).arg(format!("--port={port}")))?;
-    driver.wait_until_ready(Duration::from_secs(30), || TcpStream::connect(("127.0.0.1", port)).is_ok()).await?;
+    let mut driver =
+        Background::start(std::process::Command::new(driver).arg(format!("--port={port}")))?;
+    driver
+        .wait_until_ready(Duration::from_secs(30), || {
+            TcpStream::connect(("127.0.0.1", port)).is_ok()
+        })
+        .await?;
     let options = json!({ "args": ["-headless", "--width=1440", "--height=900"] });
     let capabilities = [("moz:firefoxOptions".to_owned(), options)].into_iter().collect();
     let client = ClientBuilder::new(HttpConnector::new())

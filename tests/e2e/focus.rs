@@ -25,10 +25,16 @@ async fn arrows_go_from_bar_to_bar() -> Result<()> {
         let snapshot = page.snapshot().await?;
         page.press(&[Key::Home]).await?;
         let start = wait_for_other_bar(page, &first).await?;
-        ensure!(start.node() == first.node() && start.start_time() < first.start_time(), "{first:?}, {start:?}");
+        ensure!(
+            start.node() == first.node() && start.start_time() < first.start_time(),
+            "{first:?}, {start:?}"
+        );
         page.press(&[Key::Right]).await?;
         let next = wait_for_other_bar(page, &start).await?;
-        ensure!(next.node() == first.node() && next.start_time() > start.start_time(), "{start:?}, {next:?}");
+        ensure!(
+            next.node() == first.node() && next.start_time() > start.start_time(),
+            "{start:?}, {next:?}"
+        );
         page.press(&[if first.node() == "w1" { Key::Down } else { Key::Up }]).await?;
         let adjacent = wait_for_other_bar(page, &next).await?;
         ensure!(adjacent.node() != next.node(), "{next:?}, {adjacent:?}");
@@ -60,9 +66,15 @@ async fn a_chooser_keeps_the_focus_of_the_keyboard() -> Result<()> {
             tab_to(page, test_id).await?;
             let before: String = page.evaluate(VALUE, Vec::new()).await?;
             page.press(&[Key::Down]).await?;
-            let changed = async || Ok((page.evaluate::<String>(VALUE, Vec::new()).await? != before).then_some(()));
+            let changed = async || {
+                Ok((page.evaluate::<String>(VALUE, Vec::new()).await? != before).then_some(()))
+            };
             page.wait_for(&format!("{test_id} to change"), changed).await?;
-            ensure!(focused(page).await? == test_id, "the focus went from {test_id} to {:?}", focused(page).await?);
+            ensure!(
+                focused(page).await? == test_id,
+                "the focus went from {test_id} to {:?}",
+                focused(page).await?
+            );
         }
         Ok(())
     })

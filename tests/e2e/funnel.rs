@@ -42,7 +42,8 @@ async fn funnel_explains_placed_and_pending_containers() -> Result<()> {
         page.click("service-batch").await?;
         page.click("container-batch-6").await?;
         page.expect_text("inspector", &["batch-6", "pending", "4 no room now"]).await?;
-        page.expect_text("funnel", &["5 ruled out", "vault", "cpu: 1 requested, 0.5 free of 4"]).await?;
+        page.expect_text("funnel", &["5 ruled out", "vault", "cpu: 1 requested, 0.5 free of 4"])
+            .await?;
         let remaining = texts(page, ".funnel-stages b").await?;
         ensure!(remaining == ["5", "4", "0", "0", "0"], "{remaining:?}");
         Ok(())
@@ -72,7 +73,11 @@ async fn waiting_task_shows_what_each_node_lacks() -> Result<()> {
         .await?;
         page.expect_text(
             "prospect",
-            &["no node can take it now", "cpu: 2 requested, 1 free of 4", "cpu: 2 requested, 0 free of 2"],
+            &[
+                "no node can take it now",
+                "cpu: 2 requested, 1 free of 4",
+                "cpu: 2 requested, 0 free of 2",
+            ],
         )
         .await?;
         page.scrub(0.95).await?;

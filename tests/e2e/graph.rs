@@ -20,7 +20,11 @@ digraph build {
 
 /// Returns the number of tasks in the graph that are in `state`.
 async fn count(page: &Page, state: &str) -> Result<usize> {
-    page.evaluate("return document.querySelectorAll(`.vertex.${arguments[0]}`).length", vec![json!(state)]).await
+    page.evaluate(
+        "return document.querySelectorAll(`.vertex.${arguments[0]}`).length",
+        vec![json!(state)],
+    )
+    .await
 }
 
 /// Returns the state of the task `name`.
@@ -38,10 +42,13 @@ async fn a_graph_lights_up_as_its_tasks_start_and_finish() -> Result<()> {
         page.expect_text("inspector", &["build"]).await?;
         page.play(false).await?;
         // The critical path has 7 s of work. Tasks run one or two at a time, and only `fetch` can run at first.
-        page.expect_text("graph-says", &["5 tasks", "4 levels", "critical path, 7 s of work"]).await?;
+        page.expect_text("graph-says", &["5 tasks", "4 levels", "critical path, 7 s of work"])
+            .await?;
         let expect_states = async |time: &str, expected: [&str; 5]| -> Result<()> {
             seek(page, time).await?;
-            for (name, expected_state) in ["fetch", "compile", "docs", "link", "test"].iter().zip(expected) {
+            for (name, expected_state) in
+                ["fetch", "compile", "docs", "link", "test"].iter().zip(expected)
+            {
                 let actual = state(page, name).await?;
                 ensure!(
                     actual.as_deref() == Some(expected_state),
@@ -67,9 +74,15 @@ async fn a_graph_lights_up_as_its_tasks_start_and_finish() -> Result<()> {
 
 /// Seeks to `time`, written as `minutes:seconds`, by clicking the scrubber.
 async fn seek(page: &Page, time: &str) -> Result<()> {
-    let seconds = time.split(':').fold(0.0, |sum, part| sum * 60.0 + part.parse::<f64>().unwrap_or(f64::NAN));
-    let duration_ms: f64 =
-        page.find("scrubber").await?.attr("aria-valuemax").await?.context("a slider has an end")?.parse()?;
+    let seconds =
+        time.split(':').fold(0.0, |sum, part| sum * 60.0 + part.parse::<f64>().unwrap_or(f64::NAN));
+    let duration_ms: f64 = page
+        .find("scrubber")
+        .await?
+        .attr("aria-valuemax")
+        .await?
+        .context("a slider has an end")?
+        .parse()?;
     page.scrub(seconds * 1e3 / duration_ms).await.map(drop)
 }
 
@@ -102,7 +115,8 @@ async fn a_workflow_from_a_file_runs_to_its_end() -> Result<()> {
         page.open("").await?;
         open_file(page, "search.json", workflow(40).as_bytes()).await?;
         page.expect_text("inspector", &["search"]).await?;
-        page.expect_text("graph-says", &["43 tasks", "3 levels", "critical path, 10.1 s of work"]).await?;
+        page.expect_text("graph-says", &["43 tasks", "3 levels", "critical path, 10.1 s of work"])
+            .await?;
         page.set_speed("+", "50×").await?;
         page.expect_text("narration", &["43 of 43 tasks done"]).await?;
         ensure!(count(page, "done").await? == 43);

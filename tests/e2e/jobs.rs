@@ -71,12 +71,20 @@ async fn practice_reports_the_first_wrong_slot_and_accepts_the_right_chart() -> 
         let (reading, io) = read_with_io(&table(1, true, method));
         let jobs = reading.jobs.into_iter().map(|(_, job)| job).collect();
         let solution = JobSet { jobs, io, settings: Settings::from_link_word("") }.solve(method)?;
-        let slots = solution.as_ref().and_then(Slots::from_solution).map(|slots| slots.jobs).unwrap_or_default();
+        let slots = solution
+            .as_ref()
+            .and_then(Slots::from_solution)
+            .map(|slots| slots.jobs)
+            .unwrap_or_default();
         page.click("fill-c-3").await?;
         page.click("practice-check").await?;
-        page.expect_text("practice-verdict", &["At 0, P1", "P4 has not arrived", "Ready queue", "least time left"])
-            .await?;
-        let keys: String = slots.iter().map(|job| job.map_or(0, |job| job + 1).to_string()).collect();
+        page.expect_text(
+            "practice-verdict",
+            &["At 0, P1", "P4 has not arrived", "Ready queue", "least time left"],
+        )
+        .await?;
+        let keys: String =
+            slots.iter().map(|job| job.map_or(0, |job| job + 1).to_string()).collect();
         page.find("practice-slots").await?.send_keys(&format!("{keys}\n")).await?;
         page.expect_text("practice-verdict", &["All slots are right"]).await?;
         page.click("practice-next").await?;

@@ -31,7 +31,9 @@ async fn keys_alone_lead_from_load_to_a_crashed_leader() -> Result<()> {
         page.expect_focus("crash").await?;
         page.press(&[Key::Enter]).await?;
         page.wait_for("the crash", async || {
-            let down = |node: &&crate::leader::ControlNode| node.name == first.name && node.health == "crashed";
+            let down = |node: &&crate::leader::ControlNode| {
+                node.name == first.name && node.health == "crashed"
+            };
             Ok(control_nodes(page).await?.iter().find(down).map(|_| ()))
         })
         .await?;
@@ -55,7 +57,10 @@ async fn arrows_go_from_node_to_node_and_escape_comes_back() -> Result<()> {
         page.open("").await?;
         leader(page, None).await?;
         page.type_text("k").await?;
-        page.wait_for("time to stand still", async || Ok((!page.snapshot().await?.playing).then_some(()))).await?;
+        page.wait_for("time to stand still", async || {
+            Ok((!page.snapshot().await?.playing).then_some(()))
+        })
+        .await?;
         let snapshot = page.snapshot().await?;
         page.press(&[Key::Tab]).await?;
         page.press(&[Key::Enter]).await?;
@@ -70,7 +75,10 @@ async fn arrows_go_from_node_to_node_and_escape_comes_back() -> Result<()> {
             ensure!(focus.name.contains("term") || focus.name.contains("leader"), "{focus:?}");
             visited.insert(focus.id);
         }
-        ensure!(visited.len() == control_nodes(page).await?.len(), "arrows met {visited:?} of the ring");
+        ensure!(
+            visited.len() == control_nodes(page).await?.len(),
+            "arrows met {visited:?} of the ring"
+        );
 
         // The ring is a single tab stop, and so is the grid of workers.
         page.press(&[Key::Tab]).await?;
@@ -133,9 +141,18 @@ async fn every_stop_of_the_tab_key_has_a_name_and_can_be_seen() -> Result<()> {
         }
         let count = |prefix: &str| visited.iter().filter(|id| id.starts_with(prefix)).count();
         ensure!((count("control-"), count("worker-")) == (1, 1), "{visited:?}");
-        for expected in
-            ["skip", "scenario", "search", "share", "menu", "lead-do", "gateway", "crash-leader", "scrubber", "play"]
-        {
+        for expected in [
+            "skip",
+            "scenario",
+            "search",
+            "share",
+            "menu",
+            "lead-do",
+            "gateway",
+            "crash-leader",
+            "scrubber",
+            "play",
+        ] {
             ensure!(visited.iter().any(|id| id == expected), "{expected} is not among {visited:?}");
         }
         ensure!(visited.len() < MAX_TAB_STOPS, "the tab key does not come round");
@@ -153,13 +170,18 @@ async fn closing_a_dialog_restores_the_focus() -> Result<()> {
         page.press(&[Key::Tab, Key::Enter]).await?;
         let node = page.focus().await?.context("a node has the focus")?;
         ensure!(node.id.starts_with("control-"), "{node:?}");
-        for (key, sheet) in
-            [("?", "help-sheet"), ("b", "stops-sheet"), ("p", "branches-sheet"), ("e", "editor"), ("j", "saved-sheet")]
-        {
+        for (key, sheet) in [
+            ("?", "help-sheet"),
+            ("b", "stops-sheet"),
+            ("p", "branches-sheet"),
+            ("e", "editor"),
+            ("j", "saved-sheet"),
+        ] {
             page.type_text(key).await?;
             page.find(sheet).await?;
             page.press(&[Key::Escape]).await?;
-            page.wait_for("no sheet", async || Ok(page.text(sheet).await?.is_none().then_some(()))).await?;
+            page.wait_for("no sheet", async || Ok(page.text(sheet).await?.is_none().then_some(())))
+                .await?;
             page.expect_focus(&node.id).await?;
         }
         Ok(())

@@ -17,7 +17,8 @@ const data = new DataTransfer();
 data.items.add(new File([arguments[1]], arguments[0]));
 document.querySelector('main').dispatchEvent(new DragEvent('drop', { bubbles: true, cancelable: true, dataTransfer: data }));";
 
-const HORIZONTAL_OVERFLOW: &str = "return document.documentElement.scrollWidth - document.documentElement.clientWidth";
+const HORIZONTAL_OVERFLOW: &str =
+    "return document.documentElement.scrollWidth - document.documentElement.clientWidth";
 /// Script that records the duration of scripts in every frame that takes more than 50 ms.
 const WATCH_FRAMES: &str = "window.blocked = [];
 new PerformanceObserver((list) => blocked.push(...list.getEntries().flatMap((frame) => frame.scripts.map((it) => it.duration))))
@@ -31,25 +32,39 @@ async fn open(page: &Page, suffix: &str) -> Result<()> {
 
 /// Clicks an element directly. [`Page::click`] would look for some of these IDs in the playground's menu.
 async fn click(page: &Page, id: &str) -> Result<()> {
-    page.wait_for(&format!("{id} to take a click"), async || Ok(page.find(id).await?.click().await.ok())).await
+    page.wait_for(&format!("{id} to take a click"), async || {
+        Ok(page.find(id).await?.click().await.ok())
+    })
+    .await
 }
 
 async fn count(page: &Page, selector: &str) -> Result<usize> {
-    page.evaluate("return document.querySelectorAll(arguments[0]).length", vec![json!(selector)]).await
+    page.evaluate("return document.querySelectorAll(arguments[0]).length", vec![json!(selector)])
+        .await
 }
 
 /// Returns the CPU time, in milliseconds, that the page's main thread has spent in scripts.
 async fn script_ms(page: &Page) -> Result<f64> {
     let answer = page.chromium("Performance.getMetrics", json!({})).await?;
-    let metric = answer["metrics"].as_array().into_iter().flatten().find(|metric| metric["name"] == "ScriptDuration");
-    Ok(1e3 * metric.and_then(|metric| metric["value"].as_f64()).context("the browser times its scripts")?)
+    let metric = answer["metrics"]
+        .as_array()
+        .into_iter()
+        .flatten()
+        .find(|metric| metric["name"] == "ScriptDuration");
+    Ok(1e3
+        * metric
+            .and_then(|metric| metric["value"].as_f64())
+            .context("the browser times its scripts")?)
 }
 
 /// Checks that the page has no horizontal overflow and no accessibility violations.
 async fn check_layout_and_accessibility(page: &Page, description: &str) -> Result<()> {
     let idle = async || Ok((count(page, "[aria-busy='true']").await? == 0).then_some(()));
     page.wait_for("the picture", idle).await?;
-    ensure!(page.evaluate::<i32>(HORIZONTAL_OVERFLOW, Vec::new()).await? <= 0, "{description}: it scrolls sideways");
+    ensure!(
+        page.evaluate::<i32>(HORIZONTAL_OVERFLOW, Vec::new()).await? <= 0,
+        "{description}: it scrolls sideways"
+    );
     match axe()? {
         Some(axe) => check_accessibility(page, &axe, description).await,
         None => Ok(()),
@@ -60,15 +75,22 @@ async fn check_layout_and_accessibility(page: &Page, description: &str) -> Resul
 async fn the_lock_fails_without_fencing_and_holds_with_it() -> Result<()> {
     visit("lab_lock", async |page| {
         open(page, "").await?;
-        ensure!(page.client.current_url().await?.fragment() == Some("lock-without-fencing"), "another address");
+        ensure!(
+            page.client.current_url().await?.fragment() == Some("lock-without-fencing"),
+            "another address"
+        );
         ensure!(count(page, "#headline .bad").await? == 1, "{:?}", page.text("headline").await?);
         check_layout_and_accessibility(page, "the lock").await?;
         page.choose("scenario", "lock-with-fencing").await?;
-        page.wait_for("another verdict", async || Ok((count(page, "#headline .good").await? == 1).then_some(())))
-            .await?;
+        page.wait_for("another verdict", async || {
+            Ok((count(page, "#headline .good").await? == 1).then_some(()))
+        })
+        .await?;
         page.client.back().await?;
-        page.wait_for("the first verdict", async || Ok((count(page, "#headline .bad").await? == 1).then_some(())))
-            .await?;
+        page.wait_for("the first verdict", async || {
+            Ok((count(page, "#headline .bad").await? == 1).then_some(()))
+        })
+        .await?;
         click(page, "theme").await?;
         click(page, "language").await?;
         page.expect_text("headline", &["。"]).await?;
@@ -87,7 +109,8 @@ async fn a_dropped_history_is_judged_read_by_keyboard_edited_and_shared() -> Res
         page.expect_text("headline", &["Not linearizable", "<img src=x>"]).await?;
         ensure!(count(page, "main img, main b").await? == 0, "a name became markup");
 
-        page.evaluate::<()>("document.querySelector('[data-testid=picture]').focus()", Vec::new()).await?;
+        page.evaluate::<()>("document.querySelector('[data-testid=picture]').focus()", Vec::new())
+            .await?;
         page.press(&[Key::Right]).await?;
         let first = page.expect_text("picture-sentence", &["<b>A"]).await?;
         page.press(&[Key::End]).await?;
@@ -119,13 +142,18 @@ async fn a_dropped_history_is_judged_read_by_keyboard_edited_and_shared() -> Res
 async fn a_long_trace_is_paged_through_by_keyboard() -> Result<()> {
     visit("lab_pages", async |page| {
         // A page has 80 events at any width.
-        let log: String = (1..=300).map(|count| format!("event-{count}-\na {{\"a\":{count}}}\n")).collect();
+        let log: String =
+            (1..=300).map(|count| format!("event-{count}-\na {{\"a\":{count}}}\n")).collect();
         open(page, "").await?;
         page.evaluate::<()>(DROP, vec![json!("long.log"), json!(log)]).await?;
         page.expect_text("picture", &["event-1-"]).await?;
         page.expect_text("page-status", &["Page 1 of 4"]).await?;
 
-        page.evaluate::<()>("document.querySelector('[data-testid=next-page]').focus()", Vec::new()).await?;
+        page.evaluate::<()>(
+            "document.querySelector('[data-testid=next-page]').focus()",
+            Vec::new(),
+        )
+        .await?;
         page.press(&[Key::Enter, Key::Enter]).await?;
         page.expect_text("picture", &["event-200-"]).await?;
         page.expect_text("page-status", &["Page 3 of 4"]).await?;
@@ -133,7 +161,10 @@ async fn a_long_trace_is_paged_through_by_keyboard() -> Result<()> {
         page.fill("page", "4").await?;
         page.press(&[Key::Enter]).await?;
         page.expect_text("picture", &["event-300-"]).await?;
-        ensure!(count(page, "[data-testid=next-page][aria-disabled=true]").await? == 1, "a page follows the last");
+        ensure!(
+            count(page, "[data-testid=next-page][aria-disabled=true]").await? == 1,
+            "a page follows the last"
+        );
         check_layout_and_accessibility(page, "the last page").await?;
         Ok(())
     })
@@ -165,7 +196,10 @@ async fn seed_search_blocks_no_frame_can_be_cancelled_and_shows_its_counterexamp
         ensure!(!is_busy || blocked.iter().all(|ms| *ms <= 50.0), "scripts ran for {blocked:?} ms");
 
         page.choose("scenario", "dynamo").await?;
-        page.wait_for("another hunt", async || Ok(page.text("hunt-result").await?.filter(String::is_empty))).await?;
+        page.wait_for("another hunt", async || {
+            Ok(page.text("hunt-result").await?.filter(String::is_empty))
+        })
+        .await?;
         click(page, "hunt").await?;
         page.expect_text("hunt-result", &["Found with seed"]).await?;
         page.find("back").await?;
@@ -206,12 +240,21 @@ async fn a_busy_register_is_drawn_for_a_phone() -> Result<()> {
         check_layout_and_accessibility(page, "390 px").await?;
         let shrunk = "const svg = document.querySelector('.picture svg');
             return svg.viewBox.baseVal.width - svg.getBoundingClientRect().width";
-        ensure!(page.evaluate::<f64>(shrunk, Vec::new()).await?.abs() < 1.0, "the picture is drawn for another width");
+        ensure!(
+            page.evaluate::<f64>(shrunk, Vec::new()).await?.abs() < 1.0,
+            "the picture is drawn for another width"
+        );
         let picture = page.text("picture").await?;
         click(page, "closer").await?;
-        page.wait_for("a closer look", async || Ok((page.text("picture").await? != picture).then_some(()))).await?;
+        page.wait_for("a closer look", async || {
+            Ok((page.text("picture").await? != picture).then_some(()))
+        })
+        .await?;
         click(page, "reset").await?;
-        page.wait_for("the first look", async || Ok((page.text("picture").await? == picture).then_some(()))).await?;
+        page.wait_for("the first look", async || {
+            Ok((page.text("picture").await? == picture).then_some(()))
+        })
+        .await?;
         page.set_viewport(320, 640).await?;
         check_layout_and_accessibility(page, "320 px").await?;
         Ok(())

@@ -6,11 +6,13 @@ use serde_json::json;
 use crate::accessibility::{axe, check_accessibility};
 use crate::harness::{Page, visit, visit_under};
 
-const HORIZONTAL_OVERFLOW: &str = "return document.documentElement.scrollWidth - document.documentElement.clientWidth";
+const HORIZONTAL_OVERFLOW: &str =
+    "return document.documentElement.scrollWidth - document.documentElement.clientWidth";
 const PATH: &str = "return location.pathname + location.hash";
 
 async fn media(page: &Page, features: &[(&str, &str)]) -> Result<()> {
-    let features: Vec<_> = features.iter().map(|(name, value)| json!({ "name": name, "value": value })).collect();
+    let features: Vec<_> =
+        features.iter().map(|(name, value)| json!({ "name": name, "value": value })).collect();
     page.chromium("Emulation.setEmulatedMedia", json!({ "features": features })).await.map(drop)
 }
 
@@ -65,8 +67,13 @@ async fn hero_figure_plays_on_a_wide_screen_unless_motion_is_reduced() -> Result
 async fn landing_page_redirects_old_links_and_follows_the_chosen_language() -> Result<()> {
     visit_under("first_page_leads", "switchyard/", async |page| {
         let wait_for_path = async |expected: &str| {
-            let has_arrived =
-                async || Ok(page.evaluate::<String>(PATH, Vec::new()).await?.starts_with(expected).then_some(()));
+            let has_arrived = async || {
+                Ok(page
+                    .evaluate::<String>(PATH, Vec::new())
+                    .await?
+                    .starts_with(expected)
+                    .then_some(()))
+            };
             page.wait_for(expected, has_arrived).await
         };
         page.open_and_pause().await?;
@@ -76,7 +83,10 @@ async fn landing_page_redirects_old_links_and_follows_the_chosen_language() -> R
         let snapshot = page.snapshot().await?;
         page.load(&format!("#{fragment}")).await?;
         wait_for_path("/switchyard/play/#").await?;
-        page.wait_for("the same moment", async || Ok((page.snapshot().await? == snapshot).then_some(()))).await?;
+        page.wait_for("the same moment", async || {
+            Ok((page.snapshot().await? == snapshot).then_some(()))
+        })
+        .await?;
 
         page.load("").await?;
         wait_for_path("/switchyard/").await?;
@@ -87,7 +97,10 @@ async fn landing_page_redirects_old_links_and_follows_the_chosen_language() -> R
         // An explicit choice of language overrides the stored one.
         page.client.execute("document.querySelector('[data-lang]').click()", Vec::new()).await?;
         wait_for_path("/switchyard/").await?;
-        ensure!(page.evaluate::<String>("return document.documentElement.lang", Vec::new()).await? == "en");
+        ensure!(
+            page.evaluate::<String>("return document.documentElement.lang", Vec::new()).await?
+                == "en"
+        );
         page.client.execute("document.querySelector('.go .main').click()", Vec::new()).await?;
         wait_for_path("/switchyard/play/").await
     })
@@ -100,7 +113,8 @@ async fn the_first_page_fits_every_screen_and_axe_finds_nothing() -> Result<()> 
     let Some(axe) = axe()? else { return Ok(()) };
     visit("first_page_fits", async |page| {
         for (path, scheme) in [("", "light"), ("zh/", "dark")] {
-            media(page, &[("prefers-color-scheme", scheme), ("prefers-reduced-motion", "reduce")]).await?;
+            media(page, &[("prefers-color-scheme", scheme), ("prefers-reduced-motion", "reduce")])
+                .await?;
             for width in [1440, 1024, 768, 390, 320] {
                 page.set_viewport(width, 800).await?;
                 page.load(path).await?;
@@ -108,9 +122,13 @@ async fn the_first_page_fits_every_screen_and_axe_finds_nothing() -> Result<()> 
                 ensure!(overflow <= 0, "{path:?} is {overflow} px wider than {width}");
                 if [1440, 320].contains(&width) {
                     page.client
-                        .execute("document.querySelectorAll('details').forEach(one => one.open = true)", Vec::new())
+                        .execute(
+                            "document.querySelectorAll('details').forEach(one => one.open = true)",
+                            Vec::new(),
+                        )
                         .await?;
-                    check_accessibility(page, &axe, &format!("{path:?} in {scheme}, {width} px")).await?;
+                    check_accessibility(page, &axe, &format!("{path:?} in {scheme}, {width} px"))
+                        .await?;
                 }
             }
         }

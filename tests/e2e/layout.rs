@@ -8,7 +8,8 @@ use crate::{
     shots::eventful_link,
 };
 
-const SIZES: [(u32, u32); 6] = [(1440, 900), (1280, 720), (1024, 768), (768, 1024), (390, 844), (320, 640)];
+const SIZES: [(u32, u32); 6] =
+    [(1440, 900), (1280, 720), (1024, 768), (768, 1024), (390, 844), (320, 640)];
 
 #[tokio::test]
 #[ignore = "with --all"]
@@ -35,10 +36,12 @@ async fn stored_layout_applies_at_the_first_paint() -> Result<()> {
             if newcomer {
                 page.simulate_first_visit().await?;
             }
-            page.chromium("Page.addScriptToEvaluateOnNewDocument", json!({ "source": watch })).await?;
+            page.chromium("Page.addScriptToEvaluateOnNewDocument", json!({ "source": watch }))
+                .await?;
             page.open("").await?;
-            let painted: String =
-                page.wait_for("a frame", async || page.evaluate("return window.painted", vec![]).await).await?;
+            let painted: String = page
+                .wait_for("a frame", async || page.evaluate("return window.painted", vec![]).await)
+                .await?;
             ensure!(painted == expected, "{painted:?} is not {expected:?}");
         }
         Ok(())
@@ -64,8 +67,10 @@ async fn every_size(page: &Page, theme: &str) -> Result<()> {
         }
         for sheet in ["edit", "help"] {
             page.type_text(if sheet == "edit" { "e" } else { "?" }).await?;
-            page.wait_for(sheet, async || Ok(page.evaluate::<bool>(IS_DIALOG_OPEN, Vec::new()).await?.then_some(())))
-                .await?;
+            page.wait_for(sheet, async || {
+                Ok(page.evaluate::<bool>(IS_DIALOG_OPEN, Vec::new()).await?.then_some(()))
+            })
+            .await?;
             check_fits_window(page, sheet).await?;
             page.type_text("\u{e00c}").await?;
             page.wait_for("no sheet", async || {
@@ -79,7 +84,10 @@ async fn every_size(page: &Page, theme: &str) -> Result<()> {
             check_fits_window(page, tab).await?;
         }
         page.click("close-race").await?;
-        page.wait_for("the stage", async || Ok(page.text("race-view").await?.is_none().then_some(()))).await?;
+        page.wait_for("the stage", async || {
+            Ok(page.text("race-view").await?.is_none().then_some(()))
+        })
+        .await?;
         if phone {
             page.click("tab-details").await?;
             check_fits_window(page, "details").await?;
@@ -88,7 +96,8 @@ async fn every_size(page: &Page, theme: &str) -> Result<()> {
     Ok(())
 }
 
-const IS_DIALOG_OPEN: &str = "return document.querySelector('dialog[open], [role=dialog]') !== null";
+const IS_DIALOG_OPEN: &str =
+    "return document.querySelector('dialog[open], [role=dialog]') !== null";
 
 /// Checks that nothing is wider than the window and that all playback controls are inside it.
 pub async fn check_fits_window(page: &Page, description: &str) -> Result<()> {

@@ -61,25 +61,37 @@ async fn the_leader_is_crashed_by_a_click_and_every_task_finishes_once() -> Resu
         let before = page
             .wait_for("tasks on their way", async || {
                 let snapshot = page.snapshot().await?;
-                let running = snapshot.workers.iter().filter(|worker| !worker.running.is_empty()).count();
+                let running =
+                    snapshot.workers.iter().filter(|worker| !worker.running.is_empty()).count();
                 Ok((running > 3).then_some(snapshot))
             })
             .await?;
-        let tasks: Vec<&String> =
-            before.workers.iter().flat_map(|worker| worker.running.iter().chain(&worker.waiting)).collect();
+        let tasks: Vec<&String> = before
+            .workers
+            .iter()
+            .flat_map(|worker| worker.running.iter().chain(&worker.waiting))
+            .collect();
 
         page.click(&format!("control-{}", first.name)).await?;
-        page.expect_text("inspector", &[&first.name, "leader", "currentTerm", "commitIndex"]).await?;
+        page.expect_text("inspector", &[&first.name, "leader", "currentTerm", "commitIndex"])
+            .await?;
         page.click("crash").await?;
         page.wait_for("the crash", async || {
             let nodes = control_nodes(page).await?;
-            Ok(nodes.iter().any(|node| node.name == first.name && node.health == "crashed").then_some(()))
+            Ok(nodes
+                .iter()
+                .any(|node| node.name == first.name && node.health == "crashed")
+                .then_some(()))
         })
         .await?;
         let second = leader(page, Some(&first)).await?;
         page.event(&format!("{} becomes a candidate in term {}", second.name, second.term)).await?;
         page.event(&format!("{} is elected in term {}", second.name, second.term)).await?;
-        page.event(&format!("{} starts to schedule as the leader of term {}", second.name, second.term)).await?;
+        page.event(&format!(
+            "{} starts to schedule as the leader of term {}",
+            second.name, second.term
+        ))
+        .await?;
         page.evaluate::<()>("document.activeElement.blur()", Vec::new()).await?;
         page.set_speed("+", "5×").await?;
         for task in &tasks {
@@ -94,11 +106,17 @@ async fn the_leader_is_crashed_by_a_click_and_every_task_finishes_once() -> Resu
         ensure!(page.snapshot().await?.count("rejected")? == 0, "a task was turned away");
 
         page.click("tab-terms").await?;
-        let intervals: Vec<RoleInterval> = page.evaluate(READ_INTERVALS, Vec::<Value>::new()).await?;
-        let leader_interval =
-            |term: u64| intervals.iter().find(move |interval| interval.role == "leader" && interval.term == term);
-        let before = leader_interval(first.term).context("the lanes do not show the first leader")?;
-        let after = leader_interval(second.term).context("the lanes do not show the second leader")?;
+        let intervals: Vec<RoleInterval> =
+            page.evaluate(READ_INTERVALS, Vec::<Value>::new()).await?;
+        let leader_interval = |term: u64| {
+            intervals
+                .iter()
+                .find(move |interval| interval.role == "leader" && interval.term == term)
+        };
+        let before =
+            leader_interval(first.term).context("the lanes do not show the first leader")?;
+        let after =
+            leader_interval(second.term).context("the lanes do not show the second leader")?;
         ensure!(before.width >= 2.0 && after.width >= 2.0, "{intervals:?}");
         ensure!(
             intervals.iter().any(|interval| interval.role == "candidate"),

@@ -14,12 +14,12 @@ fn pages() -> Vec<&'static str> {
 }
 
 /// Script prelude that binds `inner` to the document of the first figure's iframe.
-const FIRST_FIGURE_PRELUDE: &str =
-    "const inner = document.querySelector('switchyard-figure').shadowRoot.querySelector('iframe')?.contentDocument;";
+const FIRST_FIGURE_PRELUDE: &str = "const inner = document.querySelector('switchyard-figure').shadowRoot.querySelector('iframe')?.contentDocument;";
 
 /// Script that returns the URLs of all resources that the page has loaded.
 const LOADED: &str = "return performance.getEntriesByType('resource').map(entry => entry.name)";
-const HORIZONTAL_OVERFLOW: &str = "return document.documentElement.scrollWidth - document.documentElement.clientWidth";
+const HORIZONTAL_OVERFLOW: &str =
+    "return document.documentElement.scrollWidth - document.documentElement.clientWidth";
 
 async fn open(page: &Page, path: &str) -> Result<()> {
     Ok(page.client.goto(&format!("{}learn/{path}", page.address)).await?)
@@ -41,7 +41,8 @@ async fn axe_finds_nothing_on_any_lesson() -> Result<()> {
             set_preferences(page, scheme, "reduce").await?;
             for name in pages() {
                 open(page, &format!("{folder}/{name}.html")).await?;
-                let expand_details = "document.querySelectorAll('details').forEach(one => one.open = true)";
+                let expand_details =
+                    "document.querySelectorAll('details').forEach(one => one.open = true)";
                 page.client.execute(expand_details, Vec::new()).await?;
                 check_accessibility(page, &axe, &format!("{folder}/{name}")).await?;
             }
@@ -63,7 +64,10 @@ async fn lessons_fit_every_screen_and_load_no_wasm() -> Result<()> {
                 let overflow = page.evaluate::<i32>(HORIZONTAL_OVERFLOW, Vec::new()).await?;
                 ensure!(overflow <= 0, "{folder}/{name} is {overflow} px wider than {width}");
                 let loaded = page.evaluate::<Vec<String>>(LOADED, Vec::new()).await?;
-                ensure!(loaded.iter().all(|file| !file.contains(".wasm")), "{folder}/{name} loads {loaded:?}");
+                ensure!(
+                    loaded.iter().all(|file| !file.contains(".wasm")),
+                    "{folder}/{name} loads {loaded:?}"
+                );
             }
         }
         Ok(())
@@ -197,8 +201,9 @@ async fn the_lessons_open_in_the_language_that_was_chosen() -> Result<()> {
     visit("lesson_language", async |page| {
         let wait_for_path = async |path: &str| {
             let script = "return location.pathname";
-            let has_arrived =
-                async || Ok(page.evaluate::<String>(script, Vec::new()).await?.ends_with(path).then_some(()));
+            let has_arrived = async || {
+                Ok(page.evaluate::<String>(script, Vec::new()).await?.ends_with(path).then_some(()))
+            };
             page.wait_for(path, has_arrived).await
         };
         open(page, "").await?;

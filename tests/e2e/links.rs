@@ -49,11 +49,16 @@ impl Site {
             check_external(&target)?;
             return Ok(Some(target));
         }
-        let path = target.path().strip_prefix(Url::parse(BASE)?.path()).context("the base is a prefix")?;
+        let path =
+            target.path().strip_prefix(Url::parse(BASE)?.path()).context("the base is a prefix")?;
         let path = percent_encoding::percent_decode_str(path).decode_utf8()?.into_owned();
-        let name = if path.is_empty() || path.ends_with('/') { format!("{path}index.html") } else { path };
+        let name =
+            if path.is_empty() || path.ends_with('/') { format!("{path}index.html") } else { path };
         let folder = format!("{name}/index.html");
-        ensure!(!self.0.contains_key(&folder), "it leads to a folder without its slash: a detour at best");
+        ensure!(
+            !self.0.contains_key(&folder),
+            "it leads to a folder without its slash: a detour at best"
+        );
         if kind == LinkKind::Folder {
             return Ok(None);
         }
@@ -64,21 +69,31 @@ impl Site {
 
     /// Checks that the fragment and query of `target` are valid for the page `file`.
     fn check_fragment(&self, file: &FileLinks, target: &Url) -> Result<()> {
-        let fragment = percent_encoding::percent_decode_str(target.fragment().unwrap_or_default()).decode_utf8()?;
+        let fragment = percent_encoding::percent_decode_str(target.fragment().unwrap_or_default())
+            .decode_utf8()?;
         switchyard_script::install();
         match file.program {
-            Some(extract::Program::Playground) if matches!(&*fragment, "jobs" | "cluster" | "write") => {}
             Some(extract::Program::Playground)
-                if fragment.strip_prefix("practice=").and_then(switchyard::jobs::Method::from_key).is_some() => {}
-            Some(extract::Program::Playground) if builtin::SCENARIOS.iter().any(|(key, _)| *key == fragment) => {}
-            Some(extract::Program::Playground) if link::is_link(&fragment) => drop(link::RunLink::decode(&fragment)?),
+                if matches!(&*fragment, "jobs" | "cluster" | "write") => {}
+            Some(extract::Program::Playground)
+                if fragment
+                    .strip_prefix("practice=")
+                    .and_then(switchyard::jobs::Method::from_key)
+                    .is_some() => {}
+            Some(extract::Program::Playground)
+                if builtin::SCENARIOS.iter().any(|(key, _)| *key == fragment) => {}
+            Some(extract::Program::Playground) if link::is_link(&fragment) => {
+                drop(link::RunLink::decode(&fragment)?)
+            }
             Some(extract::Program::Laboratory) if !fragment.is_empty() => {
                 LabInput::open(&fragment).map_err(anyhow::Error::msg)?;
             }
             Some(extract::Program::Embed) => {
-                let parameters = [target.fragment(), target.query()].map(|text| text.unwrap_or_default().as_bytes());
+                let parameters = [target.fragment(), target.query()]
+                    .map(|text| text.unwrap_or_default().as_bytes());
                 let value = |key: &str| {
-                    let mut pairs = parameters.iter().flat_map(|text| url::form_urlencoded::parse(text));
+                    let mut pairs =
+                        parameters.iter().flat_map(|text| url::form_urlencoded::parse(text));
                     pairs.find(|(name, _)| name == key).map(|(_, value)| value.into_owned())
                 };
                 let options = EmbedOptions::read(value).map_err(anyhow::Error::msg)?;
@@ -117,7 +132,10 @@ fn check_external(target: &Url) -> Result<()> {
     match target.scheme() {
         "https" | "http" => {
             let host = target.host_str().unwrap_or_default();
-            ensure!(host.contains('.') && !host.ends_with(".invalid"), "no public host is called {host:?}");
+            ensure!(
+                host.contains('.') && !host.ends_with(".invalid"),
+                "no public host is called {host:?}"
+            );
         }
         "mailto" => ensure!(target.path().contains('@'), "no address for mail"),
         "data" => ensure!(target.path().contains(','), "data without content"),
@@ -129,7 +147,10 @@ fn check_external(target: &Url) -> Result<()> {
 #[test]
 fn no_link_is_dead_under_a_base_path() -> Result<()> {
     let folder = site::dist(&root()?);
-    ensure!(folder.join("index.html").is_file(), "there is no site to test: `cargo xtask build` makes it");
+    ensure!(
+        folder.join("index.html").is_file(),
+        "there is no site to test: `cargo xtask build` makes it"
+    );
     let site = Site::read(&folder)?;
     let (dead, external) = site.check();
     let lines = external
@@ -139,7 +160,11 @@ fn no_link_is_dead_under_a_base_path() -> Result<()> {
     fs::write(scratch()?.join("outside.txt"), lines.collect::<String>())?;
     ensure!(dead.is_empty(), "{} links lead nowhere:\n{}", dead.len(), dead.join("\n"));
     let links: usize = site.0.values().map(|file| file.links.len()).sum();
-    ensure!(links > 500 && external.len() > 10, "few links were found: {links}, {} of them outside", external.len());
+    ensure!(
+        links > 500 && external.len() > 10,
+        "few links were found: {links}, {} of them outside",
+        external.len()
+    );
     Ok(())
 }
 
@@ -160,11 +185,20 @@ fn each_kind_of_dead_link_is_found() -> Result<()> {
             <switchyard-figure scenario="no.yaml"></switchyard-figure><switchyard-figure scenario="v2.9.abc">
             </switchyard-figure><noscript><a href="silent.html">no</a></noscript></body></html>"##,
         ),
-        ("sub/index.html", "<html><div id=playground></div><a href=\"../#here\">yes</a><script src=\"b.js\"></script>"),
+        (
+            "sub/index.html",
+            "<html><div id=playground></div><a href=\"../#here\">yes</a><script src=\"b.js\"></script>",
+        ),
         ("sub/i .png", ""),
-        ("sub/b.js", "import c from './c.js'; const known = { \"./key.js\": 1 }; load(new URL('../a.css', here));"),
+        (
+            "sub/b.js",
+            "import c from './c.js'; const known = { \"./key.js\": 1 }; load(new URL('../a.css', here));",
+        ),
         ("a.css", "@import \"no-sheet.css\"; p { src: url( 'sub/i .png' ), url(data:,x) }"),
-        ("app.webmanifest", r#"{"start_url": "no-start/", "icons": [{"src": "sub/i .png"}, {"src": "no-icon.png"}]}"#),
+        (
+            "app.webmanifest",
+            r#"{"start_url": "no-start/", "icons": [{"src": "sub/i .png"}, {"src": "no-icon.png"}]}"#,
+        ),
     ];
     for (name, content) in files {
         let file = folder.join(name);

@@ -33,8 +33,7 @@ const STALL_DOWNLOAD: &str = "
 
 /// Waits until the element at `selector` is visible and contains `expected`.
 async fn wait_for_text(page: &Page, selector: &str, expected: &str) -> Result<()> {
-    let script =
-        "const it = document.querySelector(arguments[0]); return it?.checkVisibility() ? it.textContent : null";
+    let script = "const it = document.querySelector(arguments[0]); return it?.checkVisibility() ? it.textContent : null";
     let read_text = async || page.evaluate::<Option<String>>(script, vec![json!(selector)]).await;
     page.wait_for(&format!("{selector} to say {expected:?}"), async || {
         Ok(read_text().await?.filter(|text| text.contains(expected)))
@@ -54,7 +53,8 @@ async fn release(page: &Page) -> Result<()> {
 }
 
 async fn wait_for_crash(page: &Page) -> Result<()> {
-    let crashed = async || Ok(control_nodes(page).await?.into_iter().find(|node| node.health == "crashed"));
+    let crashed =
+        async || Ok(control_nodes(page).await?.into_iter().find(|node| node.health == "crashed"));
     page.wait_for("a control node to be down", crashed).await.map(drop)
 }
 
@@ -91,10 +91,15 @@ async fn loading_screen_is_translated_for_scenarios_and_links_and_replays_a_key(
     visit("loading_key", async |page| {
         page.add_init_script("localStorage['switchyard.lang'] = 'zh-CN'").await?;
         hold_and_load(page, "play/#metastable").await?;
-        wait_for_text(page, ".waiting .lead p", scenario_headline(Lang::Zh, "metastable").context("it has one")?)
-            .await?;
+        wait_for_text(
+            page,
+            ".waiting .lead p",
+            scenario_headline(Lang::Zh, "metastable").context("it has one")?,
+        )
+        .await?;
         let scenario = builtin::scenario("playground").context("it is built in")?;
-        page.load(&format!("play/#{}", link::encode(&scenario, &[], Time(2_000_000), None))).await?;
+        page.load(&format!("play/#{}", link::encode(&scenario, &[], Time(2_000_000), None)))
+            .await?;
         wait_for_text(page, ".waiting .lead p", "分享").await?;
         page.type_text("x").await?;
         release(page).await?;
@@ -164,14 +169,19 @@ async fn after_a_new_deployment_the_page_offers_to_reload_and_keeps_its_run() ->
         page.open_without_faults().await?;
         page.type_text("x").await?;
         wait_for_crash(page).await?;
-        let is_engine = |file: &&std::path::PathBuf| file.to_string_lossy().contains("switchyard-engine-");
+        let is_engine =
+            |file: &&std::path::PathBuf| file.to_string_lossy().contains("switchyard-engine-");
         files(&folder)?.iter().filter(is_engine).try_for_each(fs::remove_file)?;
         open_file(page, "graph.dot", b"digraph { a -> b }").await?;
         page.wait_for("the offer", async || crate::offline::update_prompt(page).await).await?;
         page.evaluate::<()>("window.before = true", Vec::new()).await?;
         crate::offline::press_prompt_button(page, 0).await?;
         let is_new = async || {
-            Ok(page.evaluate::<bool>("return !window.before", Vec::new()).await.ok().filter(|reloaded| *reloaded))
+            Ok(page
+                .evaluate::<bool>("return !window.before", Vec::new())
+                .await
+                .ok()
+                .filter(|reloaded| *reloaded))
         };
         page.wait_for("the reload", is_new).await?;
         wait_for_crash(page).await?;
@@ -207,7 +217,8 @@ const UNTYPED: &str = "
 async fn the_page_runs_on_a_host_that_does_not_know_the_type_of_wasm() -> Result<()> {
     visit("the_page_runs_on_a_host_that_does_not_know_the_type_of_wasm", async |page| {
         page.simulate_first_visit().await?;
-        page.chromium("Page.addScriptToEvaluateOnNewDocument", json!({ "source": UNTYPED })).await?;
+        page.chromium("Page.addScriptToEvaluateOnNewDocument", json!({ "source": UNTYPED }))
+            .await?;
         page.open("").await?;
         leader(page, None).await?;
         page.click("lead-do").await?;

@@ -14,10 +14,12 @@ async fn value(page: &Page, id: &str) -> Result<String> {
 }
 
 #[tokio::test]
-async fn an_exercise_made_by_clicks_is_solved_from_its_link_and_counts_in_the_class_table() -> Result<()> {
+async fn an_exercise_made_by_clicks_is_solved_from_its_link_and_counts_in_the_class_table()
+-> Result<()> {
     visit("maker_exercise", async |page| {
         page.open_at("leader-crash", Time(1_000_000)).await?;
-        page.click_all(&["menu", "make", "may-crash", "offer-no-leader-and-control.offices->=-1"]).await?;
+        page.click_all(&["menu", "make", "may-crash", "offer-no-leader-and-control.offices->=-1"])
+            .await?;
         page.click("offer-exactly-1-leader").await?;
         page.expect_text("make-finding", &["Doing nothing solves this"]).await?;
         page.click("make-script").await?;
@@ -38,7 +40,11 @@ async fn an_exercise_made_by_clicks_is_solved_from_its_link_and_counts_in_the_cl
 
         page.load("embed/guide/en/class.html").await?;
         page.fill("class-text", &format!("Student 1\t{code}")).await?;
-        page.evaluate::<()>("document.querySelector('[name=links]').value = arguments[0]", vec![json!(link)]).await?;
+        page.evaluate::<()>(
+            "document.querySelector('[name=links]').value = arguments[0]",
+            vec![json!(link)],
+        )
+        .await?;
         page.click("class-check").await?;
         page.expect_text("class-status", &["Valid codes: 1 of 1"]).await.map(drop)
     })
@@ -51,8 +57,11 @@ async fn a_prediction_is_asked_at_the_moment_on_the_screen_and_answered_by_the_r
     visit("maker_prediction", async |page| {
         page.open_at("leader-crash", Time(5_000_000)).await?;
         page.click_all(&["menu", "make", "make-prediction", "offer-two-leaders"]).await?;
-        page.click_all(&["offer-no-leader-and-control.offices->=-1", "make-try", "guess-0"]).await?;
-        page.expect_text("guess-answer", &["Not this time.", "0:06.000", "loses its leader"]).await.map(drop)
+        page.click_all(&["offer-no-leader-and-control.offices->=-1", "make-try", "guess-0"])
+            .await?;
+        page.expect_text("guess-answer", &["Not this time.", "0:06.000", "loses its leader"])
+            .await
+            .map(drop)
     })
     .await
 }

@@ -16,7 +16,8 @@ use crate::accessibility::{axe, check_accessibility};
 use crate::harness::{Background, Page, free_port, root, scratch, visit_at, visit_under};
 
 /// Scenarios that together cover every part of the simulator.
-const RUNS: [&str; 6] = ["playground", "leader-crash", "crash-loop", "kube-funnel", "graph-heft", "sessions-maglev"];
+const RUNS: [&str; 6] =
+    ["playground", "leader-crash", "crash-loop", "kube-funnel", "graph-heft", "sessions-maglev"];
 
 const EXAMPLE: &str = "module/examples/page.html";
 
@@ -62,10 +63,18 @@ async fn scripts_in_a_page_run_and_stop_as_on_the_command_line() -> Result<()> {
     switchyard_script::install();
     visit_under("module_scripts", "switchyard/", async |page| {
         page.client.goto(&format!("{}{EXAMPLE}", page.address)).await?;
-        let shuffle = Role::Queue.examples().find(|example| example.key == "shuffle").context("it is an example")?;
-        for source in [shuffle.source, "fn key(task, now) { key(task, now) }", "fn key(task, now) { loop {} }"] {
-            let scenario =
-                builtin::scenario("convoy-fcfs").context("it is built in")?.scripted(Role::Queue, Script::new(source));
+        let shuffle = Role::Queue
+            .examples()
+            .find(|example| example.key == "shuffle")
+            .context("it is an example")?;
+        for source in [
+            shuffle.source,
+            "fn key(task, now) { key(task, now) }",
+            "fn key(task, now) { loop {} }",
+        ] {
+            let scenario = builtin::scenario("convoy-fcfs")
+                .context("it is built in")?
+                .scripted(Role::Queue, Script::new(source));
             let mut world = World::new(&scenario)?;
             let mut fingerprint = Fingerprint::default();
             world.run(Time::NEVER, &mut fingerprint);
@@ -143,7 +152,10 @@ const THROWN: [(&str, &str); 9] = [
         "new Session('bursts').act('crash: w9')",
         "RejectedError undefined undefined undefined undefined there is no node \"w9\"",
     ),
-    ("new Session('bursts').seek('soon')", "TypeError undefined undefined undefined undefined \"soon\" is not a time"),
+    (
+        "new Session('bursts').seek('soon')",
+        "TypeError undefined undefined undefined undefined \"soon\" is not a time",
+    ),
     (
         "module.solve(undefined)",
         "TypeError undefined undefined undefined undefined an exercise was expected: { kind, cases }",
@@ -195,10 +207,16 @@ async fn example_page_crashes_the_leader_and_logs_the_election() -> Result<()> {
         press(page, "crash").await?;
         wait_for_leader_text(page, "leads term 2.").await?;
         let log: Vec<String> = page
-            .evaluate("return [...document.querySelectorAll('li')].map((line) => line.textContent)", vec![])
+            .evaluate(
+                "return [...document.querySelectorAll('li')].map((line) => line.textContent)",
+                vec![],
+            )
             .await?;
         let granted = log.iter().filter(|line| line.contains(" votes for ")).count();
-        ensure!(granted >= 6 && log.last().is_some_and(|line| line.contains(" of 5 votes")), "{log:?}");
+        ensure!(
+            granted >= 6 && log.last().is_some_and(|line| line.contains(" of 5 votes")),
+            "{log:?}"
+        );
         press(page, "crash").await?;
         press(page, "crash").await?;
         wait_for_leader_text(page, "No leader").await?;
@@ -210,7 +228,8 @@ async fn example_page_crashes_the_leader_and_logs_the_election() -> Result<()> {
 
 async fn wait_for_leader_text(page: &Page, expected: &str) -> Result<()> {
     let has_text = async || {
-        let text: String = page.evaluate("return document.querySelector('#leader').textContent", vec![]).await?;
+        let text: String =
+            page.evaluate("return document.querySelector('#leader').textContent", vec![]).await?;
         Ok(text.contains(expected).then_some(()))
     };
     page.wait_for(expected, has_text).await
@@ -223,7 +242,10 @@ async fn press(page: &Page, id: &str) -> Result<()> {
 /// Returns the folder of the built module.
 fn folder() -> Result<PathBuf> {
     let folder = site::dist(&root()?).join(FOLDER);
-    ensure!(folder.join("node.js").is_file(), "there is no module to test: `cargo xtask build` makes it");
+    ensure!(
+        folder.join("node.js").is_file(),
+        "there is no module to test: `cargo xtask build` makes it"
+    );
     Ok(folder)
 }
 
@@ -241,7 +263,8 @@ fn copied(name: &str, files: &[&str]) -> Result<PathBuf> {
 fn node(folder: &Path, arguments: &[&str]) -> Result<Option<String>> {
     let Some(node) = needed("Node", on_path("node")) else { return Ok(None) };
     let output = Command::new(node).args(arguments).current_dir(folder).output()?;
-    let [stdout, stderr] = [output.stdout, output.stderr].map(|text| String::from_utf8_lossy(&text).into_owned());
+    let [stdout, stderr] =
+        [output.stdout, output.stderr].map(|text| String::from_utf8_lossy(&text).into_owned());
     ensure!(output.status.success(), "node {}: {stdout}{stderr}", arguments.join(" "));
     Ok(Some(stdout))
 }
@@ -272,10 +295,13 @@ fn the_example_for_node_sweeps_the_load_under_two_disciplines() -> Result<()> {
 #[ignore = "with --all"]
 fn node_runs_the_same_with_and_without_its_own_entry() -> Result<()> {
     let expected = fs::read_to_string(root()?.join("tests/golden/fingerprints.txt"))?;
-    let expected =
-        expected.lines().find_map(|line| line.strip_prefix("leader-crash ")).context("it has a golden fingerprint")?;
+    let expected = expected
+        .lines()
+        .find_map(|line| line.strip_prefix("leader-crash "))
+        .context("it has a golden fingerprint")?;
     let run = "const { fingerprint, events } = run('leader-crash'); console.log(`${fingerprint} of ${events} events`);";
-    let copy = copied("module-node", &["package.json", "node.js", "switchyard.js", "switchyard_bg.wasm"])?;
+    let copy =
+        copied("module-node", &["package.json", "node.js", "switchyard.js", "switchyard_bg.wasm"])?;
     for entry in [
         "import init, { run } from 'switchyard'; await init();",
         "import { initSync, run } from './switchyard.js'; import { readFileSync } from 'node:fs'; initSync({ module: readFileSync('switchyard_bg.wasm') });",
@@ -291,7 +317,9 @@ fn node_runs_the_same_with_and_without_its_own_entry() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_bundlers_dev_server_finds_the_packed_module() -> Result<()> {
-    let Some((vite, npm)) = needed("Vite", tools::node_file("vite/bin/vite.js")?.zip(on_path("npm"))) else {
+    let Some((vite, npm)) =
+        needed("Vite", tools::node_file("vite/bin/vite.js")?.zip(on_path("npm")))
+    else {
         return Ok(());
     };
     let project = scratch()?.join("vite");
@@ -301,18 +329,24 @@ async fn a_bundlers_dev_server_finds_the_packed_module() -> Result<()> {
     fs::create_dir_all(&project)?;
     let npm = |arguments: &[&str]| -> Result<()> {
         let output = Command::new(&npm).args(arguments).current_dir(&project).output()?;
-        ensure!(output.status.success(), "npm {}: {}", arguments.join(" "), String::from_utf8_lossy(&output.stderr));
+        ensure!(
+            output.status.success(),
+            "npm {}: {}",
+            arguments.join(" "),
+            String::from_utf8_lossy(&output.stderr)
+        );
         Ok(())
     };
     fs::write(project.join("package.json"), "{ \"private\": true, \"type\": \"module\" }")?;
     npm(&["pack", "--silent", &folder()?.to_string_lossy()])?;
-    let packed = fs::read_dir(&project)?.filter_map(|file| file.ok()?.file_name().into_string().ok());
-    let packed = packed.into_iter().find(|name| name.ends_with(".tgz")).context("npm packs a tarball")?;
+    let packed =
+        fs::read_dir(&project)?.filter_map(|file| file.ok()?.file_name().into_string().ok());
+    let packed =
+        packed.into_iter().find(|name| name.ends_with(".tgz")).context("npm packs a tarball")?;
     npm(&["install", "--offline", "--no-audit", "--no-fund", &format!("./{packed}")])?;
     let page = "<!doctype html><title>vite</title><link rel=\"icon\" href=\"data:,\"><script type=\"module\" src=\"/main.js\"></script>";
     fs::write(project.join("index.html"), page)?;
-    let script =
-        "import init, { run } from 'switchyard'; await init(); document.title = run('leader-crash').fingerprint;";
+    let script = "import init, { run } from 'switchyard'; await init(); document.title = run('leader-crash').fingerprint;";
     fs::write(project.join("main.js"), script)?;
 
     let port = free_port()?;
@@ -324,7 +358,8 @@ async fn a_bundlers_dev_server_finds_the_packed_module() -> Result<()> {
     ];
     let _server = Background::start(Command::new("node").args(serve).current_dir(&project))?;
     visit_at("module_vite", format!("http://127.0.0.1:{port}/"), async |page| {
-        page.wait_for("the dev server", async || Ok(page.client.goto(&page.address).await.ok())).await?;
+        page.wait_for("the dev server", async || Ok(page.client.goto(&page.address).await.ok()))
+            .await?;
         let title = async || Ok(page.client.title().await.ok().filter(|title| title.len() == 16));
         let title = page.wait_for("the run", title).await?;
         let expected = fs::read_to_string(root()?.join("tests/golden/fingerprints.txt"))?;
@@ -338,16 +373,24 @@ async fn a_bundlers_dev_server_finds_the_packed_module() -> Result<()> {
 #[test]
 #[ignore = "with --all"]
 fn types_fit_the_example_and_everything_that_built_in_scenarios_show() -> Result<()> {
-    let Some(compiler) = needed("TypeScript", tools::node_file(tools::TYPESCRIPT)?) else { return Ok(()) };
+    let Some(compiler) = needed("TypeScript", tools::node_file(tools::TYPESCRIPT)?) else {
+        return Ok(());
+    };
     let shapes = root()?.join("tests/e2e/module/shapes.mjs");
     let entry = folder()?.join("node.js");
-    let Some(source) = node(&folder()?, &[&shapes.to_string_lossy(), &entry.to_string_lossy()])? else { return Ok(()) };
+    let Some(source) = node(&folder()?, &[&shapes.to_string_lossy(), &entry.to_string_lossy()])?
+    else {
+        return Ok(());
+    };
     ensure!(
         source.lines().count() > 900,
         "of so many built-in scenarios more was to be seen: {}",
         source.lines().count()
     );
-    let copy = copied("module-types", &["package.json", "switchyard.d.ts", "switchyard.js", "examples/typed.ts"])?;
+    let copy = copied(
+        "module-types",
+        &["package.json", "switchyard.d.ts", "switchyard.js", "examples/typed.ts"],
+    )?;
     fs::write(copy.join("examples/shapes.ts"), source)?;
     let strict = [
         "--strict",
@@ -370,10 +413,12 @@ fn module_api_matches_the_golden_declarations() -> Result<()> {
     let declared = fs::read_to_string(folder()?.join("switchyard.d.ts"))?;
     let types = fs::read_to_string(root()?.join("web/module/types.d.ts"))?;
     // Ignore indentation, which wasm-bindgen changes.
-    let [lines, types] = [&declared, &types].map(|text| text.lines().map(str::trim).collect::<Vec<_>>());
+    let [lines, types] =
+        [&declared, &types].map(|text| text.lines().map(str::trim).collect::<Vec<_>>());
     let types_start = lines.windows(types.len()).position(|window| window == types);
     let types_start = types_start.context("the types are not those of web/module/types.d.ts")?;
-    let is_outside_types = |number: &usize| !(types_start..types_start + types.len()).contains(number);
+    let is_outside_types =
+        |number: &usize| !(types_start..types_start + types.len()).contains(number);
     let calls: String = declared
         .lines()
         .enumerate()

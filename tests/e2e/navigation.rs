@@ -9,15 +9,27 @@ use crate::files::open_file;
 use crate::harness::{Page, sample_evenly, visit, visit_under};
 
 /// A page of each kind.
-const PAGES: [&str; 7] =
-    ["play/", "", "lab/", "manual/en/fields.html", "scenarios/en/", "embed/guide/en/", "learn/en/log.html"];
+const PAGES: [&str; 7] = [
+    "play/",
+    "",
+    "lab/",
+    "manual/en/fields.html",
+    "scenarios/en/",
+    "embed/guide/en/",
+    "learn/en/log.html",
+];
 
 /// Waits until `script` returns a string that contains `expected`.
 async fn wait_for_result(page: &Page, script: &str, expected: &str) -> Result<()> {
     let mut last = String::new();
     let found = page.wait_for(expected, async || {
         // Ignore errors, because scripts fail while the browser navigates.
-        last = page.evaluate::<Option<String>>(script, Vec::new()).await.ok().flatten().unwrap_or_default();
+        last = page
+            .evaluate::<Option<String>>(script, Vec::new())
+            .await
+            .ok()
+            .flatten()
+            .unwrap_or_default();
         Ok(last.contains(expected).then_some(()))
     });
     found.await.map_err(|error| error.context(format!("{script} gave {last:?}")))
@@ -26,7 +38,12 @@ async fn wait_for_result(page: &Page, script: &str, expected: &str) -> Result<()
 /// Searches for `query` from the header, and waits until the first result links to `first`. The dialog stays open.
 pub async fn search(page: &Page, query: &str, first: &str) -> Result<()> {
     if !page.evaluate::<bool>("return !!document.querySelector('.search')", Vec::new()).await? {
-        wait_for_result(page, "return String('searchable' in document.documentElement.dataset)", "true").await?;
+        wait_for_result(
+            page,
+            "return String('searchable' in document.documentElement.dataset)",
+            "true",
+        )
+        .await?;
         page.click("search").await?;
         wait_for_result(page, "return document.activeElement.type", "search").await?;
     }
@@ -105,8 +122,11 @@ async fn the_editor_links_to_the_field_of_an_error_and_of_the_caret() -> Result<
         page.expect_text("error-field", &["nodes.0.count"]).await?;
         page.click("dismiss").await?;
         page.click("edit").await?;
-        page.fill("editor-text", "version: 1\nnodes: [{cpu: many}]\npolicies: {queue: {round_robin: {quantum: 1s")
-            .await?;
+        page.fill(
+            "editor-text",
+            "version: 1\nnodes: [{cpu: many}]\npolicies: {queue: {round_robin: {quantum: 1s",
+        )
+        .await?;
         page.expect_text("caret-field", &["policies.queue.round_robin.quantum"]).await?;
         let address = |name| format!("return document.querySelector('[data-testid={name}]').href");
         let caret: String = page.evaluate(&address("caret-field"), Vec::new()).await?;
@@ -114,7 +134,8 @@ async fn the_editor_links_to_the_field_of_an_error_and_of_the_caret() -> Result<
         page.expect_text("error-field", &["nodes.0.cpu"]).await?;
         let error: String = page.evaluate(&address("error-field"), Vec::new()).await?;
         page.client.goto(&error).await?;
-        wait_for_result(page, "return document.querySelector('.field:target')?.id", "NodeSpec.cpu").await?;
+        wait_for_result(page, "return document.querySelector('.field:target')?.id", "NodeSpec.cpu")
+            .await?;
         page.client.goto(&caret).await?;
         wait_for_result(page, "return location.href", "reference/en/queue-round_robin.html").await
     })
@@ -127,12 +148,22 @@ async fn a_file_goes_to_the_program_that_reads_it() -> Result<()> {
     visit_under("handover", "switchyard/", async |page| {
         page.open_without_faults().await?;
         wait_for_result(page, "return typeof switchyardSite", "object").await?;
-        let history = "client,operation,key,value,called,answered\nA,write,x,1,0,1\nB,read,x,2,2,3\n";
+        let history =
+            "client,operation,key,value,called,answered\nA,write,x,1,0,1\nB,read,x,2,2,3\n";
         open_file(page, "handed.csv", history.as_bytes()).await?;
-        wait_for_result(page, "return document.querySelector('#headline')?.textContent", "Not linearizable").await?;
+        wait_for_result(
+            page,
+            "return document.querySelector('#headline')?.textContent",
+            "Not linearizable",
+        )
+        .await?;
         open_file(page, "handed.dot", b"digraph { fetch -> build }").await?;
-        wait_for_result(page, "return document.querySelector('.chooser')?.innerText", "handed.dot").await?;
-        ensure!(page.client.current_url().await?.query().is_none(), "the address would ask for the file again");
+        wait_for_result(page, "return document.querySelector('.chooser')?.innerText", "handed.dot")
+            .await?;
+        ensure!(
+            page.client.current_url().await?.query().is_none(),
+            "the address would ask for the file again"
+        );
         Ok(())
     })
     .await

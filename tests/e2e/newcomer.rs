@@ -24,7 +24,10 @@ async fn pass_until(page: &Page, id: &str, words: &[&str], timeout_ms: u32) -> R
         if words.iter().all(|word| text.contains(word)) {
             return Ok(elapsed_ms);
         }
-        ensure!(elapsed_ms < timeout_ms, "after {elapsed_ms} ms {id} says {text:?}, and not {words:?}");
+        ensure!(
+            elapsed_ms < timeout_ms,
+            "after {elapsed_ms} ms {id} says {text:?}, and not {words:?}"
+        );
         page.advance_time(STEP_MS).await?;
         elapsed_ms += STEP_MS;
     }
@@ -42,7 +45,10 @@ async fn one_click_crashes_the_leader_and_the_page_reports_the_outcome() -> Resu
             page.advance_time(2_000).await?;
             let first = leader(page, None).await?;
             let parts = ["lead", "lead-do", "ring", "narration", "play"].map(Into::into);
-            ensure!(page.evaluate::<bool>(IN_SIGHT, parts.to_vec()).await?, "{width} px: something is out of sight");
+            ensure!(
+                page.evaluate::<bool>(IN_SIGHT, parts.to_vec()).await?,
+                "{width} px: something is out of sight"
+            );
             pass_until(page, "narration", &[&first.name, "leads"], CAPTION_MS).await?;
 
             let top = async || anyhow::Ok(page.find("lead-do").await?.rectangle().await?.1);
@@ -50,14 +56,24 @@ async fn one_click_crashes_the_leader_and_the_page_reports_the_outcome() -> Resu
             page.click("lead-do").await?;
             page.advance_time(STEP_MS).await?;
             page.expect_text("lead", &["Who leads next?"]).await?;
-            ensure!((top().await? - before).abs() < 2.0, "{width} px: the button moved under the finger");
+            ensure!(
+                (top().await? - before).abs() < 2.0,
+                "{width} px: the button moved under the finger"
+            );
             let slow = page.expect_text("speed", &["1/"]).await?;
-            let elapsed_ms = STEP_MS + pass_until(page, "lead", &["no task was lost"], 29_000).await?;
+            let elapsed_ms =
+                STEP_MS + pass_until(page, "lead", &["no task was lost"], 29_000).await?;
             ensure!(elapsed_ms > 1_000, "{elapsed_ms} ms at {slow}");
             let second = leader(page, Some(&first)).await?;
-            pass_until(page, "narration", &[&second.name, "leads", "voted for it"], CAPTION_MS).await?;
+            pass_until(page, "narration", &[&second.name, "leads", "voted for it"], CAPTION_MS)
+                .await?;
             page.expect_text("lead", &[&second.name, "no task was lost"]).await?;
-            ensure!(control_nodes(page).await?.iter().any(|node| node.name == first.name && node.health == "crashed"));
+            ensure!(
+                control_nodes(page)
+                    .await?
+                    .iter()
+                    .any(|node| node.name == first.name && node.health == "crashed")
+            );
         }
         Ok(())
     })

@@ -21,8 +21,7 @@ const READ_CACHES: &str = "const done = arguments[0]; (async () => {
   }
   return counts;
 })().then(done, (error) => done(String(error)));";
-const REGISTERED: &str =
-    "const done = arguments[0]; navigator.serviceWorker.getRegistration().then((found) => done(!!found));";
+const REGISTERED: &str = "const done = arguments[0]; navigator.serviceWorker.getRegistration().then((found) => done(!!found));";
 
 /// A server that hosts a copy of the site under `BASE`.
 struct Host {
@@ -133,8 +132,10 @@ async fn idle_page_caches_the_rest_of_its_language() -> Result<()> {
     visit_at("offline_idle", host.address(), async |page| {
         page.load("learn/en/queues.html").await?;
         let script = "return caches.match('once.html').then(Boolean)";
-        page.wait_for("another lesson", async || Ok(page.evaluate::<bool>(script, Vec::new()).await?.then_some(())))
-            .await
+        page.wait_for("another lesson", async || {
+            Ok(page.evaluate::<bool>(script, Vec::new()).await?.then_some(()))
+        })
+        .await
     })
     .await
 }
@@ -150,30 +151,42 @@ async fn after_one_visit_playground_and_lessons_work_without_a_network() -> Resu
         let errors = page.chromium("Page.getInstallabilityErrors", json!({})).await?;
         ensure!(errors["installabilityErrors"] == json!([]), "it cannot be installed: {errors}");
         let manifest = page.chromium("Page.getAppManifest", json!({})).await?;
-        ensure!(manifest["errors"] == json!([]) && manifest["url"].is_string(), "the manifest: {manifest}");
+        ensure!(
+            manifest["errors"] == json!([]) && manifest["url"].is_string(),
+            "the manifest: {manifest}"
+        );
         drop(host);
 
         for address in ["play/", "play", "play/?from=home"] {
             page.client.goto("about:blank").await?;
             page.client.goto(&format!("{}{address}", page.address)).await?;
-            page.wait_for("the program", async || Ok(page.text("time").await?.filter(|time| !time.is_empty()))).await?;
+            page.wait_for("the program", async || {
+                Ok(page.text("time").await?.filter(|time| !time.is_empty()))
+            })
+            .await?;
         }
         page.play(true).await?;
         let before = page.snapshot().await?.seconds();
-        page.wait_for("time to pass", async || Ok((page.snapshot().await?.seconds() > before + 0.5).then_some(())))
-            .await?;
+        page.wait_for("time to pass", async || {
+            Ok((page.snapshot().await?.seconds() > before + 0.5).then_some(()))
+        })
+        .await?;
         // Another language and a panel also load offline.
         page.client.execute("localStorage.setItem('switchyard.lang', 'zh-CN')", Vec::new()).await?;
         page.open("").await?;
         page.click("tab-gantt").await?;
         page.wait_for("the chart", async || {
-            Ok(page.evaluate::<bool>("return !!document.querySelector('.gantt')", Vec::new()).await?.then_some(()))
+            Ok(page
+                .evaluate::<bool>("return !!document.querySelector('.gantt')", Vec::new())
+                .await?
+                .then_some(()))
         })
         .await?;
 
         page.client.goto(&format!("{}learn/en/queues.html", page.address)).await?;
         crate::navigation::search(page, "Little's law", "learn/en/queues.html").await?;
-        let figure = "const done = arguments[0]; const figure = document.querySelector('switchyard-figure');
+        let figure =
+            "const done = arguments[0]; const figure = document.querySelector('switchyard-figure');
             figure.start().then(() => figure.state()).then(done, (error) => done(String(error)))";
         let state: Value = page.client.execute_async(figure, Vec::new()).await?;
         ensure!(state["playing"].is_boolean(), "a figure says {state}");
@@ -183,7 +196,9 @@ async fn after_one_visit_playground_and_lessons_work_without_a_network() -> Resu
         // The only console errors allowed are about the unreachable host.
         let console_errors = page.console_problems().await?;
         ensure!(
-            console_errors.iter().all(|line| line.contains("sw.js") || line.contains("ERR_CONNECTION_REFUSED")),
+            console_errors
+                .iter()
+                .all(|line| line.contains("sw.js") || line.contains("ERR_CONNECTION_REFUSED")),
             "{console_errors:?}"
         );
         Ok(())
@@ -201,14 +216,19 @@ async fn site_is_cached_from_a_host_that_redirects() -> Result<()> {
         drop(host);
         page.client.goto("about:blank").await?;
         page.client.goto(&format!("{}play/", page.address)).await?;
-        page.wait_for("the program", async || Ok(page.text("time").await?.filter(|time| !time.is_empty()))).await?;
+        page.wait_for("the program", async || {
+            Ok(page.text("time").await?.filter(|time| !time.is_empty()))
+        })
+        .await?;
         for name in ["queues", "queues.html"] {
             page.client.goto(&format!("{}learn/en/{name}", page.address)).await?;
             ensure!(!title(page).await?.is_empty(), "there is no {name}");
         }
         let console_errors = page.console_problems().await?;
         ensure!(
-            console_errors.iter().all(|line| line.contains("sw.js") || line.contains("ERR_CONNECTION_REFUSED")),
+            console_errors
+                .iter()
+                .all(|line| line.contains("sw.js") || line.contains("ERR_CONNECTION_REFUSED")),
             "{console_errors:?}"
         );
         Ok(())
@@ -242,7 +262,10 @@ async fn a_new_version_is_offered_and_comes_when_it_is_asked_for() -> Result<()>
         page.client.execute("localStorage.setItem('switchyard.lang', 'zh-CN')", Vec::new()).await?;
         // Navigate directly, because the new version activates as soon as no page of the site is open.
         page.client.goto(&format!("{}play/", page.address)).await?;
-        page.wait_for("the program", async || Ok(page.text("time").await?.filter(|time| !time.is_empty()))).await?;
+        page.wait_for("the program", async || {
+            Ok(page.text("time").await?.filter(|time| !time.is_empty()))
+        })
+        .await?;
         page.play(false).await?;
         page.scrub(0.5).await?;
         let snapshot = page.snapshot().await?;
@@ -256,7 +279,10 @@ async fn a_new_version_is_offered_and_comes_when_it_is_asked_for() -> Result<()>
             Ok(page.text("time").await?.filter(|time| has_reloaded && !time.is_empty()))
         })
         .await?;
-        ensure!(page.snapshot().await?.time == snapshot.time && page.link().await? == link, "it is another moment");
+        ensure!(
+            page.snapshot().await?.time == snapshot.time && page.link().await? == link,
+            "it is another moment"
+        );
         // Wait until the old version's cache has been deleted.
         cache_whole_site(page).await?;
         page.client.goto(&lesson).await?;
@@ -277,13 +303,19 @@ async fn corrupt_site_is_not_cached_and_the_next_visit_retries() -> Result<()> {
         // Imitate an unfinished upload or a login page.
         fs::write(&file, b"<p>Please log in")?;
         page.open("").await?;
-        let is_partly_cached =
-            async || Ok(versions(page).await?.last().map(|(count, _)| *count).filter(|count| *count > 5));
+        let is_partly_cached = async || {
+            Ok(versions(page).await?.last().map(|(count, _)| *count).filter(|count| *count > 5))
+        };
         page.wait_for("some of the files", is_partly_cached).await?;
         let registered = async || page.client.execute_async(REGISTERED, Vec::new()).await;
-        page.wait_for("the worker to give up", async || Ok((registered().await? == json!(false)).then_some(())))
-            .await?;
-        ensure!(!page.text("time").await?.unwrap_or_default().is_empty(), "the page works all the same");
+        page.wait_for("the worker to give up", async || {
+            Ok((registered().await? == json!(false)).then_some(()))
+        })
+        .await?;
+        ensure!(
+            !page.text("time").await?.unwrap_or_default().is_empty(),
+            "the page works all the same"
+        );
         fs::write(&file, original)?;
         page.open("").await?;
         cache_whole_site(page).await?;

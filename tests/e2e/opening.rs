@@ -34,7 +34,8 @@ async fn the_policy_lets_no_inline_script_run() -> Result<()> {
         page.open("").await?;
         let policy: String = page.evaluate(POLICY, Vec::new()).await?;
         let scripts = policy.split(';').map(str::trim).find(|part| part.starts_with("script-src"));
-        let scripts: Vec<_> = scripts.context("the policy says which scripts may run")?.split_whitespace().collect();
+        let scripts: Vec<_> =
+            scripts.context("the policy says which scripts may run")?.split_whitespace().collect();
         ensure!(scripts == ["script-src", "'self'", "'wasm-unsafe-eval'"], "{scripts:?}");
         ensure!(policy.starts_with("default-src 'none'"), "{policy}");
 
@@ -57,24 +58,41 @@ async fn no_page_has_or_allows_an_inline_style_and_the_headers_are_sent() -> Res
         for path in ["", "lab/", "embed/?scenario=leader-crash", "play/"] {
             page.client.goto(&format!("{}{path}", page.address)).await?;
             let policy: String = page.evaluate(POLICY, Vec::new()).await?;
-            ensure!(policy.starts_with("default-src 'none'") && !policy.contains("'unsafe-"), "{path}: {policy}");
-            ensure!(["base-uri 'none'", "form-action 'none'"].iter().all(|part| policy.contains(part)), "{policy}");
-            ensure!(!page.evaluate::<bool>(STYLE, Vec::new()).await?, "{path}: a style written into the page holds");
+            ensure!(
+                policy.starts_with("default-src 'none'") && !policy.contains("'unsafe-"),
+                "{path}: {policy}"
+            );
+            ensure!(
+                ["base-uri 'none'", "form-action 'none'"].iter().all(|part| policy.contains(part)),
+                "{policy}"
+            );
+            ensure!(
+                !page.evaluate::<bool>(STYLE, Vec::new()).await?,
+                "{path}: a style written into the page holds"
+            );
             let console_errors = page.console_problems().await?;
-            let refused = console_errors.iter().filter(|message| message.contains("Content Security Policy")).count();
+            let refused = console_errors
+                .iter()
+                .filter(|message| message.contains("Content Security Policy"))
+                .count();
             ensure!((refused, console_errors.len()) == (2, 2), "{path}: {console_errors:?}");
         }
         let (headers, source): (String, String) = page.evaluate(SOURCE, Vec::new()).await?;
-        for header in
-            ["x-content-type-options: nosniff", "referrer-policy: strict-origin", "permissions-policy: camera=()"]
-        {
+        for header in [
+            "x-content-type-options: nosniff",
+            "referrer-policy: strict-origin",
+            "permissions-policy: camera=()",
+        ] {
             ensure!(headers.contains(header), "{header} is not among {headers}");
         }
         let inline = source
             .split("<script")
             .skip(1)
             .filter(|rest| !rest.split('>').next().is_some_and(|tag| tag.contains(" src=")));
-        ensure!(inline.count() == 0 && !source.contains("<style") && !source.contains(" style="), "{source}");
+        ensure!(
+            inline.count() == 0 && !source.contains("<style") && !source.contains(" style="),
+            "{source}"
+        );
         Ok(())
     })
     .await
@@ -95,7 +113,8 @@ const SOURCE: &str = "
     request.send();
     return [request.getAllResponseHeaders(), request.responseText]";
 
-const POLICY: &str = "return document.querySelector('meta[http-equiv=Content-Security-Policy]').content";
+const POLICY: &str =
+    "return document.querySelector('meta[http-equiv=Content-Security-Policy]').content";
 
 const INJECT: &str = "
     const script = document.createElement('script');
@@ -113,19 +132,29 @@ async fn the_frame_is_painted_without_the_program() -> Result<()> {
         page.chromium("Network.setBlockedURLs", json!({ "urls": ["*.wasm*"] })).await?;
         page.client.goto(&format!("{}play/", page.address)).await?;
         let error_text = page
-            .wait_for("a sentence", async || Ok(page.evaluate::<Option<String>>(READ_ERROR, Vec::new()).await?))
+            .wait_for("a sentence", async || {
+                Ok(page.evaluate::<Option<String>>(READ_ERROR, Vec::new()).await?)
+            })
             .await?;
         ensure!(error_text.contains("Switchyard could not start"), "the page says {error_text:?}");
-        let frame =
-            page.wait_for("paint", async || Ok(page.evaluate::<Option<Frame>>(FRAME, Vec::new()).await?)).await?;
+        let frame = page
+            .wait_for("paint", async || {
+                Ok(page.evaluate::<Option<Frame>>(FRAME, Vec::new()).await?)
+            })
+            .await?;
         ensure!(frame.top.width > 1_000.0 && frame.top.y == 0.0, "{frame:?}");
         ensure!(frame.stage.height > 300.0 && frame.lead.height > 60.0, "{frame:?}");
         let bottom = frame.transport.y + frame.transport.height;
         ensure!(frame.transport.height > 40.0 && (bottom - 900.0).abs() < 1.0, "{frame:?}");
         // The only console errors allowed are about the missing wasm module.
         let console_errors = page.console_problems().await?;
-        let expected = |message: &&String| message.contains(".wasm") || message.contains("TypeError: Failed to fetch");
-        ensure!(console_errors.iter().filter(|message| !expected(message)).count() == 0, "{console_errors:?}");
+        let expected = |message: &&String| {
+            message.contains(".wasm") || message.contains("TypeError: Failed to fetch")
+        };
+        ensure!(
+            console_errors.iter().filter(|message| !expected(message)).count() == 0,
+            "{console_errors:?}"
+        );
 
         page.chromium("Network.setBlockedURLs", json!({ "urls": [] })).await?;
         page.open("").await?;
@@ -169,5 +198,6 @@ struct Rect {
 pub async fn tasks_finish(page: &Page) -> Result<()> {
     let completed = async || page.snapshot().await?.count("completed");
     let before = completed().await?;
-    page.wait_for("tasks to finish", async || Ok((completed().await? >= before + 5).then_some(()))).await
+    page.wait_for("tasks to finish", async || Ok((completed().await? >= before + 5).then_some(())))
+        .await
 }

@@ -27,8 +27,7 @@ return [...document.querySelectorAll("[data-testid=entry]")].map((entry) => {
     marked: entry.ariaSelected === "true" && field.getAttribute("aria-activedescendant") === entry.id };
 });"#;
 
-const READ_COMMANDS: &str =
-    r#"return [...document.querySelectorAll("[data-testid=help-sheet] dt")].map((one) => one.textContent);"#;
+const READ_COMMANDS: &str = r#"return [...document.querySelectorAll("[data-testid=help-sheet] dt")].map((one) => one.textContent);"#;
 
 async fn open(page: &Page, query: &str) -> Result<Vec<Entry>> {
     page.press_with_control('k').await?;
@@ -43,7 +42,8 @@ async fn open(page: &Page, query: &str) -> Result<Vec<Entry>> {
 }
 
 async fn wait_until_closed(page: &Page) -> Result<()> {
-    page.wait_for("no palette", async || Ok(page.text("palette").await?.is_none().then_some(()))).await
+    page.wait_for("no palette", async || Ok(page.text("palette").await?.is_none().then_some(())))
+        .await
 }
 
 #[tokio::test]
@@ -57,34 +57,54 @@ async fn palette_lists_every_command_of_the_help_dialog_and_runs_the_selected_on
         let commands: Vec<String> = page.evaluate(READ_COMMANDS, Vec::new()).await?;
         ensure!(commands.len() > 50, "{commands:?}");
         page.press(&[Key::Escape]).await?;
-        page.wait_for("no help", async || Ok(page.text("help-sheet").await?.is_none().then_some(()))).await?;
+        page.wait_for("no help", async || {
+            Ok(page.text("help-sheet").await?.is_none().then_some(()))
+        })
+        .await?;
 
         let all_entries = open(page, "").await?;
         for command in commands.iter().filter(|command| *command != "Command palette") {
-            ensure!(all_entries.iter().any(|entry| entry.label == *command), "{command} is not in the palette");
+            ensure!(
+                all_entries.iter().any(|entry| entry.label == *command),
+                "{command} is not in the palette"
+            );
         }
         for kind in ["do", "panel", "look at", "Scenario"] {
             ensure!(all_entries.iter().any(|entry| entry.kind == kind), "nothing to {kind}");
         }
-        let last_possible =
-            all_entries.iter().rposition(|entry| entry.reason.is_none()).context("something is possible")?;
-        let first_impossible =
-            all_entries.iter().position(|entry| entry.reason.is_some()).context("no node is selected")?;
+        let last_possible = all_entries
+            .iter()
+            .rposition(|entry| entry.reason.is_none())
+            .context("something is possible")?;
+        let first_impossible = all_entries
+            .iter()
+            .position(|entry| entry.reason.is_some())
+            .context("no node is selected")?;
         ensure!(last_possible < first_impossible, "what cannot be done stands last");
-        ensure!(all_entries[first_impossible].reason.as_deref().is_some_and(|reason| !reason.is_empty()));
+        ensure!(
+            all_entries[first_impossible]
+                .reason
+                .as_deref()
+                .is_some_and(|reason| !reason.is_empty())
+        );
 
         page.type_text("lead crash").await?;
         page.wait_for("the verb", async || {
             let entries: Vec<Entry> = page.evaluate(ENTRIES, Vec::new()).await?;
-            Ok((entries.len() < all_entries.len() && entries[0].marked && entries[0].label.contains("Crash"))
-                .then_some(()))
+            Ok((entries.len() < all_entries.len()
+                && entries[0].marked
+                && entries[0].label.contains("Crash"))
+            .then_some(()))
         })
         .await?;
         page.press(&[Key::Enter]).await?;
         wait_until_closed(page).await?;
         page.wait_for("the crash", async || {
             let nodes = control_nodes(page).await?;
-            Ok(nodes.iter().any(|node| node.name == first.name && node.health == "crashed").then_some(()))
+            Ok(nodes
+                .iter()
+                .any(|node| node.name == first.name && node.health == "crashed")
+                .then_some(()))
         })
         .await
     })
@@ -100,7 +120,10 @@ async fn the_palette_goes_to_nodes_tasks_panels_scenarios_and_themes() -> Result
         let task = page
             .wait_for("a task that waits", async || {
                 let snapshot = page.snapshot().await?;
-                Ok(snapshot.workers.into_iter().find_map(|worker| worker.running.into_iter().next()))
+                Ok(snapshot
+                    .workers
+                    .into_iter()
+                    .find_map(|worker| worker.running.into_iter().next()))
             })
             .await?;
         page.type_text("k").await?;
@@ -132,7 +155,8 @@ async fn the_palette_goes_to_nodes_tasks_panels_scenarios_and_themes() -> Result
             page.press(&[Key::Enter]).await?;
             page.expect_text("inspector", &[&task]).await?;
         } else {
-            let running = page.snapshot().await?.workers.iter().any(|worker| worker.running.contains(&task));
+            let running =
+                page.snapshot().await?.workers.iter().any(|worker| worker.running.contains(&task));
             ensure!(!running, "{task} runs and is not found: {found:?}");
             page.press(&[Key::Escape]).await?;
             wait_until_closed(page).await?;

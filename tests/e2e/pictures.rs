@@ -32,7 +32,10 @@ fn description(scenario: Scenario, at: Time) -> Result<String> {
 
 async fn wait_for_picture(page: &Page, subject: &str) -> Result<()> {
     let drawn = "return document.querySelectorAll(`.picture[data-subject=${arguments[0]}] svg *`).length > 15";
-    page.wait_for(subject, async || Ok(page.evaluate::<bool>(drawn, vec![json!(subject)]).await?.then_some(()))).await
+    page.wait_for(subject, async || {
+        Ok(page.evaluate::<bool>(drawn, vec![json!(subject)]).await?.then_some(()))
+    })
+    .await
 }
 
 #[tokio::test]
@@ -45,7 +48,8 @@ async fn each_knob_runs_the_same_seed_again() -> Result<()> {
             let scenario = builtin::scenario(key).context("it is built in")?;
             let at = Time(millis * 1_000);
             let link = link::encode(&scenario, &[], at, None);
-            page.evaluate::<String>("return location.hash = arguments[0]", vec![json!(link)]).await?;
+            page.evaluate::<String>("return location.hash = arguments[0]", vec![json!(link)])
+                .await?;
             wait_for_picture(page, PictureKind::from_scenario(&scenario).key()).await?;
             let before = description(scenario.clone(), at)?;
             page.expect_text("description", &[&before]).await?;
@@ -54,7 +58,11 @@ async fn each_knob_runs_the_same_seed_again() -> Result<()> {
                 .context("it has a knob")?;
             let mut ends = Vec::new();
             for (index, press) in [(0, Key::Home), (knob.choices.len() - 1, Key::End)] {
-                ends.push((index, press, description(knob.choices[index].apply_to(&scenario)?, at)?));
+                ends.push((
+                    index,
+                    press,
+                    description(knob.choices[index].apply_to(&scenario)?, at)?,
+                ));
             }
             let (index, press, after) = ends
                 .into_iter()
@@ -63,7 +71,11 @@ async fn each_knob_runs_the_same_seed_again() -> Result<()> {
             if knob.is_numeric {
                 page.find("knob").await?.send_keys(&press).await?;
             } else {
-                page.client.find(Locator::Css(&format!("[data-testid=knob-{index}]"))).await?.click().await?;
+                page.client
+                    .find(Locator::Css(&format!("[data-testid=knob-{index}]")))
+                    .await?
+                    .click()
+                    .await?;
             }
             page.expect_text("knob-value", &[knob.choices[index].short_label()]).await?;
             page.expect_text("description", &[&after]).await?;
@@ -86,7 +98,8 @@ async fn a_knob_keeps_the_focus_from_its_first_value_to_its_last() -> Result<()>
                 .and_then(|picture| (picture.knob)(&scenario, Lang::En))
                 .context("it has a knob")?;
             page.expect_text("knob-value", &[&knob.choices[knob.chosen].label]).await?;
-            let focus = "document.querySelector('.knob :is([type=range], :checked)').focus(); return true";
+            let focus =
+                "document.querySelector('.knob :is([type=range], :checked)').focus(); return true";
             page.evaluate::<bool>(focus, Vec::new()).await?;
             ensure!(knob.choices.len() > knob.chosen + 2, "{key} has too few values to the right");
             for choice in &knob.choices[knob.chosen + 1..] {
@@ -108,7 +121,8 @@ async fn the_result_is_one_click_away_and_the_run_can_be_replayed() -> Result<()
         page.click("end").await?;
         page.expect_text("time", &["0:40.000"]).await?;
         let label = async || page.attribute("[data-testid=play]", "aria-label").await;
-        page.wait_for("Replay", async || Ok(label().await?.filter(|label| label == "Replay"))).await?;
+        page.wait_for("Replay", async || Ok(label().await?.filter(|label| label == "Replay")))
+            .await?;
         page.click("play").await?;
         page.expect_text("time", &["0:0"]).await.map(drop)
     })
@@ -117,13 +131,21 @@ async fn the_result_is_one_click_away_and_the_run_can_be_replayed() -> Result<()
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn picture_can_be_inspected_presented_embedded_and_switched_to_the_cluster_view() -> Result<()> {
+async fn picture_can_be_inspected_presented_embedded_and_switched_to_the_cluster_view() -> Result<()>
+{
     visit("a_picture_is_touched", async |page| {
         page.simulate_first_visit().await?;
         page.open_at("two-choices", Time(20_000_000)).await?;
         wait_for_picture(page, "balance").await?;
-        page.client.find(Locator::Css("[data-touch=worker-2]")).await?.send_keys(&Key::Enter).await?;
-        ensure!(page.expect_focus("subject").await?.name == "w3", "the inspector shows another worker");
+        page.client
+            .find(Locator::Css("[data-touch=worker-2]"))
+            .await?
+            .send_keys(&Key::Enter)
+            .await?;
+        ensure!(
+            page.expect_focus("subject").await?.name == "w3",
+            "the inspector shows another worker"
+        );
         page.press(&[Key::Escape]).await?;
         page.click("switch-stage").await?;
         page.find("gateway").await?;
@@ -135,7 +157,9 @@ async fn picture_can_be_inspected_presented_embedded_and_switched_to_the_cluster
         wait_for_picture(page, "balance").await?;
 
         page.set_viewport(720, 400).await?;
-        page.client.goto(&format!("{}embed/#scenario=metastable&views=subject&at=12s", page.address)).await?;
+        page.client
+            .goto(&format!("{}embed/#scenario=metastable&views=subject&at=12s", page.address))
+            .await?;
         wait_for_picture(page, "requests").await?;
         let fits = "return document.documentElement.scrollHeight <= innerHeight";
         ensure!(page.evaluate::<bool>(fits, Vec::new()).await?, "an embed of 400 px scrolls");
@@ -159,7 +183,10 @@ async fn the_address_of_a_scenario_survives_a_reload_and_the_back_button() -> Re
         wait_for_picture(page, "ring").await?;
         page.choose("scenario", "convoy-fcfs").await?;
         wait_for_picture(page, "queue").await?;
-        ensure!(page.client.current_url().await?.fragment() == Some("convoy-fcfs"), "the address has no name");
+        ensure!(
+            page.client.current_url().await?.fragment() == Some("convoy-fcfs"),
+            "the address has no name"
+        );
         page.client.refresh().await?;
         wait_for_picture(page, "queue").await?;
         page.client.back().await?;

@@ -8,13 +8,16 @@ use switchyard::clock::Time;
 
 /// Returns the number of elements with the test ID `id`.
 async fn count(page: &Page, id: &str) -> Result<usize> {
-    page.evaluate("return document.querySelectorAll(`[data-testid=\"${arguments[0]}\"]`).length", vec![json!(id)]).await
+    page.evaluate(
+        "return document.querySelectorAll(`[data-testid=\"${arguments[0]}\"]`).length",
+        vec![json!(id)],
+    )
+    .await
 }
 
 /// Returns a `data-` attribute of the control node `name`.
 async fn node_attribute(page: &Page, name: &str, attribute: &str) -> Result<Option<String>> {
-    let script =
-        "return document.querySelector(`[data-testid=\"control-${arguments[0]}\"]`)?.dataset[arguments[1]] ?? null";
+    let script = "return document.querySelector(`[data-testid=\"control-${arguments[0]}\"]`)?.dataset[arguments[1]] ?? null";
     page.evaluate(script, vec![json!(name), json!(attribute)]).await
 }
 
@@ -72,8 +75,10 @@ async fn control_nodes_can_be_slowed_read_from_removed_and_added() -> Result<()>
         page.click(&format!("control-{name}")).await?;
         for (action, health) in [("slow", "slow"), ("full-speed", "up")] {
             page.click(action).await?;
-            let poll =
-                async || Ok((node_attribute(page, &name, "health").await?.as_deref() == Some(health)).then_some(()));
+            let poll = async || {
+                Ok((node_attribute(page, &name, "health").await?.as_deref() == Some(health))
+                    .then_some(()))
+            };
             page.wait_for(&format!("{name} to be {health}"), poll).await?;
         }
         page.click("read-stale").await?;
@@ -81,7 +86,10 @@ async fn control_nodes_can_be_slowed_read_from_removed_and_added() -> Result<()>
         page.click("read-index").await?;
         page.event("a majority confirmed that it leads").await?;
         let lease = page.find("read-lease").await?;
-        ensure!(lease.attr("aria-disabled").await?.as_deref() == Some("true"), "no node holds a lease here");
+        ensure!(
+            lease.attr("aria-disabled").await?.as_deref() == Some("true"),
+            "no node holds a lease here"
+        );
 
         page.expect_text("members", &["It has one of 5 votes."]).await?;
         page.click("remove-member").await?;
@@ -140,10 +148,12 @@ async fn partition_is_drawn_across_the_ring_until_it_heals() -> Result<()> {
     visit("a_partition_is_a_rift", async |page| {
         page.open_at("partition", Time::ZERO).await?;
         page.scrub(0.3).await?;
-        page.wait_for("one rift", async || Ok((count(page, "rift").await? == 1).then_some(()))).await?;
+        page.wait_for("one rift", async || Ok((count(page, "rift").await? == 1).then_some(())))
+            .await?;
         ensure!(count(page, "cut").await? == 4, "four workers do not reach two control nodes");
         page.scrub(0.6).await?;
-        page.wait_for("no rift", async || Ok((count(page, "rift").await? == 0).then_some(()))).await?;
+        page.wait_for("no rift", async || Ok((count(page, "rift").await? == 0).then_some(())))
+            .await?;
         ensure!(count(page, "cut").await? == 0);
         Ok(())
     })

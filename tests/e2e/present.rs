@@ -36,8 +36,10 @@ async fn wait_for_presentation_mode(page: &Page, expected: bool) -> Result<()> {
 async fn readable(page: &Page) -> Result<()> {
     for (width, height) in [(1280, 720), (1920, 1080), (1024, 768)] {
         page.set_viewport(width, height).await?;
-        let is_readable =
-            async || Ok(Some(page.evaluate::<Vec<String>>(FIND_UNREADABLE, vec![]).await?).filter(Vec::is_empty));
+        let is_readable = async || {
+            Ok(Some(page.evaluate::<Vec<String>>(FIND_UNREADABLE, vec![]).await?)
+                .filter(Vec::is_empty))
+        };
         if page.wait_for("everything to be read", is_readable).await.is_err() {
             let problems: Vec<String> = page.evaluate(FIND_UNREADABLE, vec![]).await?;
             ensure!(problems.is_empty(), "{width} px: {problems:?}");
@@ -50,7 +52,10 @@ async fn readable(page: &Page) -> Result<()> {
 async fn next_cue(page: &Page) -> Result<String> {
     let twice = "for (const _ of [1, 2]) document.querySelector('[data-testid=cue-on]').click()";
     page.client.execute(twice, vec![]).await?;
-    page.wait_for("time to stand still", async || Ok((!page.snapshot().await?.playing).then_some(()))).await?;
+    page.wait_for("time to stand still", async || {
+        Ok((!page.snapshot().await?.playing).then_some(()))
+    })
+    .await?;
     page.expect_text("said", &[]).await
 }
 
@@ -65,15 +70,25 @@ async fn a_remote_leads_from_the_question_to_the_answer() -> Result<()> {
         page.type_text("z").await?;
         wait_for_presentation_mode(page, true).await?;
         readable(page).await?;
-        page.wait_for("the question", async || Ok(next_cue(page).await?.contains("Who leads next?").then_some(())))
-            .await?;
-        ensure!(control_nodes(page).await?.iter().any(|node| node.name == first.name && node.health == "crashed"));
+        page.wait_for("the question", async || {
+            Ok(next_cue(page).await?.contains("Who leads next?").then_some(()))
+        })
+        .await?;
+        ensure!(
+            control_nodes(page)
+                .await?
+                .iter()
+                .any(|node| node.name == first.name && node.health == "crashed")
+        );
         readable(page).await?;
         page.press(&[Key::PageDown]).await?;
         let second = leader(page, Some(&first)).await?;
         page.expect_text("said", &[&second.name, "leads."]).await?;
         page.expect_text("said-more", &["voted for it"]).await?;
-        page.wait_for("time to stand still", async || Ok((!page.snapshot().await?.playing).then_some(()))).await?;
+        page.wait_for("time to stand still", async || {
+            Ok((!page.snapshot().await?.playing).then_some(()))
+        })
+        .await?;
         readable(page).await?;
         page.press(&[Key::PageUp]).await?;
         page.expect_text("said", &["Who leads next?"]).await?;
@@ -88,7 +103,9 @@ async fn a_remote_leads_from_the_question_to_the_answer() -> Result<()> {
         let link = page.wait_for("the address", async || {
             let address = page.client.current_url().await?;
             let link = switchyard::link::decode(address.as_str());
-            Ok(link.is_ok_and(|link| link.view.contains_key("present") && link.inputs().len() == 1).then_some(address))
+            Ok(link
+                .is_ok_and(|link| link.view.contains_key("present") && link.inputs().len() == 1)
+                .then_some(address))
         });
         let link = link.await?;
         page.press(&[Key::Escape]).await?;

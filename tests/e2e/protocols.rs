@@ -13,7 +13,8 @@ async fn row(page: &Page, label: &str) -> Result<Vec<f64>> {
 }
 
 async fn count(page: &Page, selector: &str) -> Result<usize> {
-    page.evaluate("return document.querySelectorAll(arguments[0]).length", vec![selector.into()]).await
+    page.evaluate("return document.querySelectorAll(arguments[0]).length", vec![selector.into()])
+        .await
 }
 
 #[tokio::test]
@@ -76,7 +77,8 @@ async fn a_broken_rule_is_chosen_named_and_traced_to_its_causes() -> Result<()> 
         for id in ["menu", "open-protocols", "rules-zab", "break-two_epochs", "run-protocols"] {
             page.click(id).await?;
         }
-        page.expect_text("protocol-1", &["Zab", "broken on purpose", "proposals of the old epoch"]).await?;
+        page.expect_text("protocol-1", &["Zab", "broken on purpose", "proposals of the old epoch"])
+            .await?;
         for id in ["other-protocols", "rules-raft", "show-vote_forgotten"] {
             page.click(id).await?;
         }
@@ -102,12 +104,17 @@ async fn a_ring_without_workers_fills_the_stage_and_its_log_has_small_marks() ->
         page.open(&format!("#{}", link::encode(&scenario, &[], Time(100_000), None))).await?;
         page.expect_text("control-n1", &["lock holder"]).await?;
         let width = async |selector: &str| {
-            page.evaluate::<u32>("return document.querySelector(arguments[0]).offsetWidth", vec![selector.into()]).await
+            page.evaluate::<u32>(
+                "return document.querySelector(arguments[0]).offsetWidth",
+                vec![selector.into()],
+            )
+            .await
         };
         page.find("log").await?;
         ensure!(width(".log .who i").await? == 9);
         page.click("closer").await?;
-        page.wait_for("a large ring", async || Ok((width(".ring").await? > 420).then_some(()))).await
+        page.wait_for("a large ring", async || Ok((width(".ring").await? > 420).then_some(())))
+            .await
     })
     .await
 }

@@ -17,14 +17,21 @@ const DIALOG_KEYS: [&str; 5] = ["e", "?", "p", "b", "w"];
 async fn words_that_are_two_fifths_longer_fit_everywhere() -> Result<()> {
     visit("stretched", async |page| {
         page.open("").await?;
-        page.client.execute("localStorage.setItem('switchyard.lang', 'x-pseudo')", Vec::new()).await?;
+        page.client
+            .execute("localStorage.setItem('switchyard.lang', 'x-pseudo')", Vec::new())
+            .await?;
         let mut all_problems = Vec::new();
         for (width, height) in sample_evenly(1, SIZES.into_iter().rev()) {
             page.set_viewport(width, height).await?;
             page.open(&format!("#{}", eventful_link()?)).await?;
             walk(page, width, &mut all_problems).await?;
         }
-        ensure!(all_problems.is_empty(), "{} places:\n{}", all_problems.len(), all_problems.join("\n"));
+        ensure!(
+            all_problems.is_empty(),
+            "{} places:\n{}",
+            all_problems.len(),
+            all_problems.join("\n")
+        );
         Ok(())
     })
     .await
@@ -33,7 +40,8 @@ async fn words_that_are_two_fifths_longer_fit_everywhere() -> Result<()> {
 async fn walk(page: &Page, width: u32, all_problems: &mut Vec<String>) -> Result<()> {
     let mut check = async |part: &str| -> Result<()> {
         let problems: Vec<String> = page.evaluate(FIND_CLIPPED_TEXT, Vec::new()).await?;
-        all_problems.extend(problems.iter().map(|problem| format!("{width} px, {part}: {problem}")));
+        all_problems
+            .extend(problems.iter().map(|problem| format!("{width} px, {part}: {problem}")));
         Ok(())
     };
     if width < 700 {
@@ -48,8 +56,10 @@ async fn walk(page: &Page, width: u32, all_problems: &mut Vec<String>) -> Result
     }
     for key in DIALOG_KEYS {
         page.type_text(key).await?;
-        page.wait_for("a sheet", async || Ok(page.evaluate::<bool>(IS_DIALOG_OPEN, Vec::new()).await?.then_some(())))
-            .await?;
+        page.wait_for("a sheet", async || {
+            Ok(page.evaluate::<bool>(IS_DIALOG_OPEN, Vec::new()).await?.then_some(()))
+        })
+        .await?;
         check(&format!("the sheet of {key}")).await?;
         page.press(&[Key::Escape]).await?;
         page.wait_for("no sheet", async || {
@@ -65,7 +75,8 @@ async fn walk(page: &Page, width: u32, all_problems: &mut Vec<String>) -> Result
     page.click("close-race").await
 }
 
-const IS_DIALOG_OPEN: &str = "return document.querySelector('dialog[open], [role=dialog]') !== null";
+const IS_DIALOG_OPEN: &str =
+    "return document.querySelector('dialog[open], [role=dialog]') !== null";
 
 /// Script that lists the pseudo-localised strings, recognised by their accents, that are not fully visible.
 const FIND_CLIPPED_TEXT: &str = include_str!("stretched.js");

@@ -23,8 +23,11 @@ async fn lanes_race_on_one_clock_and_their_policies_can_be_changed() -> Result<(
         page.set_speed("+", "20×").await?;
         page.play(true).await?;
         page.expect_text("race-verdict", &["B", "is ahead", "13 s", "27 s of lane A"]).await?;
-        page.expect_text("parted-1", &["Differs from A from 0:00.000 on", "P2 starts on cpu", "P1 starts on cpu"])
-            .await?;
+        page.expect_text(
+            "parted-1",
+            &["Differs from A from 0:00.000 on", "P2 starts on cpu", "P1 starts on cpu"],
+        )
+        .await?;
         page.wait_for("all lanes to be done", async || {
             let done = [page.text("lane-0-completed").await?, page.text("lane-2-completed").await?];
             Ok(done.iter().flatten().all(|text| text.contains('3')).then_some(()))
@@ -32,9 +35,15 @@ async fn lanes_race_on_one_clock_and_their_policies_can_be_changed() -> Result<(
         .await?;
 
         // All lanes show the same time, also after rewinding. At 4 s the third lane switches to a short task.
-        page.evaluate::<()>("document.querySelector('[data-testid=parted-2] button').click()", Vec::new()).await?;
-        page.wait_for("the first difference", async || Ok((page.snapshot().await?.time == "0:04.000").then_some(())))
-            .await?;
+        page.evaluate::<()>(
+            "document.querySelector('[data-testid=parted-2] button').click()",
+            Vec::new(),
+        )
+        .await?;
+        page.wait_for("the first difference", async || {
+            Ok((page.snapshot().await?.time == "0:04.000").then_some(()))
+        })
+        .await?;
         page.expect_text("lane-1-completed", &["1"]).await?;
         page.expect_text("lane-0-completed", &["0"]).await?;
 
@@ -44,13 +53,19 @@ async fn lanes_race_on_one_clock_and_their_policies_can_be_changed() -> Result<(
         page.click("add-lane").await?;
         page.find("lane-3").await?;
         page.click("lane-3-remove").await?;
-        page.wait_for("three lanes", async || Ok(page.text("lane-3").await?.is_none().then_some(()))).await?;
+        page.wait_for("three lanes", async || {
+            Ok(page.text("lane-3").await?.is_none().then_some(()))
+        })
+        .await?;
         expect_no_dom_writes(page).await?;
 
         // A shared link includes the lanes.
         let address = page.wait_for("a link with lanes", async || {
             let address = page.client.current_url().await?;
-            Ok(link::decode(address.as_str()).ok().filter(|link| link.lanes.len() == 3).map(|_| address))
+            Ok(link::decode(address.as_str())
+                .ok()
+                .filter(|link| link.lanes.len() == 3)
+                .map(|_| address))
         });
         let address = address.await?;
         let other = page.another().await?;
@@ -73,7 +88,8 @@ async fn lanes_race_on_one_clock_and_their_policies_can_be_changed() -> Result<(
 #[ignore = "with --all"]
 async fn race_compares_predicted_with_true_task_lengths() -> Result<()> {
     visit("what_a_prediction_cost", async |page| {
-        let scenario = builtin::scenario("wrong-estimates").context("wrong estimates are built in")?;
+        let scenario =
+            builtin::scenario("wrong-estimates").context("wrong estimates are built in")?;
         page.open(&format!("#{}", link::encode(&scenario, &[], Time(30_000_000), None))).await?;
         page.find("race-truth").await?;
         page.click("race-truth").await?;
@@ -125,18 +141,24 @@ async fn a_sweep_in_the_background_gives_the_same_curves_as_natively() -> Result
         page.expect_text("crossings-mean", &["B is best at every load"]).await?;
         page.find("sweep-start").await?;
 
-        let mut sweep = Sweep::new(&small()?, &lanes()?, loads("0.2..0.8/4").map_err(anyhow::Error::msg)?, 3)?;
+        let mut sweep =
+            Sweep::new(&small()?, &lanes()?, loads("0.2..0.8/4").map_err(anyhow::Error::msg)?, 3)?;
         while !sweep.advance(u64::MAX)? {}
         let native = sweep.curves();
         let shown: Vec<Vec<String>> = page.evaluate(NUMBERS, Vec::new()).await?;
         ensure!(shown.len() == 4, "{shown:?}");
         for (row, point) in shown.iter().zip(&native.points) {
             ensure!(row[0] == point.rho.to_string(), "{row:?} is not at {}", point.rho);
-            let columns = [(Measure::Mean, 0), (Measure::Mean, 1), (Measure::P99, 0), (Measure::P99, 1)];
+            let columns =
+                [(Measure::Mean, 0), (Measure::Mean, 1), (Measure::P99, 0), (Measure::P99, 1)];
             for (cell, (measure, lane)) in row[1..].iter().zip(columns) {
                 let expected = point.lanes[lane].estimate(measure).context("tasks were done")?.mean;
                 let seconds = read_seconds(cell).with_context(|| format!("{cell:?} is a time"))?;
-                ensure!((seconds / expected - 1.0).abs() < 0.006, "{cell:?} at {} is {expected} natively", point.rho);
+                ensure!(
+                    (seconds / expected - 1.0).abs() < 0.006,
+                    "{cell:?} at {} is {expected} natively",
+                    point.rho
+                );
             }
         }
         Ok(())
@@ -155,7 +177,9 @@ fn read_seconds(text: &str) -> Option<f64> {
     match words[..] {
         [number, "s"] => number.parse().ok(),
         [number, "ms"] => number.parse::<f64>().ok().map(|ms| ms / 1e3),
-        [minutes, "min", seconds, "s"] => Some(minutes.parse::<f64>().ok()? * 60.0 + seconds.parse::<f64>().ok()?),
+        [minutes, "min", seconds, "s"] => {
+            Some(minutes.parse::<f64>().ok()? * 60.0 + seconds.parse::<f64>().ok()?)
+        }
         _ => None,
     }
 }
@@ -170,14 +194,20 @@ async fn a_long_sweep_shows_how_far_it_is_and_can_be_cancelled() -> Result<()> {
         page.fill("sweep-seeds", "900").await?;
         page.click("sweep-start").await?;
         let progress = async || -> Result<Option<f64>> {
-            let script = "return document.querySelector('[data-testid=sweep-progress]')?.value ?? null";
+            let script =
+                "return document.querySelector('[data-testid=sweep-progress]')?.value ?? null";
             page.evaluate(script, Vec::new()).await
         };
-        page.wait_for("progress", async || Ok(progress().await?.filter(|progress| *progress > 0.0))).await?;
+        page.wait_for("progress", async || {
+            Ok(progress().await?.filter(|progress| *progress > 0.0))
+        })
+        .await?;
         // The run goes on meanwhile.
         let before = page.snapshot().await?.seconds();
-        page.wait_for("time to pass", async || Ok((page.snapshot().await?.seconds() > before + 0.5).then_some(())))
-            .await?;
+        page.wait_for("time to pass", async || {
+            Ok((page.snapshot().await?.seconds() > before + 0.5).then_some(()))
+        })
+        .await?;
         page.click("sweep-cancel").await?;
         page.find("sweep-start").await?;
         ensure!(progress().await?.is_none(), "nothing is swept any more");
@@ -202,7 +232,8 @@ async fn a_long_sweep_shows_how_far_it_is_and_can_be_cancelled() -> Result<()> {
 async fn sweep_reports_a_web_worker_that_fails_to_load() -> Result<()> {
     visit("a_worker_that_cannot_be_loaded", async |page| {
         page.open("").await?;
-        let script = "document.querySelector('meta[name=switchyard-worker]').content = './missing.js'";
+        let script =
+            "document.querySelector('meta[name=switchyard-worker]').content = './missing.js'";
         page.evaluate::<()>(script, Vec::new()).await?;
         page.type_text("v").await?;
         page.click("race-sweep").await?;

@@ -12,7 +12,12 @@ pub async fn open_at(page: &Page, key: &str, seconds: u64) -> Result<()> {
 
 async fn until_number(page: &Page, id: &str, predicate: fn(f64) -> bool) -> Result<()> {
     page.wait_for(id, async || {
-        Ok(page.text(id).await?.and_then(|text| text.parse().ok()).filter(|number| predicate(*number)).map(drop))
+        Ok(page
+            .text(id)
+            .await?
+            .and_then(|text| text.parse().ok())
+            .filter(|number| predicate(*number))
+            .map(drop))
     })
     .await
 }
@@ -37,16 +42,24 @@ async fn three_clicks_make_an_outage_and_cure_it() -> Result<()> {
             until_number(page, "goodput", |rate| rate == 0.0).await?;
             until_number(page, "served", |rate| rate > 80.0).await?;
             ensure!(
-                page.evaluate::<bool>("return !!document.querySelector('.card .chip.age-3')", Vec::new()).await?,
+                page.evaluate::<bool>(
+                    "return !!document.querySelector('.card .chip.age-3')",
+                    Vec::new()
+                )
+                .await?,
                 "no grey task"
             );
             page.expect_text("lead-do", &["Last in, first out"]).await?;
             page.click("lead-do").await?;
             page.expect_text("lead", &["in time again"]).await?;
             until_number(page, "goodput", |rate| rate > 50.0).await?;
-            let in_sight = "const box = document.querySelector('.board .chart').getBoundingClientRect();
+            let in_sight =
+                "const box = document.querySelector('.board .chart').getBoundingClientRect();
                 return box.top > 0 && box.bottom < innerHeight - 60 && box.right < innerWidth";
-            ensure!(page.evaluate::<bool>(in_sight, Vec::new()).await?, "{width} px: the chart is out of sight");
+            ensure!(
+                page.evaluate::<bool>(in_sight, Vec::new()).await?,
+                "{width} px: the chart is out of sight"
+            );
         }
         page.play(false).await?;
         page.find("stall-length").await?.send_keys(&Key::Home).await?;
@@ -91,7 +104,11 @@ async fn failed_request_distinguishes_an_open_breaker_from_a_dead_server() -> Re
         page.click("tab-resilience").await?;
         page.click("failure").await?;
         page.expect_text("why-chain", &["own circuit breaker is open", "gobreaker"]).await?;
-        page.evaluate::<()>("document.querySelectorAll('[data-testid=failure]')[1].click()", Vec::new()).await?;
+        page.evaluate::<()>(
+            "document.querySelectorAll('[data-testid=failure]')[1].click()",
+            Vec::new(),
+        )
+        .await?;
         page.expect_text("why-chain", &["no server can be reached"]).await?;
         is_accessible(page, "the panel").await
     })

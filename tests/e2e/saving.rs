@@ -20,8 +20,10 @@ async fn a_saved_run_survives_a_reload() -> Result<()> {
         let (shown, hash) = run_with_a_crash(page, 0.09).await?;
         page.click("tab-metrics").await?;
         // The URL is updated after a short delay.
-        let has_tab =
-            async || Ok(Some(page.link().await?).filter(|link| link.view.values().any(|value| value == "metrics")));
+        let has_tab = async || {
+            Ok(Some(page.link().await?)
+                .filter(|link| link.view.values().any(|value| value == "metrics")))
+        };
         let saved_link = page.wait_for("the tab in the address", has_tab).await?;
         page.press_with_control('s').await?;
         page.expect_text("note", &["Saved: "]).await?;
@@ -40,8 +42,14 @@ async fn a_saved_run_survives_a_reload() -> Result<()> {
         ensure!(names(page).await? == ["Mine <b>"], "{:?}", names(page).await?);
         page.click("open-run").await?;
         wait_for_snapshot(page, &shown, &hash).await?;
-        ensure!(page.text("saved-sheet").await?.is_none(), "the sheet lies over the run that it opened");
-        page.wait_for("what was looked at", async || Ok((page.link().await? == saved_link).then_some(()))).await?;
+        ensure!(
+            page.text("saved-sheet").await?.is_none(),
+            "the sheet lies over the run that it opened"
+        );
+        page.wait_for("what was looked at", async || {
+            Ok((page.link().await? == saved_link).then_some(()))
+        })
+        .await?;
         // A second save derives its name from the first.
         page.press_with_control('s').await?;
         page.expect_text("note", &["Saved: Mine <b> 2"]).await?;
@@ -76,12 +84,17 @@ async fn saved_runs_are_exported_and_imported() -> Result<()> {
         // Deleted, put back, and deleted again.
         page.click("delete-run").await?;
         page.expect_text("saved-said", &["Deleted: Second"]).await?;
-        page.wait_for("one run", async || Ok((names(page).await? == ["First"]).then_some(()))).await?;
+        page.wait_for("one run", async || Ok((names(page).await? == ["First"]).then_some(())))
+            .await?;
         page.click("restore").await?;
-        page.wait_for("both runs", async || Ok((names(page).await?.len() == 2).then_some(()))).await?;
+        page.wait_for("both runs", async || Ok((names(page).await?.len() == 2).then_some(())))
+            .await?;
         for remaining in [1, 0] {
             page.click("delete-run").await?;
-            page.wait_for("a run less", async || Ok((names(page).await?.len() == remaining).then_some(()))).await?;
+            page.wait_for("a run less", async || {
+                Ok((names(page).await?.len() == remaining).then_some(()))
+            })
+            .await?;
         }
         page.expect_text("saved-none", &["Nothing is saved yet"]).await?;
 
@@ -89,7 +102,10 @@ async fn saved_runs_are_exported_and_imported() -> Result<()> {
         let input = page.find("import-runs").await?;
         input.send_keys(path.to_str().context("a path in Unicode")?).await?;
         page.expect_text("saved-said", &["2 runs imported"]).await?;
-        page.wait_for("both runs", async || Ok((names(page).await? == ["Second", "First"]).then_some(()))).await?;
+        page.wait_for("both runs", async || {
+            Ok((names(page).await? == ["Second", "First"]).then_some(()))
+        })
+        .await?;
         input.send_keys(path.to_str().context("a path in Unicode")?).await?;
         page.expect_text("saved-said", &["0 runs imported", "2 were there already"]).await?;
 
@@ -133,7 +149,8 @@ async fn crashed_tab_offers_to_restore_its_run() -> Result<()> {
         page.open("").await?;
         page.find("offer").await?;
         page.type_text("k").await?;
-        page.wait_for("no offer", async || Ok(page.text("offer").await?.is_none().then_some(()))).await?;
+        page.wait_for("no offer", async || Ok(page.text("offer").await?.is_none().then_some(())))
+            .await?;
         until_declined(page).await?;
         page.open("").await?;
         open_saved_runs(page).await?;
@@ -158,11 +175,18 @@ async fn reload_during_playback_offers_to_restore_inputs_missing_from_the_url() 
         page.client.refresh().await?;
         page.expect_text("offer", &["Continue where you left"]).await?;
         page.click("take-offer").await?;
-        page.wait_for("both deeds", async || Ok((page.link().await?.inputs().len() == 2).then_some(()))).await?;
+        page.wait_for("both deeds", async || {
+            Ok((page.link().await?.inputs().len() == 2).then_some(()))
+        })
+        .await?;
 
         // While paused, the URL holds the whole state, so no recovery is offered and autosaving continues.
         page.wait_for("it to be kept as the address has it", async || {
-            Ok(stored_entries(page).await?.iter().any(|text| text.contains("\"whole\":true")).then_some(()))
+            Ok(stored_entries(page)
+                .await?
+                .iter()
+                .any(|text| text.contains("\"whole\":true"))
+                .then_some(()))
         })
         .await?;
         page.client.refresh().await?;
@@ -183,7 +207,9 @@ async fn viewing_a_shared_or_embedded_run_stores_nothing() -> Result<()> {
         let shared = page.client.current_url().await?;
         // Use another profile, because this one has already stored the run.
         let other = page.another().await?;
-        other.open(&format!("#{}", shared.fragment().context("the address carries the run")?)).await?;
+        other
+            .open(&format!("#{}", shared.fragment().context("the address carries the run")?))
+            .await?;
         other.play(true).await?;
         other.scrub(0.07).await?;
         other.client.goto(&format!("{}embed/?scenario=leader-crash&at=3s", other.address)).await?;
@@ -262,7 +288,11 @@ async fn exceeded_storage_quota_is_reported() -> Result<()> {
     visit("a_full_browser_says_so", async |page| {
         // Set the quota before the page first stores its state, because Chromium caches the free space that it finds then.
         let origin = page.address.trim_end_matches('/');
-        page.chromium("Storage.overrideQuotaForOrigin", json!({ "origin": origin, "quotaSize": 1 })).await?;
+        page.chromium(
+            "Storage.overrideQuotaForOrigin",
+            json!({ "origin": origin, "quotaSize": 1 }),
+        )
+        .await?;
         run_with_a_crash(page, 0.05).await?;
         page.press_with_control('s').await?;
         page.expect_text("offer", &["Not saved", "no room left"]).await?;
@@ -291,7 +321,10 @@ async fn open_saved_runs(page: &Page) -> Result<()> {
     page.type_text("j").await?;
     page.find("saved-sheet").await?;
     let read = "return document.querySelector('[data-testid=saved-list], [data-testid=saved-none], .saved-said .bad') !== null";
-    page.wait_for("the list", async || Ok(page.evaluate::<bool>(read, Vec::new()).await?.then_some(()))).await
+    page.wait_for("the list", async || {
+        Ok(page.evaluate::<bool>(read, Vec::new()).await?.then_some(()))
+    })
+    .await
 }
 
 /// Returns the names of the saved runs.
@@ -307,7 +340,11 @@ async fn names(page: &Page) -> Result<Vec<String>> {
 async fn wait_for_snapshot(page: &Page, expected: &PageSnapshot, hash: &str) -> Result<()> {
     let poll = async || Ok(Some(page.snapshot().await?).filter(|snapshot| snapshot == expected));
     let waited = page.wait_for("the saved moment", poll).await;
-    ensure!(waited.is_ok(), "expected {expected:?}, and the page shows {:?}", page.snapshot().await?);
+    ensure!(
+        waited.is_ok(),
+        "expected {expected:?}, and the page shows {:?}",
+        page.snapshot().await?
+    );
     ensure!(fingerprint(page).await? == hash, "the fingerprints differ");
     ensure!(page.text("banner").await?.is_none(), "{:?}", page.text("banner").await?);
     Ok(())
@@ -324,16 +361,22 @@ async fn until_autosaved(page: &Page, shown: &PageSnapshot) -> Result<()> {
 }
 
 /// Waits for an autosave with `action_count` user actions whose time, in seconds, satisfies `is_expected_time`.
-async fn until_autosaved_at(page: &Page, is_expected_time: impl Fn(f64) -> bool, action_count: u64) -> Result<()> {
+async fn until_autosaved_at(
+    page: &Page,
+    is_expected_time: impl Fn(f64) -> bool,
+    action_count: u64,
+) -> Result<()> {
     page.wait_for("the state to be kept", async || {
         let stored = stored_entries(page).await?;
-        let entries = stored.iter().filter_map(|text| serde_json::from_str::<serde_json::Value>(text).ok());
+        let entries =
+            stored.iter().filter_map(|text| serde_json::from_str::<serde_json::Value>(text).ok());
         let at = |entry: &serde_json::Value| {
             let span = entry["at"].as_str()?.parse::<switchyard::clock::Duration>().ok()?;
             Some(span.0 as f64 / 1e6)
         };
-        let mut autosaves =
-            entries.filter(|entry| !entry["left"].is_null() && entry["deeds"].as_u64() == Some(action_count));
+        let mut autosaves = entries.filter(|entry| {
+            !entry["left"].is_null() && entry["deeds"].as_u64() == Some(action_count)
+        });
         Ok(autosaves.any(|entry| at(&entry).is_some_and(&is_expected_time)).then_some(()))
     })
     .await
@@ -341,7 +384,11 @@ async fn until_autosaved_at(page: &Page, is_expected_time: impl Fn(f64) -> bool,
 
 async fn until_declined(page: &Page) -> Result<()> {
     page.wait_for("the state to be declined", async || {
-        Ok(stored_entries(page).await?.iter().any(|text| text.contains("\"declined\":true")).then_some(()))
+        Ok(stored_entries(page)
+            .await?
+            .iter()
+            .any(|text| text.contains("\"declined\":true"))
+            .then_some(()))
     })
     .await
 }
@@ -364,11 +411,15 @@ async fn downloaded(page: &Page, folder: &PathBuf, name: &str) -> Result<String>
     let read = async || Ok(fs::read_to_string(&file).ok().filter(|text| !text.is_empty()));
     let text = page.wait_for(name, read).await;
     text.with_context(|| {
-        format!("there is {:?}", fs::read_dir(folder).map(|entries| entries.flatten().collect::<Vec<_>>()))
+        format!(
+            "there is {:?}",
+            fs::read_dir(folder).map(|entries| entries.flatten().collect::<Vec<_>>())
+        )
     })
 }
 
-const CRASHED: &str = "return document.querySelectorAll('[data-testid^=control-][data-health=crashed]').length";
+const CRASHED: &str =
+    "return document.querySelectorAll('[data-testid^=control-][data-health=crashed]').length";
 
 const READ_STORE: &str = r#"
 const done = arguments[arguments.length - 1];

@@ -54,9 +54,14 @@ async fn launch(page: &Page, course: &Server, record: &Value) -> Result<()> {
 
 /// Waits until the LMS has committed `status` and `score`, and returns the whole record.
 async fn wait_for_commit(page: &Page, status: &str, score: u32) -> Result<Value> {
-    let is_expected =
-        |cmi: &Value| cmi["core"]["lesson_status"] == status && cmi["core"]["score"]["raw"] == json!(score.to_string());
-    let poll = async || Ok(Some(page.evaluate::<Value>("return window.committed", vec![]).await?).filter(is_expected));
+    let is_expected = |cmi: &Value| {
+        cmi["core"]["lesson_status"] == status
+            && cmi["core"]["score"]["raw"] == json!(score.to_string())
+    };
+    let poll = async || {
+        Ok(Some(page.evaluate::<Value>("return window.committed", vec![]).await?)
+            .filter(is_expected))
+    };
     let record = page.wait_for(&format!("{status} with {score}"), poll).await?;
     let errors: Vec<String> = page.evaluate("return window.errors", vec![]).await?;
     ensure!(errors.is_empty(), "the runtime refused {errors:?}");
@@ -79,7 +84,11 @@ async fn predict(page: &Page) -> Result<()> {
 
 /// Starts the figure of a code exercise, and returns the text in its editor.
 async fn editor_source(page: &Page) -> Result<String> {
-    page.evaluate::<()>(&format!("{LESSON_PRELUDE} {EDITOR} return figure.start().then(() => null)"), vec![]).await?;
+    page.evaluate::<()>(
+        &format!("{LESSON_PRELUDE} {EDITOR} return figure.start().then(() => null)"),
+        vec![],
+    )
+    .await?;
     let read = format!("{LESSON_PRELUDE} {EDITOR} return one('script')?.value");
     page.wait_for("the editor", async || page.evaluate::<Option<String>>(&read, vec![]).await).await
 }
@@ -125,10 +134,14 @@ async fn a_packed_lesson_validates_and_reports_its_score() -> Result<()> {
         launch(page, &course, &json!({ "suspend_data": halfway["suspend_data"] })).await?;
         solve(page).await?;
         let record = wait_for_commit(page, "completed", 100).await?;
-        let stored: Value = serde_json::from_str(record["suspend_data"].as_str().unwrap_or_default())?;
+        let stored: Value =
+            serde_json::from_str(record["suspend_data"].as_str().unwrap_or_default())?;
         ensure!(exercise::verify(stored["code"].as_str().unwrap_or_default()).is_ok(), "{stored}");
         page.evaluate::<()>("document.querySelector('iframe').remove()", vec![]).await?;
-        ensure!(page.evaluate::<bool>("return API.isTerminated()", vec![]).await?, "the session did not end");
+        ensure!(
+            page.evaluate::<bool>("return API.isTerminated()", vec![]).await?,
+            "the session did not end"
+        );
         Ok(())
     })
     .await
@@ -216,9 +229,11 @@ async fn code_exercise_records_its_script_and_hides_it_from_the_next_student() -
         };
         let start = source("s1").await?;
         type_source(page, solution).await?;
-        page.evaluate::<()>(&format!("{LESSON_PRELUDE} {EDITOR} one('run-tests').click()"), vec![]).await?;
+        page.evaluate::<()>(&format!("{LESSON_PRELUDE} {EDITOR} one('run-tests').click()"), vec![])
+            .await?;
         let record = wait_for_commit(page, "completed", 100).await?;
-        let stored: Value = serde_json::from_str(record["suspend_data"].as_str().unwrap_or_default())?;
+        let stored: Value =
+            serde_json::from_str(record["suspend_data"].as_str().unwrap_or_default())?;
         ensure!(stored["script"] == solution, "{stored}");
         ensure!([source("s2").await?, source("s1").await?] == [&*start, solution]);
         Ok(())

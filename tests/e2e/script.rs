@@ -14,9 +14,11 @@ const SJF: &str = "fn key(task, now) {\n    task.work\n}";
 
 /// Waits until the editor contains `source`. The text area is filled only after it has been rendered.
 async fn has_source(page: &Page, source: &str) -> Result<()> {
-    page.wait_for(source, async || Ok(page.find("script").await?.prop("value").await?.filter(|text| text == source)))
-        .await
-        .map(drop)
+    page.wait_for(source, async || {
+        Ok(page.find("script").await?.prop("value").await?.filter(|text| text == source))
+    })
+    .await
+    .map(drop)
 }
 
 async fn has_fetched_the_interpreter(page: &Page) -> Result<bool> {
@@ -30,10 +32,16 @@ async fn shortest_job_first_is_typed_lowers_the_mean_wait_and_opens_from_its_lin
         page.open("").await?;
         page.click("menu").await?;
         page.find("write").await?;
-        ensure!(!has_fetched_the_interpreter(page).await?, "a page without a script fetched the interpreter");
+        ensure!(
+            !has_fetched_the_interpreter(page).await?,
+            "a page without a script fetched the interpreter"
+        );
         page.click("write").await?;
         page.expect_text("rival-0-0", &["10.3 s"]).await?;
-        ensure!(has_fetched_the_interpreter(page).await?, "the interpreter's file has another name");
+        ensure!(
+            has_fetched_the_interpreter(page).await?,
+            "the interpreter's file has another name"
+        );
 
         page.fill("script", "fn key(task, now) {").await?;
         page.press(&[Key::Enter]).await?;
@@ -49,7 +57,11 @@ async fn shortest_job_first_is_typed_lowers_the_mean_wait_and_opens_from_its_lin
         page.expect_text("rival-0-0", &["5.6 s"]).await?;
         has_source(page, SJF).await?;
         page.press(&[Key::Escape, Key::Tab]).await?;
-        ensure!(page.evaluate::<bool>("return document.activeElement.id != 'script'", Vec::new()).await?, "no way out");
+        ensure!(
+            page.evaluate::<bool>("return document.activeElement.id != 'script'", Vec::new())
+                .await?,
+            "no way out"
+        );
 
         page.click("share").await?;
         let second_page = page.another().await?;
@@ -66,8 +78,11 @@ async fn shortest_job_first_is_typed_lowers_the_mean_wait_and_opens_from_its_lin
 async fn an_endless_loop_from_a_link_stops_at_its_line_and_the_page_answers() -> Result<()> {
     visit("script_endless", async |page| {
         let endless = Script::new("fn key(task, now) {\n    let n = 0;\n    loop { n += 1; }\n}");
-        let scenario = builtin::scenario("convoy-fcfs").expect("it is built in").scripted(Role::Queue, endless);
-        page.open(&format!("#{}", Link { at: Time(20_000_000), ..Link::to(scenario) }.encode())).await?;
+        let scenario = builtin::scenario("convoy-fcfs")
+            .expect("it is built in")
+            .scripted(Role::Queue, endless);
+        page.open(&format!("#{}", Link { at: Time(20_000_000), ..Link::to(scenario) }.encode()))
+            .await?;
         page.expect_text("script-fault", &["stopped the run", "Line 3"]).await?;
         page.click("close-script").await?;
         page.expect_text("halt", &["Line 3"]).await.map(drop)
@@ -115,7 +130,8 @@ async fn script_draft_survives_an_example_a_reload_and_a_change_of_role() -> Res
         page.click("script-restore").await?;
         has_source(page, WRONG).await?;
         page.choose("script-role", Role::Balance.key()).await?;
-        has_source(page, Role::Balance.examples().next().map_or("", |example| example.source)).await?;
+        has_source(page, Role::Balance.examples().next().map_or("", |example| example.source))
+            .await?;
         page.choose("script-role", Role::Queue.key()).await?;
         has_source(page, WRONG).await
     })
@@ -135,8 +151,14 @@ async fn a_scenario_with_an_error_is_kept_until_it_is_discarded() -> Result<()> 
         page.type_text("e").await?;
         page.expect_text("editor-error", &["nodez"]).await?;
         page.click("editor-discard").await?;
-        let text =
-            async || Ok(page.find("editor-text").await?.prop("value").await?.filter(|value| value.contains("Convoy")));
+        let text = async || {
+            Ok(page
+                .find("editor-text")
+                .await?
+                .prop("value")
+                .await?
+                .filter(|value| value.contains("Convoy")))
+        };
         page.wait_for("the scenario's own text", text).await.map(drop)
     })
     .await

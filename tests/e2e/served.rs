@@ -27,16 +27,29 @@ async fn a_store_is_a_table_whose_runs_open_in_the_laboratory() -> Result<()> {
     }
     for (node, code) in [("echo.py", 0), ("echo_wrong.py", 1)] {
         let mut test = Command::new(&program);
-        test.args("test -w echo --node-count 1 --time-limit 2 --hang-timeout 120 --store-dir".split(' ')).arg(&store);
-        test.arg("--bin").arg(&python).args(["--", "-B"]).arg(root.join("static/manual/nodes/python").join(node));
+        test.args(
+            "test -w echo --node-count 1 --time-limit 2 --hang-timeout 120 --store-dir".split(' '),
+        )
+        .arg(&store);
+        test.arg("--bin")
+            .arg(&python)
+            .args(["--", "-B"])
+            .arg(root.join("static/manual/nodes/python").join(node));
         let output = test.output()?;
         ensure!(output.status.code() == Some(code), "{node}: {output:?}");
     }
     let port = free_port()?;
     let mut serve = Command::new(&program);
-    serve.args(["serve", "--no-open", &format!("--port={port}"), "--site"]).arg(site::dist(&root)).arg(&store);
+    serve
+        .args(["serve", "--no-open", &format!("--port={port}"), "--site"])
+        .arg(site::dist(&root))
+        .arg(&store);
     let mut server = Background::start(&mut serve)?;
-    server.wait_until_ready(Duration::from_secs(60), || TcpStream::connect(("127.0.0.1", port)).is_ok()).await?;
+    server
+        .wait_until_ready(Duration::from_secs(60), || {
+            TcpStream::connect(("127.0.0.1", port)).is_ok()
+        })
+        .await?;
 
     visit_at("served_store", format!("http://127.0.0.1:{port}/"), async |page| {
         page.load("store.html").await?;
@@ -46,7 +59,8 @@ async fn a_store_is_a_table_whose_runs_open_in_the_laboratory() -> Result<()> {
         if let Some(axe) = axe()? {
             check_accessibility(page, &axe, "the table of runs").await?;
         }
-        page.load(&page.attribute("tbody th a", "href").await?.context("a run has a link")?).await?;
+        page.load(&page.attribute("tbody th a", "href").await?.context("a run has a link")?)
+            .await?;
         page.expect_text("headline", &["Please echo"]).await.map(drop)
     })
     .await

@@ -25,7 +25,10 @@ async fn a_copied_link_opens_the_same_state_for_somebody_else() -> Result<()> {
         ensure!(original_link.inputs().len() == 2, "{:?}", original_link.inputs());
 
         let link = copied(page).await?;
-        ensure!(link == page.client.current_url().await?.as_str(), "the address is not the copied link");
+        ensure!(
+            link == page.client.current_url().await?.as_str(),
+            "the address is not the copied link"
+        );
         let other = page.another().await?;
         other.client.goto(&link).await?;
         let opened = other.wait_for("the same moment", async || {

@@ -21,7 +21,8 @@ async fn no_style_sheet_has_nested_rules() -> Result<()> {
             Some("css") => sheets.extend([(fs::read_to_string(&file)?, file)]),
             Some("html" | "svg" | "tpl") => {
                 let text = fs::read_to_string(&file)?;
-                let inline = text.split("<style>").skip(1).filter_map(|rest| rest.split_once("</style>"));
+                let inline =
+                    text.split("<style>").skip(1).filter_map(|rest| rest.split_once("</style>"));
                 sheets.extend(inline.map(|(sheet, _)| (sheet.to_owned(), file.clone())));
             }
             _ => {}
@@ -29,11 +30,17 @@ async fn no_style_sheet_has_nested_rules() -> Result<()> {
     }
     ensure!(!sheets.is_empty(), "the site has no style sheets");
     visit("nested_rules", async |page| {
-        let find_nesting = async |sheet: &str| page.evaluate::<Vec<String>>(FIND_NESTING, vec![json!(sheet)]).await;
+        let find_nesting = async |sheet: &str| {
+            page.evaluate::<Vec<String>>(FIND_NESTING, vec![json!(sheet)]).await
+        };
         ensure!(find_nesting("@media print { a { b { top: 0 } } }").await? == ["a"]);
         for (sheet, file) in &sheets {
             let parents = find_nesting(sheet).await?;
-            ensure!(parents.is_empty(), "{}: Safari 16.4 drops the rules within {parents:?}", file.display());
+            ensure!(
+                parents.is_empty(),
+                "{}: Safari 16.4 drops the rules within {parents:?}",
+                file.display()
+            );
         }
         Ok(())
     })

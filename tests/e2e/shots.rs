@@ -27,7 +27,8 @@ const SIZES: [(u32, u32); 3] = [(1440, 900), (768, 1024), (390, 844)];
 #[tokio::test]
 #[ignore = "with --all"]
 async fn six_scenarios_are_pictured_in_light() -> Result<()> {
-    visit("six_scenarios_are_pictured_in_light", async |page| every_scene(page, "light").await).await
+    visit("six_scenarios_are_pictured_in_light", async |page| every_scene(page, "light").await)
+        .await
 }
 
 #[tokio::test]
@@ -97,7 +98,14 @@ fn scenes() -> Result<Vec<Scene>> {
         Scene {
             name: "compare",
             link: link_at("playground", ms(12_000))?,
-            steps: &[Type("o"), Click("control-n1"), Click("crash"), JumpForward, Press(Key::Escape), Type("m")],
+            steps: &[
+                Type("o"),
+                Click("control-n1"),
+                Click("crash"),
+                JumpForward,
+                Press(Key::Escape),
+                Type("m"),
+            ],
             tablet: &[],
             phone: &[],
         },
@@ -117,7 +125,9 @@ async fn every_scene(page: &Page, theme: &str) -> Result<()> {
     let shots = site::dist(&root()?).join(site::SHOTS);
     fs::create_dir_all(&shots)?;
     for scene in scenes()? {
-        capture_scene(page, &scene, theme, &shots).await.with_context(|| format!("the picture of {}", scene.name))?;
+        capture_scene(page, &scene, theme, &shots)
+            .await
+            .with_context(|| format!("the picture of {}", scene.name))?;
     }
     Ok(())
 }
@@ -141,7 +151,10 @@ async fn capture_scene(page: &Page, scene: &Scene, theme: &str, shots: &Path) ->
         perform_steps(page, steps).await?;
         settle(page).await?;
         check_fits_window(page, scene.name).await?;
-        fs::write(shots.join(format!("{}-{width}-{theme}.png", scene.name)), page.client.screenshot().await?)?;
+        fs::write(
+            shots.join(format!("{}-{width}-{theme}.png", scene.name)),
+            page.client.screenshot().await?,
+        )?;
     }
     Ok(())
 }
@@ -160,7 +173,8 @@ async fn perform_steps(page: &Page, steps: &[Step]) -> Result<()> {
 
 /// Waits until notifications have disappeared and the last step's changes have been drawn.
 async fn settle(page: &Page) -> Result<()> {
-    page.wait_for("notes to go", async || Ok(page.text("note").await?.is_none().then_some(()))).await?;
+    page.wait_for("notes to go", async || Ok(page.text("note").await?.is_none().then_some(())))
+        .await?;
     // Remove the focus, so that no control looks as if it had just been pressed.
     page.evaluate::<Option<()>>("document.activeElement?.blur()", Vec::new()).await?;
     let drawn = "const done = arguments[0]; requestAnimationFrame(() => requestAnimationFrame(() => done(true)))";
@@ -170,7 +184,8 @@ async fn settle(page: &Page) -> Result<()> {
 
 /// Returns a link to the built-in scenario `key` at time `at`.
 fn link_at(key: &str, at: Time) -> Result<String> {
-    let scenario = builtin::scenario(key).with_context(|| format!("{key} comes with the program"))?;
+    let scenario =
+        builtin::scenario(key).with_context(|| format!("{key} comes with the program"))?;
     Ok(link::encode(&scenario, &[], at, None))
 }
 
@@ -222,6 +237,11 @@ pub fn eventful_link() -> Result<String> {
 
 fn eventfulness(view: &View) -> usize {
     let down = view.workers.iter().filter(|worker| worker.health == Health::Crashed).count();
-    let in_flight = view.messages.iter().filter(|message| message.task.is_some() && !message.lost).count();
-    if down == 1 { in_flight.min(8) + 6 * view.tally.running as usize + view.tally.waiting.min(12) as usize } else { 0 }
+    let in_flight =
+        view.messages.iter().filter(|message| message.task.is_some() && !message.lost).count();
+    if down == 1 {
+        in_flight.min(8) + 6 * view.tally.running as usize + view.tally.waiting.min(12) as usize
+    } else {
+        0
+    }
 }

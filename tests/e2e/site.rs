@@ -16,10 +16,16 @@ const PROGRAMS: [&str; 3] = ["play/index.html", "embed/index.html", "lab/index.h
 /// Returns the path of every static page in the site.
 fn pages() -> Result<Vec<String>> {
     let dist = site::dist(&root()?);
-    let files = files(&dist)?.into_iter().filter(|file| file.extension().is_some_and(|extension| extension == "html"));
-    let paths = files.map(|file| Ok(file.strip_prefix(&dist)?.to_string_lossy().replace('\\', "/")));
+    let files = files(&dist)?
+        .into_iter()
+        .filter(|file| file.extension().is_some_and(|extension| extension == "html"));
+    let paths =
+        files.map(|file| Ok(file.strip_prefix(&dist)?.to_string_lossy().replace('\\', "/")));
     let paths: Vec<_> = paths.collect::<Result<_>>()?;
-    Ok(paths.into_iter().filter(|path| !PROGRAMS.contains(&path.as_str()) && !path.starts_with(site::SHOTS)).collect())
+    Ok(paths
+        .into_iter()
+        .filter(|path| !PROGRAMS.contains(&path.as_str()) && !path.starts_with(site::SHOTS))
+        .collect())
 }
 
 /// Returns the first page for each combination of folder and file name prefix.
@@ -68,7 +74,11 @@ async fn every_page_reads_without_a_script() -> Result<()> {
             // Pages that only offer a choice of language have little text.
             let sections = ["scenarios", "learn", "reference", "manual", "embed/guide"];
             let min_letters =
-                if sections.iter().any(|section| *path == format!("{section}/index.html")) { 15 } else { 200 };
+                if sections.iter().any(|section| *path == format!("{section}/index.html")) {
+                    15
+                } else {
+                    200
+                };
             let is_readable = !summary.heading.is_empty()
                 && summary.letters >= min_letters
                 && summary.idle.is_empty()
@@ -96,8 +106,10 @@ async fn check_pages(name: &str, theme: &str) -> Result<()> {
     let Some(axe) = axe()? else { return Ok(()) };
     visit(name, async |page| {
         let preferences = [("prefers-color-scheme", theme), ("prefers-reduced-motion", "reduce")];
-        let features: Vec<_> =
-            preferences.iter().map(|(name, value)| json!({ "name": name, "value": value })).collect();
+        let features: Vec<_> = preferences
+            .iter()
+            .map(|(name, value)| json!({ "name": name, "value": value }))
+            .collect();
         page.chromium("Emulation.setEmulatedMedia", json!({ "features": features })).await?;
         let pages = pages()?;
         for path in sample_evenly(5, one_of_each_kind(&pages)) {
@@ -109,7 +121,10 @@ async fn check_pages(name: &str, theme: &str) -> Result<()> {
             "embed/?scenario=queues&exercise=queues&language=zh",
         ] {
             open(page, path).await?;
-            page.wait_for("the figure", async || Ok(page.text("time").await?.filter(|time| !time.is_empty()))).await?;
+            page.wait_for("the figure", async || {
+                Ok(page.text("time").await?.filter(|time| !time.is_empty()))
+            })
+            .await?;
             check_accessibility(page, &axe, &format!("{path} in {theme}")).await?;
         }
         Ok(())

@@ -15,13 +15,19 @@ use crate::{
 
 /// Returns a link to a run with a manual crash, and the run's fingerprints at the linked time and at `LATER`.
 fn run() -> Result<(String, [String; 2])> {
-    let scenario = switchyard::builtin::scenario("leader-crash").context("it comes with the program")?;
+    let scenario =
+        switchyard::builtin::scenario("leader-crash").context("it comes with the program")?;
     let mut session = Session::new(scenario)?;
     session.seek(Time(2_000_000));
     session.act(Input::Crash("w1".to_owned())).map_err(|refused| anyhow::anyhow!(refused.0))?;
     session.seek(Time(4_000_000));
     let start_fingerprint = session.fingerprint();
-    let run = link::encode(session.scenario(), session.inputs(), session.now(), Some(start_fingerprint.value()));
+    let run = link::encode(
+        session.scenario(),
+        session.inputs(),
+        session.now(),
+        Some(start_fingerprint.value()),
+    );
     session.seek(LATER);
     Ok((run, [start_fingerprint.to_string(), session.fingerprint().to_string()]))
 }
@@ -38,11 +44,15 @@ async fn dialog(page: &Page) -> Result<()> {
 async fn wait_for_preview(page: &Page) -> Result<()> {
     let busy = "return document.querySelector('[data-testid=embed-preview]').getAttribute('aria-busy') === 'false'
         && !!document.querySelector('[data-testid=embed-preview] > *')";
-    page.wait_for("the picture", async || Ok(page.evaluate::<bool>(busy, vec![]).await?.then_some(()))).await
+    page.wait_for("the picture", async || {
+        Ok(page.evaluate::<bool>(busy, vec![]).await?.then_some(()))
+    })
+    .await
 }
 
 async fn snippet(page: &Page) -> Result<String> {
-    page.evaluate("return document.querySelector('[data-testid=embed-snippet]').value", vec![]).await
+    page.evaluate("return document.querySelector('[data-testid=embed-snippet]').value", vec![])
+        .await
 }
 
 #[tokio::test]
@@ -256,17 +266,24 @@ async fn the_dialog_is_used_by_keys_alone() -> Result<()> {
             "embed-snippet",
         ];
         for id in expected {
-            ensure!(stops.iter().any(|stop| stop == id), "the tab key does not come to {id}: {stops:?}");
+            ensure!(
+                stops.iter().any(|stop| stop == id),
+                "the tab key does not come to {id}: {stops:?}"
+            );
         }
         page.press(&[Key::Escape]).await?;
-        page.wait_for("no dialog", async || Ok(page.text("embed-sheet").await?.is_none().then_some(()))).await
+        page.wait_for("no dialog", async || {
+            Ok(page.text("embed-sheet").await?.is_none().then_some(()))
+        })
+        .await
     })
     .await
 }
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn where_wasm_is_forbidden_element_and_frame_show_a_still_picture_and_say_why() -> Result<()> {
+async fn where_wasm_is_forbidden_element_and_frame_show_a_still_picture_and_say_why() -> Result<()>
+{
     let name = "where_wasm_is_forbidden";
     visit_under(name, "s/", async |page| {
         // Imitate a host that serves the site with a stricter Content Security Policy.

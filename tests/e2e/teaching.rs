@@ -17,8 +17,12 @@ async fn is_usable(page: &Page, description: &str) -> Result<()> {
         check_accessibility(page, &axe, description).await?;
     }
     page.set_viewport(320, 800).await?;
-    let overflow = "return document.documentElement.scrollWidth - document.documentElement.clientWidth";
-    ensure!(page.evaluate::<i32>(overflow, Vec::new()).await? <= 0, "{description} is wider than its window");
+    let overflow =
+        "return document.documentElement.scrollWidth - document.documentElement.clientWidth";
+    ensure!(
+        page.evaluate::<i32>(overflow, Vec::new()).await? <= 0,
+        "{description} is wider than its window"
+    );
     Ok(())
 }
 

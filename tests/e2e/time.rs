@@ -24,13 +24,17 @@ async fn a_paused_page_writes_and_paints_nothing() -> Result<()> {
         .await?;
         page.play(false).await?;
         page.link().await?;
-        for tab in sample_evenly(1, ["log", "terms", "queues", "gantt", "metrics", "events", "lanes"]) {
+        for tab in
+            sample_evenly(1, ["log", "terms", "queues", "gantt", "metrics", "events", "lanes"])
+        {
             page.click(&format!("tab-{tab}")).await?;
             expect_idle(page, tab).await?;
         }
         // Two panels side by side.
         page.click("pin").await?;
-        for [pinned, tab] in sample_evenly(1, [["lanes", "gantt"], ["events", "metrics"], ["queues", "log"]]) {
+        for [pinned, tab] in
+            sample_evenly(1, [["lanes", "gantt"], ["events", "metrics"], ["queues", "log"]])
+        {
             page.choose("pinned", pinned).await?;
             page.click(&format!("tab-{tab}")).await?;
             expect_idle(page, &format!("{tab} beside {pinned}")).await?;
@@ -66,7 +70,8 @@ async fn a_paused_map_of_workers_writes_and_paints_nothing() -> Result<()> {
 
 /// Checks that the paused page, once it has handled the last input, does nothing for two seconds.
 async fn expect_idle(page: &Page, description: &str) -> Result<()> {
-    page.wait_for(description, async || Ok((watch(page, 200).await?.writes == 0).then_some(()))).await?;
+    page.wait_for(description, async || Ok((watch(page, 200).await?.writes == 0).then_some(())))
+        .await?;
     let activity = watch(page, 2_000).await?;
     ensure!(activity == Activity::default(), "the paused page with {description}: {activity:?}");
     Ok(())
@@ -114,18 +119,26 @@ async fn keyboard_controls_playback_and_the_focus_is_visible() -> Result<()> {
         page.open("").await?;
         for playing in [false, true, false] {
             page.type_text(" ").await?;
-            page.wait_for("space", async || Ok((page.snapshot().await?.playing == playing).then_some(()))).await?;
+            page.wait_for("space", async || {
+                Ok((page.snapshot().await?.playing == playing).then_some(()))
+            })
+            .await?;
         }
 
         // Step one event forward and one back.
         let initial = hash(page).await?;
         page.press(&[Key::Right]).await?;
         let next =
-            page.wait_for("a step", async || Ok(Some(hash(page).await?).filter(|hash| *hash != initial))).await?;
+            page.wait_for("a step", async || {
+                Ok(Some(hash(page).await?).filter(|hash| *hash != initial))
+            })
+            .await?;
         page.press(&[Key::Left]).await?;
-        page.wait_for("a step back", async || Ok((hash(page).await? == initial).then_some(()))).await?;
+        page.wait_for("a step back", async || Ok((hash(page).await? == initial).then_some(())))
+            .await?;
         page.press(&[Key::Right]).await?;
-        page.wait_for("the same step", async || Ok((hash(page).await? == next).then_some(()))).await?;
+        page.wait_for("the same step", async || Ok((hash(page).await? == next).then_some(())))
+            .await?;
 
         // Seek to both ends of the timeline, and move by jumps.
         let end = page.snapshot().await?;
@@ -134,8 +147,10 @@ async fn keyboard_controls_playback_and_the_focus_is_visible() -> Result<()> {
         page.press_with_shift(Key::Right).await?;
         let jumped = until_later(page, &start).await?;
         page.press(&[Key::End]).await?;
-        page.wait_for("the end", async || Ok((page.snapshot().await?.seconds() >= end.seconds()).then_some(())))
-            .await?;
+        page.wait_for("the end", async || {
+            Ok((page.snapshot().await?.seconds() >= end.seconds()).then_some(()))
+        })
+        .await?;
         page.press(&[Key::Home]).await?;
         until_time(page, "0:00.000").await?;
         page.press_with_shift(Key::Right).await?;
@@ -161,7 +176,10 @@ async fn check_focus_indicators(page: &Page) -> Result<()> {
         visited.push(focus.name);
     }
     for expected in ["start", "step-back", "play", "step", "end", "Speed", "scrubber"] {
-        ensure!(visited.iter().any(|name| name == expected), "tab does not lead to {expected}: {visited:?}");
+        ensure!(
+            visited.iter().any(|name| name == expected),
+            "tab does not lead to {expected}: {visited:?}"
+        );
     }
     Ok(())
 }
@@ -229,15 +247,23 @@ async fn hash(page: &Page) -> Result<u64> {
 }
 
 async fn until_time(page: &Page, time: &str) -> Result<PageSnapshot> {
-    page.wait_for(time, async || Ok(Some(page.snapshot().await?).filter(|snapshot| snapshot.time == time))).await
+    page.wait_for(time, async || {
+        Ok(Some(page.snapshot().await?).filter(|snapshot| snapshot.time == time))
+    })
+    .await
 }
 
 async fn until_later(page: &Page, old: &PageSnapshot) -> Result<PageSnapshot> {
-    let later = async || Ok(Some(page.snapshot().await?).filter(|snapshot| snapshot.seconds() > old.seconds()));
+    let later = async || {
+        Ok(Some(page.snapshot().await?).filter(|snapshot| snapshot.seconds() > old.seconds()))
+    };
     page.wait_for("a later time", later).await
 }
 
 /// Waits until worker `w1` has the given `health`.
 async fn until_health(page: &Page, health: &str) -> Result<()> {
-    page.wait_for(health, async || Ok((page.snapshot().await?.worker("w1")?.health == health).then_some(()))).await
+    page.wait_for(health, async || {
+        Ok((page.snapshot().await?.worker("w1")?.health == health).then_some(()))
+    })
+    .await
 }

@@ -20,15 +20,25 @@ async fn expect_tooltip(page: &Page, term: &str, finger: bool, expected: &str) -
     let (x, y) = page.wait_for(term, locate).await?;
     if finger {
         page.chromium("Emulation.setTouchEmulationEnabled", json!({ "enabled": true })).await?;
-        for (kind, points) in [("touchStart", json!([{ "x": x, "y": y }])), ("touchEnd", json!([]))] {
-            page.chromium("Input.dispatchTouchEvent", json!({ "type": kind, "touchPoints": points })).await?;
+        for (kind, points) in [("touchStart", json!([{ "x": x, "y": y }])), ("touchEnd", json!([]))]
+        {
+            page.chromium(
+                "Input.dispatchTouchEvent",
+                json!({ "type": kind, "touchPoints": points }),
+            )
+            .await?;
         }
         page.chromium("Emulation.setTouchEmulationEnabled", json!({ "enabled": false })).await?;
     } else {
-        page.chromium("Input.dispatchMouseEvent", json!({ "type": "mouseMoved", "x": x, "y": y })).await?;
+        page.chromium("Input.dispatchMouseEvent", json!({ "type": "mouseMoved", "x": x, "y": y }))
+            .await?;
     }
-    page.expect_text("peek", &[term, expected]).await.with_context(|| format!("{term}, finger: {finger}"))?;
-    page.chromium("Input.dispatchMouseEvent", json!({ "type": "mouseMoved", "x": 2, "y": 2 })).await.map(drop)
+    page.expect_text("peek", &[term, expected])
+        .await
+        .with_context(|| format!("{term}, finger: {finger}"))?;
+    page.chromium("Input.dispatchMouseEvent", json!({ "type": "mouseMoved", "x": 2, "y": 2 }))
+        .await
+        .map(drop)
 }
 
 #[tokio::test]

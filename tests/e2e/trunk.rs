@@ -31,10 +31,16 @@ async fn the_page_starts_when_trunk_builds_it_and_when_trunk_serves_it() -> Resu
         tool(&root, "switchyard-bindgen")?,
         tools.join("wasm-bindgen").with_extension(env::consts::EXE_EXTENSION),
     )?;
-    let path = env::join_paths([tools].into_iter().chain(env::split_paths(&env::var_os("PATH").unwrap_or_default())))?;
+    let path = env::join_paths(
+        [tools].into_iter().chain(env::split_paths(&env::var_os("PATH").unwrap_or_default())),
+    )?;
     let trunk = |subcommand: &str| {
         let mut command = Command::new(&program);
-        command.current_dir(&root).env("PATH", &path).args([subcommand, "--skip-version-check", "--dist"]).arg(&dist);
+        command
+            .current_dir(&root)
+            .env("PATH", &path)
+            .args([subcommand, "--skip-version-check", "--dist"])
+            .arg(&dist);
         command
     };
     run(&mut trunk("build"))?;
@@ -50,7 +56,9 @@ async fn the_page_starts_when_trunk_builds_it_and_when_trunk_serves_it() -> Resu
 
     let port = free_port()?;
     let mut server = Background::start(trunk("serve").arg(format!("--port={port}")))?;
-    server.wait_until_ready(BUILD_TIMEOUT, || TcpStream::connect(("127.0.0.1", port)).is_ok()).await?;
+    server
+        .wait_until_ready(BUILD_TIMEOUT, || TcpStream::connect(("127.0.0.1", port)).is_ok())
+        .await?;
     visit_at("trunk_serve", format!("http://127.0.0.1:{port}/"), starts).await
 }
 

@@ -29,13 +29,19 @@ async fn policies_and_parameters_change_while_the_run_goes_on() -> Result<()> {
         .await?;
         page.press(&[Key::Tab]).await?;
         let changed = "The policy is now Round robin";
-        page.wait_for("the other quantum", async || Ok((page.events(changed).await?.len() > 1).then_some(()))).await?;
+        page.wait_for("the other quantum", async || {
+            Ok((page.events(changed).await?.len() > 1).then_some(()))
+        })
+        .await?;
         page.play(false).await?;
         ensure!(page.events("The policy is now Random").await?.len() == 1);
         ensure!(page.events(changed).await?.len() == 2);
         let inputs = page.link().await?.inputs().to_vec();
-        let [Step { input: Input::SetBalance(balance), .. }, Step { input: Input::SetQueue(first), .. }, last] =
-            &inputs[..]
+        let [
+            Step { input: Input::SetBalance(balance), .. },
+            Step { input: Input::SetQueue(first), .. },
+            last,
+        ] = &inputs[..]
         else {
             bail!("the link tells of {inputs:?}");
         };
@@ -66,7 +72,8 @@ async fn tasks_are_submitted_and_workers_come_and_go() -> Result<()> {
         let before = page.scrub(0.02).await?;
         page.click("submit").await?;
         page.wait_for("five more tasks", async || {
-            Ok((page.snapshot().await?.count("arrived")? == before.count("arrived")? + 5).then_some(()))
+            Ok((page.snapshot().await?.count("arrived")? == before.count("arrived")? + 5)
+                .then_some(()))
         })
         .await?;
 
@@ -97,7 +104,13 @@ async fn tasks_are_submitted_and_workers_come_and_go() -> Result<()> {
         page.click("remove").await?;
         page.event(&format!("{new_worker} is taken out of service")).await?;
         page.wait_for("the card to go", async || {
-            Ok(page.snapshot().await?.workers.iter().all(|worker| worker.name != new_worker).then_some(()))
+            Ok(page
+                .snapshot()
+                .await?
+                .workers
+                .iter()
+                .all(|worker| worker.name != new_worker)
+                .then_some(()))
         })
         .await
     })
@@ -107,7 +120,11 @@ async fn tasks_are_submitted_and_workers_come_and_go() -> Result<()> {
 async fn wait_for_health(page: &Page, worker: &str, expected: &str) -> Result<()> {
     page.wait_for(&format!("{worker} to be {expected}"), async || {
         let snapshot = page.snapshot().await?;
-        Ok(snapshot.workers.iter().any(|card| card.name == worker && card.health == expected).then_some(()))
+        Ok(snapshot
+            .workers
+            .iter()
+            .any(|card| card.name == worker && card.health == expected)
+            .then_some(()))
     })
     .await
 }

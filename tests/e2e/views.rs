@@ -34,7 +34,8 @@ return { all: found.length, marked: found.filter(looks).length };"#;
 
 /// Waits until `container` has elements with `token` in their `data-about` attribute, and either all or none of them look `selected`.
 async fn check_marks(page: &Page, container: &str, token: &str, selected: bool) -> Result<()> {
-    let description = format!("{token} to be {} in {container}", if selected { "selected" } else { "as others" });
+    let description =
+        format!("{token} to be {} in {container}", if selected { "selected" } else { "as others" });
     let poll = async || {
         let marks: Marks = page.evaluate(MARKS, vec![json!(token), json!(container)]).await?;
         Ok((marks.all > 0 && marks.marked == if selected { marks.all } else { 0 }).then_some(()))
@@ -182,18 +183,27 @@ async fn a_lost_vote_leads_back_to_the_script() -> Result<()> {
         page.play(false).await?;
         page.event("the connection is cut").await?;
         page.dispatch_click(".event:not(.future) button").await?;
-        let explanation = page.expect_text("why-chain", &["blocked by", "From the scenario's script"]).await?;
+        let explanation =
+            page.expect_text("why-chain", &["blocked by", "From the scenario's script"]).await?;
         ensure!(explanation.to_lowercase().contains("vote"), "{explanation}");
-        ensure!(page.attribute("[data-testid=origin]", "data-origin").await?.as_deref() == Some("script"));
+        ensure!(
+            page.attribute("[data-testid=origin]", "data-origin").await?.as_deref()
+                == Some("script")
+        );
 
         // A refused vote leads back to the input that started the election.
         page.event("refuses").await?;
         page.dispatch_click(".event:not(.future) button").await?;
         let links = page
-            .wait_for("the causes", async || Ok(Some(causes(page).await?).filter(|links| links.len() >= 3)))
+            .wait_for("the causes", async || {
+                Ok(Some(causes(page).await?).filter(|links| links.len() >= 3))
+            })
             .await?;
         ensure!(links.iter().any(|link| link.contains("becomes a candidate")), "{links:?}");
-        ensure!(page.attribute("[data-testid=origin]", "data-origin").await?.as_deref() == Some("script"));
+        ensure!(
+            page.attribute("[data-testid=origin]", "data-origin").await?.as_deref()
+                == Some("script")
+        );
         Ok(())
     })
     .await
@@ -330,18 +340,28 @@ async fn the_default_scenario_goes_to_five_thousand_workers() -> Result<()> {
             return slider.max;";
         let slider_max: String = page.evaluate(set, vec![json!("4")]).await?;
         page.wait_for("a map of a hundred", async || {
-            Ok(page.attribute("[data-testid=field]", "data-count").await?.filter(|count| count == "100"))
+            Ok(page
+                .attribute("[data-testid=field]", "data-count")
+                .await?
+                .filter(|count| count == "100"))
         })
         .await?;
         page.play(false).await?;
         page.expect_text("scale", &["100 workers"]).await?;
 
         // Move between tiles by keyboard, and open a worker's inspector.
-        page.evaluate::<Option<bool>>("document.querySelector('[data-testid=field-map]').focus()", vec![]).await?;
+        page.evaluate::<Option<bool>>(
+            "document.querySelector('[data-testid=field-map]').focus()",
+            vec![],
+        )
+        .await?;
         for (key, expected) in [(Key::Right, "0"), (Key::Right, "1"), (Key::Left, "0")] {
             page.press(&[key]).await?;
             let cursor = async || {
-                Ok(page.attribute("[data-testid=field-map]", "data-aim").await?.filter(|cursor| cursor == expected))
+                Ok(page
+                    .attribute("[data-testid=field-map]", "data-aim")
+                    .await?
+                    .filter(|cursor| cursor == expected))
             };
             page.wait_for(expected, cursor).await?;
         }
@@ -351,19 +371,31 @@ async fn the_default_scenario_goes_to_five_thousand_workers() -> Result<()> {
         page.press(&[Key::Escape]).await?;
 
         page.wait_for("the slider", async || {
-            let script = format!("if (!document.querySelector('[data-testid=scale-slider]')) return null; {set}");
+            let script = format!(
+                "if (!document.querySelector('[data-testid=scale-slider]')) return null; {set}"
+            );
             page.evaluate::<Option<String>>(&script, vec![json!(slider_max)]).await
         })
         .await?;
         page.wait_for("a map of five thousand", async || {
-            Ok(page.attribute("[data-testid=field]", "data-count").await?.filter(|count| count == "5000"))
+            Ok(page
+                .attribute("[data-testid=field]", "data-count")
+                .await?
+                .filter(|count| count == "5000"))
         })
         .await?;
         page.play(false).await?;
         // The cost curve is measured only once its section is expanded.
-        page.evaluate::<Option<bool>>("document.querySelector('[data-testid=cost]').click()", vec![]).await?;
+        page.evaluate::<Option<bool>>(
+            "document.querySelector('[data-testid=cost]').click()",
+            vec![],
+        )
+        .await?;
         page.wait_for("the whole curve", async || {
-            Ok(page.attribute("[data-testid=cost-curve]", "data-points").await?.filter(|points| points == "11"))
+            Ok(page
+                .attribute("[data-testid=cost-curve]", "data-points")
+                .await?
+                .filter(|points| points == "11"))
         })
         .await?;
         page.expect_text("scale", &["heartbeats", "of consensus"]).await.map(drop)

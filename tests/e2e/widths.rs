@@ -55,7 +55,8 @@ async fn resize_frame(page: &Page, width: u32, height: Option<u32>) -> Result<()
     page.evaluate::<()>(script, vec![json!(width), json!(height)]).await?;
     if height.is_none() {
         // A figure sends no message if its height is unchanged at the new width.
-        page.evaluate::<()>("if (heard.at(-1)) frame.style.height = `${heard.at(-1)}px`", vec![]).await?;
+        page.evaluate::<()>("if (heard.at(-1)) frame.style.height = `${heard.at(-1)}px`", vec![])
+            .await?;
     }
     Ok(())
 }

@@ -32,10 +32,12 @@ async fn touch_targets_are_at_least_44_pixels_square() -> Result<()> {
         let touch = json!({ "enabled": true, "maxTouchPoints": 5 });
         page.chromium("Emulation.setTouchEmulationEnabled", touch).await?;
         for (width, height) in sample_evenly(1, [(320, 640), (390, 844), (844, 390), (768, 1024)]) {
-            let metrics = json!({ "width": width, "height": height, "deviceScaleFactor": 1, "mobile": true });
+            let metrics =
+                json!({ "width": width, "height": height, "deviceScaleFactor": 1, "mobile": true });
             page.chromium("Emulation.setDeviceMetricsOverride", metrics).await?;
             page.open("").await?;
-            let coarse: bool = page.evaluate("return matchMedia('(pointer: coarse)').matches", Vec::new()).await?;
+            let coarse: bool =
+                page.evaluate("return matchMedia('(pointer: coarse)').matches", Vec::new()).await?;
             ensure!(coarse, "the browser does not play a finger");
             check_every_part(page, &format!("touch-{width}"), TARGETS).await?;
             check_every_part(page, &format!("touch-{width}"), CUT_OFF).await?;
@@ -45,7 +47,12 @@ async fn touch_targets_are_at_least_44_pixels_square() -> Result<()> {
     .await
 }
 
-async fn check_at_size(page: &Page, (width, height): (u32, u32), name: &str, script: &str) -> Result<()> {
+async fn check_at_size(
+    page: &Page,
+    (width, height): (u32, u32),
+    name: &str,
+    script: &str,
+) -> Result<()> {
     page.set_viewport(width, height).await?;
     page.open("").await?;
     check_every_part(page, &format!("{name}-{width}"), script).await
@@ -80,7 +87,8 @@ async fn check_every_part(page: &Page, name: &str, script: &str) -> Result<()> {
     page.expect_focus("palette-words").await?;
     check("palette").await?;
     page.press(&[Key::Escape]).await?;
-    page.wait_for("no palette", async || Ok(page.text("palette").await?.is_none().then_some(()))).await
+    page.wait_for("no palette", async || Ok(page.text("palette").await?.is_none().then_some(())))
+        .await
 }
 
 /// Script that lists anything that overflows the window and any button with clipped text. Horizontally scrolling strips are exempt.
@@ -132,7 +140,10 @@ async fn reduced_motion_stops_message_animation() -> Result<()> {
         ensure!(marks > 200 && 2 * travelling > marks, "{travelling} small steps of {marks} marks");
         // Allow a few small steps, because a mark reused for another message on the same route may land near its old position.
         let (travelling, marks) = steps(page, "reduce").await?;
-        ensure!(marks > 200 && 50 * travelling < marks, "{travelling} small steps of {marks} marks");
+        ensure!(
+            marks > 200 && 50 * travelling < marks,
+            "{travelling} small steps of {marks} marks"
+        );
         Ok(())
     })
     .await

@@ -30,15 +30,20 @@ fn random_stream_has_the_same_bits_on_every_host() {
 #[wasm_bindgen_test(unsupported = test)]
 fn every_built_in_scenario_leaves_the_same_trace() {
     let mut actual = String::new();
-    let protocol_bugs =
-        Consensus::TABLE.iter().filter_map(|entry| profile(entry.key)).flat_map(|profile| profile.mistakes);
-    for (key, text) in SCENARIOS.iter().copied().chain(protocol_bugs.map(|rule| (rule.key, rule.example))) {
+    let protocol_bugs = Consensus::TABLE
+        .iter()
+        .filter_map(|entry| profile(entry.key))
+        .flat_map(|profile| profile.mistakes);
+    for (key, text) in
+        SCENARIOS.iter().copied().chain(protocol_bugs.map(|rule| (rule.key, rule.example)))
+    {
         let scenario = Scenario::parse(text).expect("built-in scenarios read");
         let mut world = World::new(&scenario).expect("built-in scenarios are sound");
         let mut fingerprint = Fingerprint::default();
         world.run(Time::NEVER, &mut fingerprint);
         let events = world.next_seq().0;
-        writeln!(actual, "{key} {fingerprint} of {events} events").expect("a string takes anything");
+        writeln!(actual, "{key} {fingerprint} of {events} events")
+            .expect("a string takes anything");
     }
     #[cfg(not(target_arch = "wasm32"))]
     if std::env::var_os("BLESS").is_some() {

@@ -10,16 +10,21 @@ use wasm_bindgen_test::wasm_bindgen_test;
 fn every_built_in_scenario_reads_back_from_its_text() {
     for (key, text) in SCENARIOS {
         let scenario = Scenario::parse(text).expect("built-in scenarios read");
-        assert!(Scenario::parse(&scenario.to_yaml()).is_ok_and(|reparsed| reparsed == scenario), "{key}");
+        assert!(
+            Scenario::parse(&scenario.to_yaml()).is_ok_and(|reparsed| reparsed == scenario),
+            "{key}"
+        );
     }
 }
 
 #[wasm_bindgen_test(unsupported = test)]
 fn a_link_keeps_numbers_of_more_than_32_bits() {
-    let scenario = Scenario::parse("version: 1\nseed: 18446744073709551615\nnodes: [{}]").expect("it is sound");
+    let scenario = Scenario::parse("version: 1\nseed: 18446744073709551615\nnodes: [{}]")
+        .expect("it is sound");
     let at = Time(1 << 40);
     let fingerprint = Some(u64::MAX);
-    let decoded = link::decode(&link::encode(&scenario, &[], at, fingerprint)).expect("it was written here");
+    let decoded =
+        link::decode(&link::encode(&scenario, &[], at, fingerprint)).expect("it was written here");
     assert_eq!(decoded.scenario.seed, u64::MAX);
     assert_eq!(decoded.at, at);
     assert_eq!(decoded.fingerprint, fingerprint);
@@ -41,13 +46,18 @@ fn a_file_of_each_format_opens() {
         "2/imports/night.swf.gz"
     ];
     for (name, bytes) in files {
-        let scenario = import::open(name, bytes).unwrap_or_else(|error| panic!("{name}: {error}")).scenario;
+        let scenario =
+            import::open(name, bytes).unwrap_or_else(|error| panic!("{name}: {error}")).scenario;
         assert!(!scenario.workload.is_empty() || !scenario.services.is_empty(), "{name}");
     }
 }
 
 #[wasm_bindgen_test(unsupported = test)]
 fn an_error_has_its_line_column_and_path() {
-    let error = Scenario::parse("version: 1\nnodes: [{cpu: .nan}]").expect_err("NaN is no count of processors");
-    assert_eq!(error.to_string(), "line 2, column 15, nodes.0.cpu: NaN where a finite number was expected");
+    let error = Scenario::parse("version: 1\nnodes: [{cpu: .nan}]")
+        .expect_err("NaN is no count of processors");
+    assert_eq!(
+        error.to_string(),
+        "line 2, column 15, nodes.0.cpu: NaN where a finite number was expected"
+    );
 }

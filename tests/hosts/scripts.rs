@@ -63,9 +63,14 @@ fn error(role: Role, source: &str) -> String {
 
 #[wasm_bindgen_test(unsupported = test)]
 fn stateful_random_scripts_give_the_same_trace_after_rewinding() {
-    let shuffle = Role::Queue.examples().find(|example| example.key == "shuffle").expect("it is an example").source;
-    let mut session = Session::new(scripted(Role::Balance, STATEFUL).scripted(Role::Queue, Script::new(shuffle)))
-        .expect("it is sound");
+    let shuffle = Role::Queue
+        .examples()
+        .find(|example| example.key == "shuffle")
+        .expect("it is an example")
+        .source;
+    let mut session =
+        Session::new(scripted(Role::Balance, STATEFUL).scripted(Role::Queue, Script::new(shuffle)))
+            .expect("it is sound");
     session.seek(Time::NEVER);
     assert_eq!(session.world().script_fault(), None);
     assert_eq!(session.world().tally().completed, 60);
@@ -81,19 +86,26 @@ fn stateful_random_scripts_give_the_same_trace_after_rewinding() {
 #[wasm_bindgen_test(unsupported = test)]
 fn a_mistake_stops_the_run_at_the_same_event_and_names_its_line() {
     let queue = MISTAKES.map(|line| (Role::Queue, "key(task, now)", "0", line));
-    let balance = [r#""w9""#, "nodes[7]"].map(|line| (Role::Balance, "pick(task, nodes)", "nodes[0]", line));
+    let balance =
+        [r#""w9""#, "nodes[7]"].map(|line| (Role::Balance, "pick(task, nodes)", "nodes[0]", line));
     let mut actual = String::new();
     for (role, function, valid_result, line) in queue.into_iter().chain(balance) {
         let message = error(
             role,
-            &format!("let count = 0;\nfn {function} {{\nif task.id < 5 {{ return {valid_result}; }}\n{line}\n}}"),
+            &format!(
+                "let count = 0;\nfn {function} {{\nif task.id < 5 {{ return {valid_result}; }}\n{line}\n}}"
+            ),
         );
         assert!(message.contains("line 4 of"), "{line}: {message}");
         writeln!(actual, "{line}\n    {message}").expect("a string takes it");
     }
     #[cfg(not(target_arch = "wasm32"))]
     if std::env::var_os("BLESS").is_some() {
-        return std::fs::write(concat!(env!("CARGO_MANIFEST_DIR"), "/golden/script-errors.txt"), actual).unwrap();
+        return std::fs::write(
+            concat!(env!("CARGO_MANIFEST_DIR"), "/golden/script-errors.txt"),
+            actual,
+        )
+        .unwrap();
     }
     assert_eq!(actual, include_str!("../golden/script-errors.txt"));
 }

@@ -26,8 +26,9 @@ const NO_SPARE_PROCESSES: &str =
 static IDLE: Mutex<Vec<PooledBrowser>> = Mutex::new(Vec::new());
 
 /// The runtime for the connections to the drivers, which outlive the runtime of any one test.
-static CONNECTIONS: LazyLock<Runtime> =
-    LazyLock::new(|| Builder::new_multi_thread().worker_threads(1).enable_all().build().expect("a thread starts"));
+static CONNECTIONS: LazyLock<Runtime> = LazyLock::new(|| {
+    Builder::new_multi_thread().worker_threads(1).enable_all().build().expect("a thread starts")
+});
 
 /// A browser with its driver. Dropping it quits the browser, so a failed test cannot affect others.
 pub struct PooledBrowser {
@@ -48,7 +49,8 @@ impl PooledBrowser {
 
     async fn start() -> Result<Self> {
         close_at_exit();
-        let browser = Browser::find().context("there is no browser: `cargo xtask test` gets one or says how")?;
+        let browser = Browser::find()
+            .context("there is no browser: `cargo xtask test` gets one or says how")?;
         let driver = browser.start_driver()?;
         let mut capabilities = browser.capabilities();
         capabilities["goog:chromeOptions"]["args"]
@@ -58,8 +60,10 @@ impl PooledBrowser {
         capabilities.insert("goog:loggingPrefs".to_owned(), json!({ "browser": "ALL" }));
         let limit = TIMEOUT.as_millis() as u64;
         capabilities.insert("timeouts".to_owned(), json!({ "pageLoad": limit, "script": limit }));
-        let client =
-            ClientBuilder::new(HttpConnector::new()).capabilities(capabilities).connect(&driver.address()).await?;
+        let client = ClientBuilder::new(HttpConnector::new())
+            .capabilities(capabilities)
+            .connect(&driver.address())
+            .await?;
         Ok(Self { client, _driver: driver })
     }
 

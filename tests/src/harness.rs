@@ -43,16 +43,27 @@ pub async fn visit(name: &str, test: impl AsyncFnOnce(&Page) -> Result<()>) -> R
 }
 
 /// Runs `test` like [`visit`], with the site served under the path `base`, such as `switchyard/`.
-pub async fn visit_under(name: &str, base: &str, test: impl AsyncFnOnce(&Page) -> Result<()>) -> Result<()> {
+pub async fn visit_under(
+    name: &str,
+    base: &str,
+    test: impl AsyncFnOnce(&Page) -> Result<()>,
+) -> Result<()> {
     let dist = site::dist(&root()?);
-    ensure!(dist.join("index.html").is_file(), "there is no site to test: `cargo xtask build` makes it");
+    ensure!(
+        dist.join("index.html").is_file(),
+        "there is no site to test: `cargo xtask build` makes it"
+    );
     let folder = if base.is_empty() { dist } else { copy_under(&dist, name, base)? };
     let server = Server::start(&folder, 0)?;
     visit_at(name, format!("{}{base}", server.address()), test).await
 }
 
 /// Runs `test` like [`visit`], against a site that is already served at `address`.
-pub async fn visit_at(name: &str, address: String, test: impl AsyncFnOnce(&Page) -> Result<()>) -> Result<()> {
+pub async fn visit_at(
+    name: &str,
+    address: String,
+    test: impl AsyncFnOnce(&Page) -> Result<()>,
+) -> Result<()> {
     let page = Page::fresh(address).await?;
     let outcome = match test(&page).await {
         Ok(()) => page.console_problems().await.and_then(|problems| {
@@ -87,7 +98,11 @@ impl Page {
         let origin = url::Url::parse(&address)?.origin().ascii_serialization();
         let page = Self::new(browser.client.clone(), address);
         page.borrowed.borrow_mut().push(browser);
-        page.chromium("Storage.clearDataForOrigin", json!({ "origin": origin, "storageTypes": "all" })).await?;
+        page.chromium(
+            "Storage.clearDataForOrigin",
+            json!({ "origin": origin, "storageTypes": "all" }),
+        )
+        .await?;
         page.chromium("Network.clearBrowserCache", json!({})).await?;
         page.chromium("Browser.resetPermissions", json!({})).await?;
         page.chromium("Browser.setDownloadBehavior", json!({ "behavior": "default" })).await?;
@@ -119,7 +134,9 @@ impl Page {
     /// Runs `script` before the scripts of every page opened from now on. Exceptions, such as from unavailable storage, are ignored.
     pub async fn add_init_script(&self, script: &str) -> Result<()> {
         let source = format!("try {{ {script} }} catch {{}}");
-        self.chromium("Page.addScriptToEvaluateOnNewDocument", json!({ "source": source })).await.map(drop)
+        self.chromium("Page.addScriptToEvaluateOnNewDocument", json!({ "source": source }))
+            .await
+            .map(drop)
     }
 
     /// Opens another browser on the same site, with separate storage.
@@ -131,7 +148,11 @@ impl Page {
 
     /// Installs a virtual clock in pages opened from now on. Each animation frame advances it by `step_ms`, up to the time that [`Page::grant_time`] allows.
     pub async fn virtual_clock(&self, step_ms: u32) -> Result<()> {
-        self.add_init_script(&format!("const STEP = {step_ms};\n{}", include_str!("harness/clock.js"))).await
+        self.add_init_script(&format!(
+            "const STEP = {step_ms};\n{}",
+            include_str!("harness/clock.js")
+        ))
+        .await
     }
 
     /// Allows the [`Page::virtual_clock`] to advance by another `ms` milliseconds.
@@ -142,21 +163,34 @@ impl Page {
     /// Grants `ms` milliseconds of virtual time and waits until they have passed.
     pub async fn advance_time(&self, ms: u32) -> Result<()> {
         self.grant_time(ms).await?;
-        let is_over = async || Ok(self.evaluate::<bool>("return granted <= 0", Vec::new()).await?.then_some(()));
+        let is_over = async || {
+            Ok(self.evaluate::<bool>("return granted <= 0", Vec::new()).await?.then_some(()))
+        };
         self.wait_for("the time that was granted to pass", is_over).await
     }
 
     /// Runs `script` in the page and deserialises its return value.
-    pub async fn evaluate<T: serde::de::DeserializeOwned>(&self, script: &str, arguments: Vec<Value>) -> Result<T> {
+    pub async fn evaluate<T: serde::de::DeserializeOwned>(
+        &self,
+        script: &str,
+        arguments: Vec<Value>,
+    ) -> Result<T> {
         let answer = self.client.execute(script, arguments).await?;
-        serde_json::from_value(answer.clone()).with_context(|| format!("the page answered {answer}"))
+        serde_json::from_value(answer.clone())
+            .with_context(|| format!("the page answered {answer}"))
     }
 
     /// Calls `poll` until it returns `Some`. `description` names the condition in errors.
-    pub async fn wait_for<T>(&self, description: &str, mut poll: impl AsyncFnMut() -> Result<Option<T>>) -> Result<T> {
+    pub async fn wait_for<T>(
+        &self,
+        description: &str,
+        mut poll: impl AsyncFnMut() -> Result<Option<T>>,
+    ) -> Result<T> {
         let deadline = Instant::now() + TIMEOUT;
         loop {
-            if let Some(found) = poll().await.with_context(|| format!("while waiting for {description}"))? {
+            if let Some(found) =
+                poll().await.with_context(|| format!("while waiting for {description}"))?
+            {
                 return Ok(found);
             }
             if Instant::now() > deadline {
@@ -168,13 +202,18 @@ impl Page {
 
     /// Waits until the JavaScript expression `condition` is true. The expression may use `one(css)` for `document.querySelector`.
     pub async fn wait_for_js(&self, description: &str, condition: &str) -> Result<()> {
-        let script = format!("const one = (css) => document.querySelector(css); return !!({condition})");
-        self.wait_for(description, async || Ok(self.evaluate::<bool>(&script, Vec::new()).await?.then_some(()))).await
+        let script =
+            format!("const one = (css) => document.querySelector(css); return !!({condition})");
+        self.wait_for(description, async || {
+            Ok(self.evaluate::<bool>(&script, Vec::new()).await?.then_some(()))
+        })
+        .await
     }
 
     /// Emulates a viewport of this size.
     pub async fn set_viewport(&self, width: u32, height: u32) -> Result<()> {
-        let metrics = json!({ "width": width, "height": height, "deviceScaleFactor": 1, "mobile": false });
+        let metrics =
+            json!({ "width": width, "height": height, "deviceScaleFactor": 1, "mobile": false });
         self.chromium("Emulation.setDeviceMetricsOverride", metrics).await.map(drop)
     }
 
@@ -186,9 +225,14 @@ impl Page {
 
     /// Returns the console's errors and warnings since the last call, including those about blocked content.
     pub async fn console_problems(&self) -> Result<Vec<String>> {
-        let log = self.client.issue_cmd(VendorCommand { path: "se/log", body: json!({ "type": "browser" }) }).await?;
+        let log = self
+            .client
+            .issue_cmd(VendorCommand { path: "se/log", body: json!({ "type": "browser" }) })
+            .await?;
         let entries = log.as_array().context("a log is a list")?;
-        let problems = entries.iter().filter(|entry| entry["level"] == "SEVERE" || entry["level"] == "WARNING");
+        let problems = entries
+            .iter()
+            .filter(|entry| entry["level"] == "SEVERE" || entry["level"] == "WARNING");
         Ok(problems.map(|entry| entry["message"].to_string()).collect())
     }
 }
@@ -201,7 +245,11 @@ struct VendorCommand {
 }
 
 impl WebDriverCompatibleCommand for VendorCommand {
-    fn endpoint(&self, base: &url::Url, session: Option<&str>) -> Result<url::Url, url::ParseError> {
+    fn endpoint(
+        &self,
+        base: &url::Url,
+        session: Option<&str>,
+    ) -> Result<url::Url, url::ParseError> {
         base.join(&format!("session/{}/{}", session.unwrap_or_default(), self.path))
     }
 
@@ -214,8 +262,14 @@ impl WebDriverCompatibleCommand for VendorCommand {
 pub fn sample_evenly<T>(count: usize, items: impl IntoIterator<Item = T>) -> Vec<T> {
     let items = Vec::from_iter(items);
     let last = items.len().saturating_sub(1);
-    let is_taken = |index: usize| is_all() || (0..count).any(|nth| nth * last / (count - 1).max(1) == index);
-    items.into_iter().enumerate().filter(|(index, _)| is_taken(*index)).map(|(_, item)| item).collect()
+    let is_taken =
+        |index: usize| is_all() || (0..count).any(|nth| nth * last / (count - 1).max(1) == index);
+    items
+        .into_iter()
+        .enumerate()
+        .filter(|(index, _)| is_taken(*index))
+        .map(|(_, item)| item)
+        .collect()
 }
 
 /// Saves a screenshot in `target/shots/` for manual review, if the tests run with `--all`.
@@ -243,7 +297,11 @@ impl Background {
     }
 
     /// Waits until `is_ready` returns true. Fails if the process exits or `timeout` passes first.
-    pub async fn wait_until_ready(&mut self, timeout: Duration, is_ready: impl Fn() -> bool) -> Result<()> {
+    pub async fn wait_until_ready(
+        &mut self,
+        timeout: Duration,
+        is_ready: impl Fn() -> bool,
+    ) -> Result<()> {
         let deadline = Instant::now() + timeout;
         while !is_ready() {
             ensure!(self.0.try_wait()?.is_none(), "the program ended before it was ready");

@@ -111,19 +111,26 @@ impl PageSnapshot {
 
     /// Returns the number of tasks in `state`, or an error if it is not displayed.
     pub fn count(&self, state: &str) -> Result<u32> {
-        self.tally.get(state).copied().with_context(|| format!("no count of {state} tasks is in sight"))
+        self.tally
+            .get(state)
+            .copied()
+            .with_context(|| format!("no count of {state} tasks is in sight"))
     }
 
     /// Returns the card of the worker `name`, or an error if there is none.
     pub fn worker(&self, name: &str) -> Result<&Worker> {
-        self.workers.iter().find(|worker| worker.name == name).with_context(|| format!("there is no worker {name}"))
+        self.workers
+            .iter()
+            .find(|worker| worker.name == name)
+            .with_context(|| format!("there is no worker {name}"))
     }
 }
 
 impl Page {
     /// Returns the attribute `name` of the first element that matches `selector`.
     pub async fn attribute(&self, selector: &str, name: &str) -> Result<Option<String>> {
-        let script = "return document.querySelector(arguments[0])?.getAttribute(arguments[1]) ?? null";
+        let script =
+            "return document.querySelector(arguments[0])?.getAttribute(arguments[1]) ?? null";
         self.evaluate(script, vec![json!(selector), json!(name)]).await
     }
 
@@ -133,23 +140,33 @@ impl Page {
             const found = document.querySelector(arguments[0]);
             found?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
             return !!found;";
-        let pressed = async || Ok(self.evaluate::<bool>(script, vec![json!(selector)]).await?.then_some(()));
+        let pressed =
+            async || Ok(self.evaluate::<bool>(script, vec![json!(selector)]).await?.then_some(()));
         self.wait_for(selector, pressed).await
     }
 
     /// Loads `path` from scratch, even if only its fragment differs from the current URL.
     pub async fn load(&self, path: &str) -> Result<()> {
         self.client.goto("about:blank").await?;
-        self.client.goto(&format!("{}{path}", self.address)).await.with_context(|| path.to_owned())?;
+        self.client
+            .goto(&format!("{}{path}", self.address))
+            .await
+            .with_context(|| path.to_owned())?;
         // On a busy machine the driver can return before the new page is parsed. The script may fail during a redirect.
         let script = "return location.href !== 'about:blank' && document.readyState !== 'loading'";
-        self.wait_for(path, async || Ok(self.evaluate(script, Vec::new()).await.unwrap_or(false).then_some(()))).await
+        self.wait_for(path, async || {
+            Ok(self.evaluate(script, Vec::new()).await.unwrap_or(false).then_some(()))
+        })
+        .await
     }
 
     /// Loads the playground with the URL `fragment`, which may be empty, and waits until it has started.
     pub async fn open(&self, fragment: &str) -> Result<()> {
         self.load(&format!("play/{fragment}")).await?;
-        self.wait_for("the program", async || Ok(self.text("time").await?.filter(|time| !time.is_empty()))).await?;
+        self.wait_for("the program", async || {
+            Ok(self.text("time").await?.filter(|time| !time.is_empty()))
+        })
+        .await?;
         Ok(())
     }
 
@@ -165,7 +182,8 @@ impl Page {
         scenario.script.truncate(1);
         self.open(&format!("#{}", link::encode(&scenario, &[], Time(2_000_000), None))).await?;
         self.type_text("k").await?;
-        self.wait_for("time to pass", async || Ok(self.snapshot().await?.playing.then_some(()))).await
+        self.wait_for("time to pass", async || Ok(self.snapshot().await?.playing.then_some(())))
+            .await
     }
 
     /// Opens the playground and pauses it.
@@ -181,8 +199,12 @@ impl Page {
             self.click("play").await?;
         }
         let description = if playing { "time to pass" } else { "time to stand still" };
-        let has_taken_effect = |now: PageSnapshot| now.playing == playing || playing && now.time != before.time;
-        self.wait_for(description, async || Ok(has_taken_effect(self.snapshot().await?).then_some(()))).await
+        let has_taken_effect =
+            |now: PageSnapshot| now.playing == playing || playing && now.time != before.time;
+        self.wait_for(description, async || {
+            Ok(has_taken_effect(self.snapshot().await?).then_some(()))
+        })
+        .await
     }
 
     /// Returns a snapshot of what the page displays.
@@ -199,8 +221,12 @@ impl Page {
     /// Waits until the element with the test id `id` contains all `phrases`, and returns its text.
     pub async fn expect_text(&self, id: &str, phrases: &[&str]) -> Result<String> {
         let description = format!("{id} to say {phrases:?}");
-        let matching_text =
-            async || Ok(self.text(id).await?.filter(|text| phrases.iter().all(|phrase| text.contains(phrase))));
+        let matching_text = async || {
+            Ok(self
+                .text(id)
+                .await?
+                .filter(|text| phrases.iter().all(|phrase| text.contains(phrase))))
+        };
         let waited = self.wait_for(&description, matching_text).await;
         match waited {
             Ok(text) => Ok(text),
@@ -218,10 +244,12 @@ impl Page {
     /// Clicks the centre of the element with the test id `id`, opening the menu first if necessary. Retries if a redraw makes the click fail.
     pub async fn click(&self, id: &str) -> Result<()> {
         if IN_MENU.contains(&id) && self.text(id).await?.is_none() {
-            self.wait_for("the menu to open", async || Ok(self.find("menu").await?.click().await.ok())).await?;
+            self.wait_for("the menu to open", async || {
+                Ok(self.find("menu").await?.click().await.ok())
+            })
+            .await?;
         }
-        let is_folded =
-            "return !!document.querySelector(`.node-verbs details:not([open]) [data-testid='${arguments[0]}']`)";
+        let is_folded = "return !!document.querySelector(`.node-verbs details:not([open]) [data-testid='${arguments[0]}']`)";
         let click = async || {
             if self.evaluate::<bool>(is_folded, vec![json!(id)]).await? {
                 // A click that fails is tried again.
@@ -282,7 +310,8 @@ impl Page {
         let element = self.chromium("Runtime.evaluate", expression).await?;
         let query = json!({ "objectId": element["result"]["objectId"], "fetchRelatives": false });
         let tree = self.chromium("Accessibility.getPartialAXTree", query).await?;
-        focus.name = tree["nodes"][0]["name"]["value"].as_str().unwrap_or_default().trim().to_owned();
+        focus.name =
+            tree["nodes"][0]["name"]["value"].as_str().unwrap_or_default().trim().to_owned();
         Ok(Some(focus))
     }
 
@@ -291,7 +320,9 @@ impl Page {
         let description = format!("the focus on {id}");
         let matching_focus = async || Ok(self.focus().await?.filter(|focus| focus.id == id));
         let waited = self.wait_for(&description, matching_focus).await;
-        let Ok(focus) = waited else { bail!("{description} does not come: it is on {:?}", self.focus().await?) };
+        let Ok(focus) = waited else {
+            bail!("{description} does not come: it is on {:?}", self.focus().await?)
+        };
         ensure!(focus.seen, "{id} does not show that it has the focus");
         ensure!(!focus.name.is_empty(), "{id} has no name");
         Ok(focus)
@@ -320,7 +351,8 @@ impl Page {
     pub async fn scrub(&self, share: f64) -> Result<PageSnapshot> {
         let scrubber = self.find("scrubber").await?;
         let (left, _, width, _) = scrubber.rectangle().await?;
-        let max_ms: f64 = scrubber.attr("aria-valuemax").await?.context("a slider has an end")?.parse()?;
+        let max_ms: f64 =
+            scrubber.attr("aria-valuemax").await?.context("a slider has an end")?.parse()?;
         // The middle of an element is a whole pixel, rounded down.
         let x = (width * share).round() - (width / 2.0).floor();
         let duration = Some(Duration::ZERO);
@@ -331,7 +363,10 @@ impl Page {
         self.client.perform_actions(clicks).await?;
         let wanted = share * max_ms / 1e3;
         let pixel = max_ms / 1e3 / width;
-        let description = format!("a click at {} of {width} pixels from {left} to lead to {wanted} s", width * share);
+        let description = format!(
+            "a click at {} of {width} pixels from {left} to lead to {wanted} s",
+            width * share
+        );
         let near = |snapshot: &PageSnapshot| (snapshot.seconds() - wanted).abs() <= 2.0 * pixel;
         self.wait_for(&description, async || Ok(Some(self.snapshot().await?).filter(near))).await
     }
@@ -350,7 +385,10 @@ impl Page {
             field.select();
             return document.execCommand(arguments[1] ? 'insertText' : 'delete', false, arguments[1])";
         self.find(id).await?;
-        ensure!(self.evaluate::<bool>(script, vec![json!(id), json!(text)]).await?, "{id} does not take text");
+        ensure!(
+            self.evaluate::<bool>(script, vec![json!(id), json!(text)]).await?,
+            "{id} does not take text"
+        );
         Ok(())
     }
 
@@ -370,7 +408,10 @@ impl Page {
 
     /// Waits for an event whose text contains `phrase`.
     pub async fn event(&self, phrase: &str) -> Result<String> {
-        self.wait_for(&format!("the event {phrase:?}"), async || Ok(self.events(phrase).await?.pop())).await
+        self.wait_for(&format!("the event {phrase:?}"), async || {
+            Ok(self.events(phrase).await?.pop())
+        })
+        .await
     }
 
     /// Waits until the URL encodes the displayed time, and returns the decoded link.

@@ -85,11 +85,16 @@ impl Trial {
 
     /// Returns the control plane's configuration as YAML, with those of `params` that the protocol supports.
     fn control(self, params: &[(&str, &str)]) -> String {
-        let supported = ControlPolicy::new(self.protocol).expect("trials come from the table").entry().params;
+        let supported =
+            ControlPolicy::new(self.protocol).expect("trials come from the table").entry().params;
         // Faults make a clock wrong by up to a quarter, and a lease has to allow for that.
-        let candidates =
-            params.iter().copied().chain([("drift", "0.25")]).chain(self.mistake.map(|(key, _)| (MISTAKE, key)));
-        let settings = candidates.filter(|(key, _)| supported.iter().any(|param| param.key == *key));
+        let candidates = params
+            .iter()
+            .copied()
+            .chain([("drift", "0.25")])
+            .chain(self.mistake.map(|(key, _)| (MISTAKE, key)));
+        let settings =
+            candidates.filter(|(key, _)| supported.iter().any(|param| param.key == *key));
         let settings: Vec<_> = settings.map(|(key, value)| format!("{key}: {value}")).collect();
         format!("{{{}: {{{}}}}}", self.protocol, settings.join(", "))
     }
@@ -110,12 +115,17 @@ impl Trial {
         load.run(load.now() + Duration::SECOND, &mut coverage);
         storm.run(Time::NEVER, &mut coverage);
         let violation = load.violation().or(storm.violation()).map(|violation| violation.invariant);
-        Outcome { completed: load.tally().completed, violation, goals_reached: coverage.goals_reached }
+        Outcome {
+            completed: load.tally().completed,
+            violation,
+            goals_reached: coverage.goals_reached,
+        }
     }
 
     /// Runs `seeds` on all cores, calling `on_seed_done` after each. A panic counts as no tasks completed.
     pub fn run_all(self, seeds: Range<u64>, on_seed_done: impl Fn() + Sync) -> Report {
-        let run = |seed| (self.run(seed, |_| {}), liveness::Case::draw(self.protocol, seed).run(|_| {}));
+        let run =
+            |seed| (self.run(seed, |_| {}), liveness::Case::draw(self.protocol, seed).run(|_| {}));
         let outcomes = each_seed(seeds, run, on_seed_done);
         let mut report = Report {
             failures: Vec::new(),
@@ -123,11 +133,18 @@ impl Trial {
         };
         for (seed, outcome) in outcomes {
             let (outcome, liveness) = outcome.unwrap_or((Outcome::default(), Ok(())));
-            outcome.goals_reached.iter().for_each(|goal| *report.coverage.entry(goal).or_default() += 1);
+            outcome
+                .goals_reached
+                .iter()
+                .for_each(|goal| *report.coverage.entry(goal).or_default() += 1);
             if !outcome.passed() {
-                let violation =
-                    outcome.violation.map_or_else(String::new, |violation| format!(", broken: {violation:?}"));
-                report.failures.push(format!("seed {seed}: {} of {TASKS} tasks done{violation}", outcome.completed));
+                let violation = outcome
+                    .violation
+                    .map_or_else(String::new, |violation| format!(", broken: {violation:?}"));
+                report.failures.push(format!(
+                    "seed {seed}: {} of {TASKS} tasks done{violation}",
+                    outcome.completed
+                ));
             } else if let Err(failure) = liveness {
                 report.failures.push(format!(
                     "seed {seed}: {failure}; `soak liveness {seed} {}` prints the scenario",
@@ -148,7 +165,8 @@ impl Trial {
 
     /// Returns the first seed whose storm exposes the deliberate bug, with the violated invariant.
     pub fn find_violating_seed(self, mut seeds: Range<u64>) -> Option<(u64, Invariant)> {
-        seeds.find_map(|seed| Some((seed, self.expected_violation(&storm::scenario(self, seed))?.0)))
+        seeds
+            .find_map(|seed| Some((seed, self.expected_violation(&storm::scenario(self, seed))?.0)))
     }
 
     /// Returns the storm of `seed` without the steps that are not needed to expose the deliberate bug.
@@ -156,8 +174,9 @@ impl Trial {
         let mut scenario = storm::scenario(self, seed);
         loop {
             let steps = scenario.script.len();
-            for (length, first) in
-                [8, 4, 3, 2, 1].into_iter().flat_map(|length| (0..steps).rev().map(move |at| (length, at)))
+            for (length, first) in [8, 4, 3, 2, 1]
+                .into_iter()
+                .flat_map(|length| (0..steps).rev().map(move |at| (length, at)))
             {
                 if first + length <= scenario.script.len() {
                     let mut shorter = scenario.clone();
@@ -168,8 +187,9 @@ impl Trial {
                 }
             }
             if scenario.script.len() == steps {
-                let until =
-                    self.expected_violation(&scenario).map(|(_, at)| Time((at.0 + 1).next_multiple_of(100_000)));
+                let until = self
+                    .expected_violation(&scenario)
+                    .map(|(_, at)| Time((at.0 + 1).next_multiple_of(100_000)));
                 return Scenario { until, ..scenario };
             }
         }
@@ -185,10 +205,17 @@ fn each_seed<T: Send>(
     let workers = thread::available_parallelism().map_or(1, NonZero::get);
     let attempt = |seed| (seed, panic::catch_unwind(|| run(seed)).ok());
     let run_share = |worker| {
-        seeds.clone().skip(worker).step_by(workers).map(attempt).inspect(|_| on_seed_done()).collect::<Vec<_>>()
+        seeds
+            .clone()
+            .skip(worker)
+            .step_by(workers)
+            .map(attempt)
+            .inspect(|_| on_seed_done())
+            .collect::<Vec<_>>()
     };
     thread::scope(|scope| {
-        let handles: Vec<_> = (0..workers).map(|worker| scope.spawn(move || run_share(worker))).collect();
+        let handles: Vec<_> =
+            (0..workers).map(|worker| scope.spawn(move || run_share(worker))).collect();
         handles.into_iter().flat_map(|handle| handle.join().expect("panics are caught")).collect()
     })
 }
@@ -200,10 +227,13 @@ fn report(
     run: fn(u64) -> Result<Vec<&'static str>, String>,
     on_seed_done: impl Fn() + Sync,
 ) -> Report {
-    let mut report = Report { failures: Vec::new(), coverage: goals.iter().map(|goal| (*goal, 0)).collect() };
+    let mut report =
+        Report { failures: Vec::new(), coverage: goals.iter().map(|goal| (*goal, 0)).collect() };
     for (seed, outcome) in each_seed(seeds, run, on_seed_done) {
         match outcome.unwrap_or_else(|| Err("a panic".to_owned())) {
-            Ok(reached) => reached.into_iter().for_each(|goal| *report.coverage.entry(goal).or_default() += 1),
+            Ok(reached) => {
+                reached.into_iter().for_each(|goal| *report.coverage.entry(goal).or_default() += 1)
+            }
             Err(error) => report.failures.push(format!("seed {seed}: {error}")),
         }
     }

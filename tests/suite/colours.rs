@@ -15,21 +15,42 @@ const MIN_DIFFERENCE: f32 = 9.0;
 /// Matrices that simulate each kind of colour vision in linear RGB: G. M. Machado, M. M. Oliveira, L. A. F. Fernandes, "A Physiologically-based Model for Simulation of Color Vision Deficiency", IEEE TVCG 15(6), 2009, table 1, severity 1.0.
 const VISIONS: [(&str, [[f32; 3]; 3]); 4] = [
     ("full colour vision", [[1.0, 0.0, 0.0], [0.0, 1.0, 0.0], [0.0, 0.0, 1.0]]),
-    ("protanopia", [[0.152286, 1.052583, -0.204868], [0.114503, 0.786281, 0.099216], [-0.003882, -0.048116, 1.051998]]),
+    (
+        "protanopia",
+        [
+            [0.152286, 1.052583, -0.204868],
+            [0.114503, 0.786281, 0.099216],
+            [-0.003882, -0.048116, 1.051998],
+        ],
+    ),
     (
         "deuteranopia",
-        [[0.367322, 0.860646, -0.227968], [0.280085, 0.672501, 0.047413], [-0.011820, 0.042940, 0.968881]],
+        [
+            [0.367322, 0.860646, -0.227968],
+            [0.280085, 0.672501, 0.047413],
+            [-0.011820, 0.042940, 0.968881],
+        ],
     ),
-    ("tritanopia", [[1.255528, -0.076749, -0.178779], [-0.078411, 0.930809, 0.147602], [0.004733, 0.691367, 0.303900]]),
+    (
+        "tritanopia",
+        [
+            [1.255528, -0.076749, -0.178779],
+            [-0.078411, 0.930809, 0.147602],
+            [0.004733, 0.691367, 0.303900],
+        ],
+    ),
 ];
 
 type Theme = BTreeMap<&'static str, &'static str>;
 
 /// Returns the design tokens (CSS custom properties) in the block of `selector`.
 fn block(selector: &str) -> Theme {
-    let (_, after) = TOKENS.split_once(&format!("{selector} {{")).unwrap_or_else(|| panic!("no {selector}"));
+    let (_, after) =
+        TOKENS.split_once(&format!("{selector} {{")).unwrap_or_else(|| panic!("no {selector}"));
     let body = after.split_once('}').expect("a block ends").0;
-    let tokens = body.lines().filter_map(|line| line.trim().strip_prefix("--")?.strip_suffix(';')?.split_once(": "));
+    let tokens = body
+        .lines()
+        .filter_map(|line| line.trim().strip_prefix("--")?.strip_suffix(';')?.split_once(": "));
     tokens.collect()
 }
 
@@ -37,7 +58,8 @@ fn block(selector: &str) -> Theme {
 fn themes() -> Vec<(&'static str, Theme)> {
     let light = block(":root");
     let with_overrides = |selector| light.clone().into_iter().chain(block(selector)).collect();
-    let [dark, projector] = [r#":root[data-theme="dark"]"#, r#":root[data-theme="projector"]"#].map(with_overrides);
+    let [dark, projector] =
+        [r#":root[data-theme="dark"]"#, r#":root[data-theme="projector"]"#].map(with_overrides);
     vec![("light", light), ("dark", dark), ("projector", projector)]
 }
 
@@ -49,7 +71,8 @@ fn colour(theme: &Theme, name: &str) -> Srgb<f32> {
 
 fn perceived(colour: Srgb<f32>, matrix: &[[f32; 3]; 3]) -> Lab {
     let LinSrgb { red, green, blue, .. } = colour.into_linear();
-    let [red, green, blue] = matrix.map(|row| (row[0] * red + row[1] * green + row[2] * blue).clamp(0.0, 1.0));
+    let [red, green, blue] =
+        matrix.map(|row| (row[0] * red + row[1] * green + row[2] * blue).clamp(0.0, 1.0));
     LinSrgb::new(red, green, blue).into_color()
 }
 
@@ -64,7 +87,8 @@ fn term_and_class_colours_are_distinct_with_any_kind_of_colour_vision() {
             for (vision, matrix) in &VISIONS {
                 for (index, first) in members.iter().enumerate() {
                     for second in &members[..index] {
-                        let [a, b] = [first, second].map(|token| perceived(colour(&theme, token), matrix));
+                        let [a, b] =
+                            [first, second].map(|token| perceived(colour(&theme, token), matrix));
                         let difference = a.difference(b);
                         assert!(
                             difference >= MIN_DIFFERENCE,
@@ -86,20 +110,33 @@ fn text_has_a_contrast_of_4_5_and_marks_have_3_in_every_theme() {
         };
         let assert_contrast = |min: f32, foreground: &str, background: &str| {
             let actual = contrast(foreground, background);
-            assert!(actual >= min, "{name}: {foreground} on {background} has a contrast of {actual}");
+            assert!(
+                actual >= min,
+                "{name}: {foreground} on {background} has a contrast of {actual}"
+            );
         };
         for background in BACKGROUNDS {
             ["ink", "soft", "accent", "bad", "good"]
                 .into_iter()
                 .for_each(|text| assert_contrast(4.5, text, background));
-            ["line-strong", "link"].into_iter().for_each(|line| assert_contrast(3.0, line, background));
+            ["line-strong", "link"]
+                .into_iter()
+                .for_each(|line| assert_contrast(3.0, line, background));
             let marks = [numbered_tokens("term", 6), numbered_tokens("class", 8)].concat();
             marks.iter().for_each(|mark| assert_contrast(3.0, mark, background));
         }
-        numbered_tokens("term", 6).iter().for_each(|term| assert_contrast(4.5, "on-term-ink", term));
-        numbered_tokens("class", 8).iter().for_each(|class| assert_contrast(4.5, "on-class", class));
-        let tinted_pairs =
-            [("accent", "accent-wash"), ("ink", "accent-wash"), ("ink", "bad-wash"), ("bad", "bad-wash")];
+        numbered_tokens("term", 6)
+            .iter()
+            .for_each(|term| assert_contrast(4.5, "on-term-ink", term));
+        numbered_tokens("class", 8)
+            .iter()
+            .for_each(|class| assert_contrast(4.5, "on-class", class));
+        let tinted_pairs = [
+            ("accent", "accent-wash"),
+            ("ink", "accent-wash"),
+            ("ink", "bad-wash"),
+            ("bad", "bad-wash"),
+        ];
         tinted_pairs.into_iter().for_each(|(text, tint)| assert_contrast(4.5, text, tint));
         assert_contrast(4.5, "soft", "accent-wash");
         assert_contrast(4.5, "accent-ink", "accent");

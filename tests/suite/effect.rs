@@ -40,7 +40,9 @@ fn try_values(base: &Value, field: &Field, values: &[Value]) -> Finding {
             return Finding::Absent;
         }
         if let Some(steps) = document.get_mut("script").and_then(Value::as_array_mut) {
-            steps.retain(|step| step.as_object().is_some_and(|keys| keys.keys().any(|key| key != "at")));
+            steps.retain(|step| {
+                step.as_object().is_some_and(|keys| keys.keys().any(|key| key != "at"))
+            });
         }
         let scenario = match RunConfig::parse(&document.to_string()) {
             Ok(scenario) => scenario,
@@ -59,21 +61,24 @@ fn try_values(base: &Value, field: &Field, values: &[Value]) -> Finding {
         if scenario == *baseline {
             continue;
         }
-        let [note, baseline_note] =
-            [&scenario, baseline].map(|config| config.notes().into_iter().find(|note| field.overlaps(&note.path)));
+        let [note, baseline_note] = [&scenario, baseline]
+            .map(|config| config.notes().into_iter().find(|note| field.overlaps(&note.path)));
         if note.is_some() && finding == Finding::Noted {
             continue;
         }
         // The first value may have an effect of its own, unless it has a note too or is no value at all.
         let is_baseline_inert = baseline_note.is_some() || field.is_unset_in(base);
-        finding = finding.max(match (outcome(&scenario).map(|outcome| outcome != *expected), note) {
-            (Err(error), _) => Finding::Refused(error),
-            (Ok(true), Some(note)) if is_baseline_inert => return Finding::FalseNote(note.to_string()),
-            (Ok(true), None) => return Finding::Effective,
-            // A default value never gets a note, so the other value's note counts for both.
-            (Ok(false), None) if baseline_note.is_none() => Finding::Ignored,
-            (Ok(_), _) => Finding::Noted,
-        });
+        finding =
+            finding.max(match (outcome(&scenario).map(|outcome| outcome != *expected), note) {
+                (Err(error), _) => Finding::Refused(error),
+                (Ok(true), Some(note)) if is_baseline_inert => {
+                    return Finding::FalseNote(note.to_string());
+                }
+                (Ok(true), None) => return Finding::Effective,
+                // A default value never gets a note, so the other value's note counts for both.
+                (Ok(false), None) if baseline_note.is_none() => Finding::Ignored,
+                (Ok(_), _) => Finding::Noted,
+            });
     }
     finding
 }
@@ -92,8 +97,13 @@ fn failures(catalog: &Catalog, field: &Field) -> Vec<String> {
         findings.push((context, finding));
     }
     let is_effective = findings.iter().any(|(_, finding)| *finding == Finding::Effective);
-    findings.retain(|(_, finding)| !is_effective || matches!(finding, Finding::Ignored | Finding::FalseNote(_)));
-    findings.iter().map(|(context, finding)| format!("{} with {context}: {finding:?}", field.path)).collect()
+    findings.retain(|(_, finding)| {
+        !is_effective || matches!(finding, Finding::Ignored | Finding::FalseNote(_))
+    });
+    findings
+        .iter()
+        .map(|(context, finding)| format!("{} with {context}: {finding:?}", field.path))
+        .collect()
 }
 
 #[test]
@@ -108,9 +118,12 @@ fn each_field_changes_a_run_or_gets_a_note() {
     let catalog = &catalog;
     let fields = &fields;
     let mut messages: Vec<_> = thread::scope(|scope| {
-        let check_shard = |first| fields.iter().skip(first).step_by(threads).flat_map(|field| failures(catalog, field));
-        let handles: Vec<_> =
-            (0..threads).map(|first| scope.spawn(move || check_shard(first).collect::<Vec<_>>())).collect();
+        let check_shard = |first| {
+            fields.iter().skip(first).step_by(threads).flat_map(|field| failures(catalog, field))
+        };
+        let handles: Vec<_> = (0..threads)
+            .map(|first| scope.spawn(move || check_shard(first).collect::<Vec<_>>()))
+            .collect();
         handles.into_iter().flat_map(|handle| handle.join().expect("no run panics")).collect()
     });
     messages.sort();

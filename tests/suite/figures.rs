@@ -34,11 +34,19 @@ fn figure(key: &str, millis: u64, request: &Request) -> String {
 
 fn every_figure() -> impl Iterator<Item = (String, String)> {
     RUNS.iter().flat_map(|(key, millis, colour_scheme, lang)| {
-        let has_picture = Picture::for_scenario(&builtin::scenario(key).expect("it is built in")).is_some();
-        Kind::ALL.into_iter().filter(move |kind| has_picture || *kind != Kind::Subject).map(move |kind| {
-            let request = Request { kind, colour_scheme: *colour_scheme, lang: *lang, ..Request::default() };
-            (format!("{key}.{}.svg", kind.key()), figure(key, *millis, &request))
-        })
+        let has_picture =
+            Picture::for_scenario(&builtin::scenario(key).expect("it is built in")).is_some();
+        Kind::ALL.into_iter().filter(move |kind| has_picture || *kind != Kind::Subject).map(
+            move |kind| {
+                let request = Request {
+                    kind,
+                    colour_scheme: *colour_scheme,
+                    lang: *lang,
+                    ..Request::default()
+                };
+                (format!("{key}.{}.svg", kind.key()), figure(key, *millis, &request))
+            },
+        )
     })
 }
 
@@ -69,12 +77,19 @@ fn figures_match_the_golden_files() {
 fn the_figure_of_a_comparison_has_every_lane_and_names_a_broken_rule() {
     let request = Request { caption: false, ..Request::default() };
     let order = figure("protocols-order", 900, &request);
-    assert_eq!([">C B D<", ">C D<", ">Ballot 3.3<", ">Epoch 3<"].map(|text| order.matches(text).count()), [1, 2, 1, 1]);
-    assert!(figure("protocols-slow-clock", 100, &request).contains(">Primary-backup B · A rule is broken on purpose."));
+    assert_eq!(
+        [">C B D<", ">C D<", ">Ballot 3.3<", ">Epoch 3<"].map(|text| order.matches(text).count()),
+        [1, 2, 1, 1]
+    );
+    assert!(
+        figure("protocols-slow-clock", 100, &request)
+            .contains(">Primary-backup B · A rule is broken on purpose.")
+    );
 }
 
 /// The SVG elements that a figure may contain.
-const ELEMENTS: [&str; 11] = ["svg", "title", "desc", "style", "g", "a", "rect", "circle", "line", "path", "text"];
+const ELEMENTS: [&str; 11] =
+    ["svg", "title", "desc", "style", "g", "a", "rect", "circle", "line", "path", "text"];
 
 #[test]
 fn figures_are_valid_and_load_nothing() {
@@ -82,9 +97,12 @@ fn figures_are_valid_and_load_nothing() {
         let document = Document::parse(&svg).unwrap_or_else(|error| panic!("{name}: {error}"));
         let root = document.root_element();
         assert_eq!(root.tag_name().namespace(), Some("http://www.w3.org/2000/svg"), "{name}");
-        let child =
-            |wanted: &str| root.children().find(|node| node.has_tag_name(("http://www.w3.org/2000/svg", wanted)));
-        let text_of = |node: Option<Node>| node.and_then(|node| node.text().map(str::to_owned)).unwrap_or_default();
+        let child = |wanted: &str| {
+            root.children().find(|node| node.has_tag_name(("http://www.w3.org/2000/svg", wanted)))
+        };
+        let text_of = |node: Option<Node>| {
+            node.and_then(|node| node.text().map(str::to_owned)).unwrap_or_default()
+        };
         assert!(text_of(child("title")).len() > 10, "{name}");
         assert!(text_of(child("desc")).len() > 20, "{name}");
         for node in document.descendants().filter(Node::is_element) {
@@ -105,14 +123,21 @@ fn figures_are_valid_and_load_nothing() {
 /// Text whose coordinates lie outside the figure would be invisible.
 #[test]
 fn text_lies_within_the_figure() {
-    for (name, svg) in every_figure().filter(|(name, _)| !name.contains("storyboard") && !name.contains("charts")) {
+    for (name, svg) in
+        every_figure().filter(|(name, _)| !name.contains("storyboard") && !name.contains("charts"))
+    {
         let document = Document::parse(&svg).unwrap_or_else(|error| panic!("{name}: {error}"));
-        let number =
-            |node: Node, name: &str| node.attribute(name).and_then(|text| text.parse::<f64>().ok()).unwrap_or(0.0);
+        let number = |node: Node, name: &str| {
+            node.attribute(name).and_then(|text| text.parse::<f64>().ok()).unwrap_or(0.0)
+        };
         let width = number(document.root_element(), "width");
         let height = number(document.root_element(), "height");
-        let is_transformed = |node: &Node| node.ancestors().any(|ancestor| ancestor.has_attribute("transform"));
-        for text in document.descendants().filter(|node| node.tag_name().name() == "text" && !is_transformed(node)) {
+        let is_transformed =
+            |node: &Node| node.ancestors().any(|ancestor| ancestor.has_attribute("transform"));
+        for text in document
+            .descendants()
+            .filter(|node| node.tag_name().name() == "text" && !is_transformed(node))
+        {
             let (x, y) = (number(text, "x"), number(text, "y"));
             assert!((0.0..=width).contains(&x), "{name}: {:?} at {x} {y}", text.text());
             assert!((0.0..=height).contains(&y), "{name}: {:?} at {x} {y}", text.text());
@@ -138,13 +163,19 @@ fn try_picture(scenario: Scenario) {
         for (size, lang) in [([1_300.0, 540.0], Lang::En), ([330.0, 230.0], Lang::Zh)] {
             let mut builder = SvgBuilder::new(ColourScheme::Light);
             (picture.draw)(&mut builder, &Canvas::new(&frame, lang, size));
-            let description = (picture.caption)(&frame, lang).text + &(picture.describe)(&frame, lang).concat();
-            assert!(!builder.finish(size, Colour::Stage, "en", "", &description).contains("NaN"), "{description}");
+            let description =
+                (picture.caption)(&frame, lang).text + &(picture.describe)(&frame, lang).concat();
+            assert!(
+                !builder.finish(size, Colour::Stage, "en", "", &description).contains("NaN"),
+                "{description}"
+            );
         }
     };
     let choices = (picture.knob)(&scenario, Lang::En).map(|knob| knob.choices).unwrap_or_default();
-    for variant in
-        choices.iter().step_by(choices.len() / 10 * 2 + 1).filter_map(|choice| choice.apply_to(&scenario).ok())
+    for variant in choices
+        .iter()
+        .step_by(choices.len() / 10 * 2 + 1)
+        .filter_map(|choice| choice.apply_to(&scenario).ok())
     {
         let mut player = Player::new(variant).expect("it was checked");
         player.seek(Time(700_000));
@@ -152,9 +183,11 @@ fn try_picture(scenario: Scenario) {
     }
     let mut player = Player::new(scenario).expect("it runs");
     for (second, input) in (1..).zip(INPUTS) {
-        let node = player.view().workers.first().map_or_else(String::new, |worker| worker.name.clone());
+        let node =
+            player.view().workers.first().map_or_else(String::new, |worker| worker.name.clone());
         // Not every run accepts every input.
-        let _ = player.act(from_text(&input.replace("NODE", &format!("{node:?}"))).expect("it is an input"));
+        let _ = player
+            .act(from_text(&input.replace("NODE", &format!("{node:?}"))).expect("it is an input"));
         check_render(&mut player);
         player.seek(Time(second * 1_300_000));
         check_render(&mut player);
@@ -163,9 +196,12 @@ fn try_picture(scenario: Scenario) {
 
 #[test]
 fn pictures_survive_random_scenarios_and_user_inputs() {
-    let generated = (0..cases(40, 1_000)).map(|seed| (format!("seed {seed}"), progress::scenario(seed)));
+    let generated =
+        (0..cases(40, 1_000)).map(|seed| (format!("seed {seed}"), progress::scenario(seed)));
     let keys = builtin::SCENARIOS.iter().map(|(key, _)| *key).step_by(cases(4, 1));
     let built_in = keys.filter_map(|key| Some((key.to_owned(), builtin::scenario(key)?)));
-    let fails = |(name, scenario)| catch_unwind(AssertUnwindSafe(|| try_picture(scenario))).is_err().then_some(name);
+    let fails = |(name, scenario)| {
+        catch_unwind(AssertUnwindSafe(|| try_picture(scenario))).is_err().then_some(name)
+    };
     assert_eq!(built_in.chain(generated).filter_map(fails).collect::<Vec<String>>(), [""; 0]);
 }

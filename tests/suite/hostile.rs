@@ -34,12 +34,22 @@ enum Outcome {
 }
 
 /// Runs `cases` generated cases under `--all`, and otherwise half as many. Both outcomes must be common, or the test would prove nothing.
-fn run_cases<S: Strategy>(cases: u32, strategy: &S, outcome: impl Fn(S::Value) -> Result<Outcome, TestCaseError>) {
+fn run_cases<S: Strategy>(
+    cases: u32,
+    strategy: &S,
+    outcome: impl Fn(S::Value) -> Result<Outcome, TestCaseError>,
+) {
     let cases = switchyard_support::scope::cases(cases / 2, cases);
     let valid = Cell::new(0);
     let refused = Cell::new(0);
     let rng_seed = RngSeed::Fixed(1);
-    let config = Config { cases, failure_persistence: None, max_shrink_iters: 200, rng_seed, ..Config::default() };
+    let config = Config {
+        cases,
+        failure_persistence: None,
+        max_shrink_iters: 200,
+        rng_seed,
+        ..Config::default()
+    };
     let result = TestRunner::new(config).run(strategy, |input| {
         let counter = match outcome(input)? {
             Outcome::Valid => &valid,
@@ -68,7 +78,8 @@ fn refused(error: &str) -> Result<Outcome, TestCaseError> {
 
 fn session() -> Session {
     let mut session =
-        Session::new(builtin::scenario("leader-crash").expect("it comes with the program")).expect("it runs");
+        Session::new(builtin::scenario("leader-crash").expect("it comes with the program"))
+            .expect("it runs");
     session.seek(Time(400_000));
     session
 }
@@ -84,7 +95,10 @@ static LINKS: LazyLock<Vec<String>> = LazyLock::new(|| {
     branched.seek(Time(100_000));
     branched.act(Input::Crash("w2".to_owned())).expect("it runs at first");
     branched.compare(Some(branched.branches()[0].id));
-    let race = Link { lanes: vec![custom.policies.clone(), Policies::default()], ..Link::to(custom.clone()) };
+    let race = Link {
+        lanes: vec![custom.policies.clone(), Policies::default()],
+        ..Link::to(custom.clone())
+    };
     let leader = builtin::scenario("leader-crash").expect("it comes with the program");
     vec![
         link::encode(&leader, &[], Time(7), Some(9)),
@@ -132,8 +146,11 @@ fn a_fragment_gives_a_clear_error_or_a_valid_state() {
 /// Returns the HTML attributes of an embedded figure, each with valid values.
 fn attributes() -> Vec<(&'static str, Vec<String>)> {
     let to_strings = |values: &[&str]| values.iter().map(|value| (*value).to_owned()).collect();
-    let scenarios =
-        ["leader-crash", "convoy-fcfs", "version: 1\nnodes: [{count: 2}]\nscript: [{at: 1ms, crash: w1}]\n"];
+    let scenarios = [
+        "leader-crash",
+        "convoy-fcfs",
+        "version: 1\nnodes: [{count: 2}]\nscript: [{at: 1ms, crash: w1}]\n",
+    ];
     vec![
         ("scenario", [to_strings(&scenarios), LINKS.clone()].concat()),
         ("views", to_strings(&["stage", "stage,lanes", "gantt", "events stage"])),
@@ -157,20 +174,27 @@ fn random_attributes() -> impl Strategy<Value = Vec<(&'static str, String)>> {
         ]
         .prop_map(move |value| value.map(|value| (key, value)))
     };
-    attributes().into_iter().map(attribute).collect::<Vec<_>>().prop_map(|all| all.into_iter().flatten().collect())
+    attributes()
+        .into_iter()
+        .map(attribute)
+        .collect::<Vec<_>>()
+        .prop_map(|all| all.into_iter().flatten().collect())
 }
 
 #[test]
 fn attributes_give_a_clear_error_or_a_valid_state() {
     run_cases(CASES, &random_attributes(), |pairs| {
-        let value = |key: &str| pairs.iter().find(|(name, _)| *name == key).map(|(_, value)| value.clone());
+        let value =
+            |key: &str| pairs.iter().find(|(name, _)| *name == key).map(|(_, value)| value.clone());
         let options = match EmbedOptions::read(value) {
             Ok(options) => options,
             Err(error) => return refused(&error),
         };
         prop_assert!(options.embed.stage || options.embed.panel.is_some());
         prop_assert!((44..2_000).contains(&options.embed.height(600.0, None)));
-        match (EmbedOptions { at: options.at.map(|at| at.min(RUN_LIMIT)), ..options.clone() }).open() {
+        match (EmbedOptions { at: options.at.map(|at| at.min(RUN_LIMIT)), ..options.clone() })
+            .open()
+        {
             Ok((player, ui)) => {
                 prop_assert!(options.autoplay || !player.playing());
                 prop_assert_eq!(ui.embed, Some(options.embed));
@@ -265,9 +289,8 @@ fn execute_messages(messages: Vec<(String, String)>) -> Result<Outcome, TestCase
                 Outcome::Valid
             }
             Ok(HostCommand::LoadVariant(link)) => match link::RunLink::decode(&link) {
-                Ok(link) => {
-                    Player::new(link.to_config()).map_or_else(|error| refused(&error), |_| Ok(Outcome::Valid))?
-                }
+                Ok(link) => Player::new(link.to_config())
+                    .map_or_else(|error| refused(&error), |_| Ok(Outcome::Valid))?,
                 Err(error) => refused(&error.to_string())?,
             },
             Ok(
@@ -294,8 +317,13 @@ fn messages_give_a_clear_error_or_a_valid_state() {
 #[test]
 fn figure_of_an_untrusted_scenario_is_well_formed_and_has_no_script() {
     let fields = select(vec!["title", "summary", "note", "class", "node", "region"]);
-    run_cases(48, &btree_map(fields, mutations::hostile(), 1..5), |texts| match markup::figures(&texts) {
-        Ok(figures) => figures.iter().try_for_each(|figure| markup::check_inert(figure)).map(|()| Outcome::Valid),
-        Err(error) => refused(&error),
+    run_cases(48, &btree_map(fields, mutations::hostile(), 1..5), |texts| {
+        match markup::figures(&texts) {
+            Ok(figures) => figures
+                .iter()
+                .try_for_each(|figure| markup::check_inert(figure))
+                .map(|()| Outcome::Valid),
+            Err(error) => refused(&error),
+        }
     });
 }

@@ -13,7 +13,8 @@ type Sources = BTreeMap<Module, String>;
 
 #[test]
 fn page_modules_are_layered() {
-    let layers = ["state", "widgets", "boards", "stage", "panels", "inspector", "dialogs", "shell", "modes"];
+    let layers =
+        ["state", "widgets", "boards", "stage", "panels", "inspector", "dialogs", "shell", "modes"];
     assert_eq!(layering_violations(&read("../web/src"), &layers), [""; 0]);
 }
 
@@ -34,14 +35,23 @@ fn every_kind_of_cycle_is_detected() {
             (name, code),
         ];
         let module = |name: &str| name.split_terminator('/').map(str::to_owned).collect();
-        layering_violations(&files.map(|(name, code)| (module(name), code.to_owned())).into(), &["low"])
+        layering_violations(
+            &files.map(|(name, code)| (module(name), code.to_owned())).into(),
+            &["low"],
+        )
     };
-    assert_eq!(violations_with("low/b", "// crate::high\n#[cfg(test)]\nmod tests { use crate::high; }"), [""; 0]);
+    assert_eq!(
+        violations_with("low/b", "// crate::high\n#[cfg(test)]\nmod tests { use crate::high; }"),
+        [""; 0]
+    );
     assert_eq!(
         violations_with("low/b", "use crate::{low::{self as own}, high::H};")[0],
         "low::b uses high, which is above it"
     );
-    assert_eq!(violations_with("low/b", "fn f() { html! { <super::a::A /> } }"), ["a cycle in low: a, b"]);
+    assert_eq!(
+        violations_with("low/b", "fn f() { html! { <super::a::A /> } }"),
+        ["a cycle in low: a, b"]
+    );
     assert_eq!(violations_with("low/b", "use crate::low::A;"), ["a cycle in low: a, b"]);
     assert_eq!(violations_with("low/b", "use super::helper;"), ["a cycle in low: a, b, self"]);
 }
@@ -51,7 +61,11 @@ fn read(folder: &str) -> Sources {
         for entry in fs::read_dir(folder).expect("a folder of sources") {
             let path = entry.expect("a listed file").path();
             let name = path.file_stem().expect("a file has a name").to_string_lossy().into_owned();
-            let module = if parent.is_empty() && name == "lib" { Vec::new() } else { [parent, &[name]].concat() };
+            let module = if parent.is_empty() && name == "lib" {
+                Vec::new()
+            } else {
+                [parent, &[name]].concat()
+            };
             if path.is_dir() {
                 walk(&path, &module, sources);
             } else if path.extension().is_some_and(|extension| extension == "rs") {
@@ -72,13 +86,19 @@ fn layering_violations(sources: &Sources, layers: &[&str]) -> Vec<String> {
     let mut violations = Vec::new();
     let mut folders = BTreeMap::<&[String], BTreeSet<(&str, &str)>>::new();
     for (from, code) in sources.iter().filter(|(module, _)| !module.is_empty()) {
-        let used: BTreeSet<_> = paths(code).iter().filter_map(|path| resolve(sources, from, path)).collect();
+        let used: BTreeSet<_> =
+            paths(code).iter().filter_map(|path| resolve(sources, from, path)).collect();
         for to in used.into_iter().filter(|to| *to != from) {
             let depth = from.iter().zip(to).take_while(|(left, right)| left == right).count();
             let is_layer = depth == 1 && layers.contains(&from[0].as_str());
-            let [user, used] = [from, to].map(|module| module.get(depth).map_or("self", String::as_str));
+            let [user, used] =
+                [from, to].map(|module| module.get(depth).map_or("self", String::as_str));
             if depth == 0 && rank(used) > rank(user) {
-                violations.push(format!("{} uses {}, which is above it", from.join("::"), to.join("::")));
+                violations.push(format!(
+                    "{} uses {}, which is above it",
+                    from.join("::"),
+                    to.join("::")
+                ));
             } else if depth > 0 && (is_layer || user != "self" && used != "self") {
                 folders.entry(&from[..depth]).or_default().insert((user, used));
             }
@@ -86,15 +106,16 @@ fn layering_violations(sources: &Sources, layers: &[&str]) -> Vec<String> {
     }
     for (folder, mut edges) in folders {
         // An edge without a predecessor or without a successor is not part of a cycle.
-        while let Some(&dead_end) = edges
-            .iter()
-            .find(|(from, to)| edges.iter().all(|edge| edge.1 != *from) || edges.iter().all(|edge| edge.0 != *to))
-        {
+        while let Some(&dead_end) = edges.iter().find(|(from, to)| {
+            edges.iter().all(|edge| edge.1 != *from) || edges.iter().all(|edge| edge.0 != *to)
+        }) {
             edges.remove(&dead_end);
         }
         let members = Vec::from_iter(edges.iter().map(|edge| edge.0).collect::<BTreeSet<_>>());
-        violations
-            .extend((!members.is_empty()).then(|| format!("a cycle in {}: {}", folder.join("::"), members.join(", "))));
+        violations.extend(
+            (!members.is_empty())
+                .then(|| format!("a cycle in {}: {}", folder.join("::"), members.join(", "))),
+        );
     }
     violations
 }
@@ -112,7 +133,9 @@ fn resolve<'a>(sources: &'a Sources, from: &[String], path: &[&str]) -> Option<&
             _ if index == 0 => return None,
             _ => {
                 let imports = paths(&sources[&module]);
-                let import = imports.iter().find(|import| import.last() == Some(&name) && import[..] != *path);
+                let import = imports
+                    .iter()
+                    .find(|import| import.last() == Some(&name) && import[..] != *path);
                 if let Some(origin) = import.and_then(|import| resolve(sources, &module, import)) {
                     return Some(origin);
                 }
@@ -154,11 +177,17 @@ fn tokens(code: &str) -> Vec<&str> {
     let mut tokens = Vec::new();
     for line in code.split("#[cfg(test)]\nmod tests").take(1).flat_map(str::lines) {
         let mut rest = line.trim();
-        while let Some(first) =
-            rest.chars().next().filter(|_| !rest.starts_with("// ") && !line.trim().starts_with("//"))
+        while let Some(first) = rest
+            .chars()
+            .next()
+            .filter(|_| !rest.starts_with("// ") && !line.trim().starts_with("//"))
         {
             let word_len = rest.find(|ch| !is_identifier_char(ch)).unwrap_or(rest.len());
-            let (token, after) = rest.split_at(if rest.starts_with("::") { 2 } else { word_len.max(first.len_utf8()) });
+            let (token, after) = rest.split_at(if rest.starts_with("::") {
+                2
+            } else {
+                word_len.max(first.len_utf8())
+            });
             tokens.push(token);
             rest = after.trim_start();
         }

@@ -34,14 +34,19 @@ fn events(scenario: &Scenario) -> Vec<Value> {
 /// Asserts that the scripted and built-in `policies` emit the same events on every suitable scenario, and returns the number of those scenarios.
 fn compare(role: Role, policies: &[(&str, &str)], is_suitable: fn(&Scenario) -> bool) -> usize {
     switchyard_script::install();
-    let scenarios = SCENARIOS.iter().map(|(name, text)| (name, Scenario::parse(text).expect("it is built in")));
-    let scenarios: Vec<_> = scenarios.filter(|(_, scenario)| scenario.suits(role) && is_suitable(scenario)).collect();
+    let scenarios =
+        SCENARIOS.iter().map(|(name, text)| (name, Scenario::parse(text).expect("it is built in")));
+    let scenarios: Vec<_> =
+        scenarios.filter(|(_, scenario)| scenario.suits(role) && is_suitable(scenario)).collect();
     let mut differing = Vec::new();
     for (key, policy) in policies {
         let example = role.examples().find(|example| example.key == *key).expect(key);
         for (name, scenario) in &scenarios {
             let scripted = scenario.scripted(role, Script::new(example.source));
-            let Ok(builtin) = scripted.with(&[(&format!("policies.{}", role.key()), policy)]) else { continue };
+            let Ok(builtin) = scripted.with(&[(&format!("policies.{}", role.key()), policy)])
+            else {
+                continue;
+            };
             let script_events = events(&scripted);
             let builtin_events = events(&builtin);
             if script_events != builtin_events {
@@ -63,8 +68,13 @@ fn scripted_queues_give_the_schedules_of_the_built_in_ones() {
         scenario.policies.binding == Binding::Late || scenario.names().workers.len() == 1
     }
     // Exclude placement rules that consider several tasks at once: they see tasks that round robin queued at the same instant in arrival order, not in round-robin order.
-    let takes_the_head = |scenario: &Scenario| has_one_queue(scenario) && scenario.policies.place.build().window() == 1;
-    assert!(compare(Role::Queue, &[("round_robin", "{round_robin: {quantum: 1s}}")], takes_the_head) > 20);
+    let takes_the_head = |scenario: &Scenario| {
+        has_one_queue(scenario) && scenario.policies.place.build().window() == 1
+    };
+    assert!(
+        compare(Role::Queue, &[("round_robin", "{round_robin: {quantum: 1s}}")], takes_the_head)
+            > 20
+    );
     let policies = ["fcfs", "sjf", "srtf", "hrrn", "edf"].map(|key| (key, key));
     assert!(compare(Role::Queue, &policies, has_one_queue) > 20);
 }
@@ -77,6 +87,8 @@ fn scripted_least_connections_picks_the_same_nodes() {
 #[test]
 fn scripted_best_fit_places_on_the_same_nodes() {
     assert!(
-        compare(Role::Place, &[("best_fit", "best_fit")], |scenario| scenario.policies.binding == Binding::Late) > 5
+        compare(Role::Place, &[("best_fit", "best_fit")], |scenario| scenario.policies.binding
+            == Binding::Late)
+            > 5
     );
 }

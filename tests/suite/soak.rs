@@ -14,7 +14,12 @@ fn every_seed_keeps_the_invariants_and_finishes_its_tasks() {
     for trial in Trial::all() {
         let report = trial.run_all(0..cases(500, 2_000), || {});
         let shown = &report.failures[..report.failures.len().min(20)];
-        assert!(shown.is_empty(), "{}: {} seeds: {shown:#?}", trial.protocol, report.failures.len());
+        assert!(
+            shown.is_empty(),
+            "{}: {} seeds: {shown:#?}",
+            trial.protocol,
+            report.failures.len()
+        );
         assert!(
             report.missed_goals().is_empty(),
             "{}: the runs were too easy for {:?}",
@@ -32,13 +37,21 @@ fn liveness_checks_detect_an_unexpected_fault() {
         (0, Input::Crash(name("w1")), "a healthy worker gets no work"),
         (0, Input::Isolate(name("gateway")), "a healthy majority commits nothing"),
         (2_000, Input::Transfer(name("follower")), "the leader changes without a fault"),
-        (0, Input::SlowDisk { node: name("n1"), sync: Duration::from_millis(20) }, "a write takes longer"),
+        (
+            0,
+            Input::SlowDisk { node: name("n1"), sync: Duration::from_millis(20) },
+            "a write takes longer",
+        ),
     ];
     for (millis, input, expected) in faults {
         let fails = |seed| {
             let case = liveness::Case::draw("raft", seed);
-            let step = Step { at: case.faults_end() + Duration::from_millis(millis), input: input.clone() };
-            case.run(|world| world.schedule(step)).is_err_and(|failure| failure.starts_with(expected))
+            let step = Step {
+                at: case.faults_end() + Duration::from_millis(millis),
+                input: input.clone(),
+            };
+            case.run(|world| world.schedule(step))
+                .is_err_and(|failure| failure.starts_with(expected))
         };
         assert!((0..300).any(fails), "no seed failed with {expected:?}");
     }
@@ -47,8 +60,13 @@ fn liveness_checks_detect_an_unexpected_fault() {
 /// In these seeds a commit takes longer than the gateway's timeout, sessions are scarce, and a deposed leader still answers.
 #[test]
 fn the_gateway_returns_to_a_slow_leader() {
-    for (protocol, seed) in [("paxos", 1_417), ("paxos", 5_195), ("paxos", 13_274), ("vr", 13_673)] {
-        assert_eq!(liveness::Case::draw(protocol, seed).run(|_| {}), Ok(()), "{protocol}, seed {seed}");
+    for (protocol, seed) in [("paxos", 1_417), ("paxos", 5_195), ("paxos", 13_274), ("vr", 13_673)]
+    {
+        assert_eq!(
+            liveness::Case::draw(protocol, seed).run(|_| {}),
+            Ok(()),
+            "{protocol}, seed {seed}"
+        );
     }
 }
 
@@ -61,7 +79,11 @@ fn resilience_features_end_every_task_once_and_every_request_in_time() {
         report.failures.len(),
         &report.failures[..report.failures.len().min(20)]
     );
-    assert!(report.missed_goals().is_empty(), "the runs were too easy for {:?}", report.missed_goals());
+    assert!(
+        report.missed_goals().is_empty(),
+        "the runs were too easy for {:?}",
+        report.missed_goals()
+    );
 }
 
 #[test]
@@ -104,8 +126,11 @@ fn each_of_two_attempts_on_one_worker_ends() {
 
 #[test]
 fn random_faults_expose_every_protocol_bug_that_violates_an_invariant() {
-    let violates_invariant = |trial: &Trial| trial.mistake.is_some_and(|(_, invariants)| !invariants.is_empty());
-    for trial in Trial::all().flat_map(Trial::mistakes).filter(violates_invariant).step_by(cases(5, 1)) {
+    let violates_invariant =
+        |trial: &Trial| trial.mistake.is_some_and(|(_, invariants)| !invariants.is_empty());
+    for trial in
+        Trial::all().flat_map(Trial::mistakes).filter(violates_invariant).step_by(cases(5, 1))
+    {
         assert!(trial.find_violating_seed(0..10_000).is_some(), "{trial:?}");
     }
 }
@@ -124,7 +149,11 @@ fn disabling_fencing_violates_an_invariant() {
     for trial in Trial::all() {
         // Zab violates no invariant in the first 100 seeds.
         let seeds = if trial.protocol == RAFT.protocol { 100 } else { 200 };
-        let violation = (0..seeds).find_map(|seed| trial.run(seed, World::disable_fencing).violation);
-        assert!(matches!(violation, Some(Invariant::Fencing | Invariant::ExactlyOnce)), "{trial:?}: {violation:?}");
+        let violation =
+            (0..seeds).find_map(|seed| trial.run(seed, World::disable_fencing).violation);
+        assert!(
+            matches!(violation, Some(Invariant::Fencing | Invariant::ExactlyOnce)),
+            "{trial:?}: {violation:?}"
+        );
     }
 }

@@ -30,7 +30,11 @@ impl Sink for Transcript {
         let _ = write!(self.text, " {}", kind["event"].as_str().unwrap_or("?"));
         append_fields(&mut self.text, "", &kind);
         for candidate in candidates {
-            let _ = write!(self.text, " [{}]", format_compact(&serde_json::to_value(candidate).expect("plain data")));
+            let _ = write!(
+                self.text,
+                " [{}]",
+                format_compact(&serde_json::to_value(candidate).expect("plain data"))
+            );
         }
         if let Some(cause) = cause {
             let _ = write!(self.text, " <- {cause}");
@@ -42,7 +46,8 @@ impl Sink for Transcript {
 /// Appends the fields of a JSON object, except its `event` tag, as `name=value`. Nested names are joined by dots.
 fn append_fields(line: &mut String, prefix: &str, value: &Value) {
     let Value::Object(fields) = value else { return };
-    for (name, value) in fields.iter().filter(|(name, value)| *name != "event" && !value.is_null()) {
+    for (name, value) in fields.iter().filter(|(name, value)| *name != "event" && !value.is_null())
+    {
         match value {
             Value::Object(_) if value.get("why").is_some_and(Value::is_string) => {
                 let _ = write!(line, " {}", value["why"].as_str().unwrap_or_default());
@@ -61,10 +66,14 @@ fn append_fields(line: &mut String, prefix: &str, value: &Value) {
 fn format_compact(value: &Value) -> String {
     match value {
         Value::String(text) => text.clone(),
-        Value::Array(items) => format!("({})", items.iter().map(format_compact).collect::<Vec<_>>().join(" ")),
-        Value::Object(fields) => {
-            fields.iter().map(|(name, value)| format!("{name}:{}", format_compact(value))).collect::<Vec<_>>().join(" ")
+        Value::Array(items) => {
+            format!("({})", items.iter().map(format_compact).collect::<Vec<_>>().join(" "))
         }
+        Value::Object(fields) => fields
+            .iter()
+            .map(|(name, value)| format!("{name}:{}", format_compact(value)))
+            .collect::<Vec<_>>()
+            .join(" "),
         other => other.to_string(),
     }
 }
@@ -73,8 +82,9 @@ fn files() -> Vec<PathBuf> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("transcripts");
     let entries = fs::read_dir(folder).expect("the folder of transcripts is there");
     let paths = entries.map(|entry| entry.expect("it can be listed").path());
-    let mut files: Vec<_> =
-        paths.filter(|path| path.extension().is_some_and(|extension| extension == "yaml")).collect();
+    let mut files: Vec<_> = paths
+        .filter(|path| path.extension().is_some_and(|extension| extension == "yaml"))
+        .collect();
     files.sort();
     files
 }
@@ -87,11 +97,18 @@ fn transcripts_match_the_golden_files() {
     let mut mismatches = Vec::new();
     for path in files {
         let text = fs::read_to_string(&path).expect("it can be read");
-        let scenario = Scenario::parse(&text).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
-        let mut world = World::new(&scenario).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
+        let scenario =
+            Scenario::parse(&text).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
+        let mut world =
+            World::new(&scenario).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
         let mut found = Transcript::default();
         world.run(Time::NEVER, &mut found);
-        assert!(found.events <= MAX_EVENTS, "{}: {} events are too many to read", path.display(), found.events);
+        assert!(
+            found.events <= MAX_EVENTS,
+            "{}: {} events are too many to read",
+            path.display(),
+            found.events
+        );
         let golden = path.with_extension("trace");
         if bless {
             fs::write(&golden, &found.text).expect("it can be written");
@@ -100,7 +117,8 @@ fn transcripts_match_the_golden_files() {
         let expected = fs::read_to_string(&golden).unwrap_or_default();
         let first_difference = expected.lines().zip(found.text.lines()).position(|(a, b)| a != b);
         if expected != found.text {
-            let line = first_difference.unwrap_or(expected.lines().count().min(found.text.lines().count()));
+            let line = first_difference
+                .unwrap_or(expected.lines().count().min(found.text.lines().count()));
             let line_of = |text: &str| text.lines().nth(line).unwrap_or("(the end)").to_owned();
             mismatches.push(format!(
                 "{} line {}\n  expected {}\n  found    {}",

@@ -36,7 +36,8 @@ pub fn is_on_slide() -> bool {
 
 /// Returns the student ID for completion codes: the URL's `student` parameter, or the typed ID if that parameter is empty. Returns an empty string if there is no ID.
 pub fn student() -> String {
-    if asks_for_student() { browser::load(STUDENT_ID_KEY) } else { parameter("student") }.unwrap_or_default()
+    if asks_for_student() { browser::load(STUDENT_ID_KEY) } else { parameter("student") }
+        .unwrap_or_default()
 }
 
 /// Saves the ID that the student typed in browser storage.
@@ -46,7 +47,8 @@ pub fn set_student(id: &str) {
 
 /// Returns the student's earlier solution of a code exercise, if this page is embedded and the host page has supplied one.
 pub fn solution() -> Option<String> {
-    parameter("solution").filter(|source| is_embedded() && (1..=MAX_SOLUTION_BYTES).contains(&source.len()))
+    parameter("solution")
+        .filter(|source| is_embedded() && (1..=MAX_SOLUTION_BYTES).contains(&source.len()))
 }
 
 /// Returns the URL's `write` parameter: the key of the policy role to open the script editor for. The key is empty for a bare `write`.
@@ -143,7 +145,10 @@ pub async fn preload_interpreter() {
         if is_embedded() {
             drop(embed_options().map(|options| options.has_script()))
         } else {
-            [Some(fragment()), exercise()].iter().flatten().for_each(|text| library::probe_for_script(text))
+            [Some(fragment()), exercise()]
+                .iter()
+                .flatten()
+                .for_each(|text| library::probe_for_script(text))
         }
     })
     .await;
@@ -161,13 +166,16 @@ pub fn is_embedded() -> bool {
 pub fn embed_options() -> Result<EmbedOptions, String> {
     let location = browser::window().map(|window| window.location());
     let text = |part: Option<String>| part.unwrap_or_default();
-    let params = |text: &str| UrlSearchParams::new_with_str(text.trim_start_matches(['?', '#'])).ok();
+    let params =
+        |text: &str| UrlSearchParams::new_with_str(text.trim_start_matches(['?', '#'])).ok();
     let [attribute, hash, search] = [
         // A saved standalone page stores its parameters in this attribute.
         params(&text(browser::root().and_then(|root| root.get_attribute("data-embed")))),
         params(&text(location.as_ref().and_then(|location| location.hash().ok()))),
         params(&text(location.as_ref().and_then(|location| location.search().ok()))),
     ];
-    let value = |key: &str| [&attribute, &hash, &search].into_iter().flatten().find_map(|params| params.get(key));
+    let value = |key: &str| {
+        [&attribute, &hash, &search].into_iter().flatten().find_map(|params| params.get(key))
+    };
     EmbedOptions::read(value)
 }

@@ -213,13 +213,18 @@ impl Component for App {
         let lang = browser::load("lang").unwrap_or_else(browser::preferred_language);
         pseudo::init(&lang);
         let theme = Theme::from_key(&browser::load("theme").unwrap_or_default());
-        let mut ui = Ui { lang: Lang::from_tag(&lang), theme, layout: Layout::load(), ..Ui::default() };
-        let (mut player, embedding) =
-            embedding::initial_player(&mut ui).unwrap_or_else(|| (change::first_run(&mut ui), Embedding::default()));
+        let mut ui =
+            Ui { lang: Lang::from_tag(&lang), theme, layout: Layout::load(), ..Ui::default() };
+        let (mut player, embedding) = embedding::initial_player(&mut ui)
+            .unwrap_or_else(|| (change::first_run(&mut ui), Embedding::default()));
         if ui.embed.is_none() && browser::prefers_reduced_motion() {
             player.set_playing(false);
         }
-        player.set_easing(ui.has_auto_slowdown(), ui.has_growing_timeline(), ui.presentation.is_some());
+        player.set_easing(
+            ui.has_auto_slowdown(),
+            ui.has_growing_timeline(),
+            ui.presentation.is_some(),
+        );
         player.look_ahead(ui.looks_ahead());
         let frame = player.frame();
         let embedded = ui.embed.is_some();
@@ -281,7 +286,9 @@ impl Component for App {
             Msg::WriteAddress => {
                 // Skip the write during playback, because the next pause does it. A changed knob is written at once so that it survives a reload.
                 // Never overwrite a fragment that the user has edited since, because it is about to be opened.
-                if (!self.player.playing() || self.ui.knob.is_some()) && address::fragment() == self.last_fragment {
+                if (!self.player.playing() || self.ui.knob.is_some())
+                    && address::fragment() == self.last_fragment
+                {
                     // A run that is too long for a link leaves the fragment empty.
                     let _ = self.write_address();
                 }
@@ -303,8 +310,9 @@ impl Component for App {
             }
             Msg::Command(command) => {
                 self.refocus = matches!(*command, Command::ApplyInput(_))
-                    && browser::focused()
-                        .is_some_and(|focused| focused.matches(".side :focus-visible").unwrap_or(false));
+                    && browser::focused().is_some_and(|focused| {
+                        focused.matches(".side :focus-visible").unwrap_or(false)
+                    });
                 self.on_command(cx, *command);
             }
             Msg::Shortcut(action) => {
@@ -315,7 +323,8 @@ impl Component for App {
                 }
             }
             Msg::Hidden(hidden) => {
-                self.should_resume = hidden && self.player.playing() || !hidden && self.should_resume;
+                self.should_resume =
+                    hidden && self.player.playing() || !hidden && self.should_resume;
                 self.player.set_playing(!hidden && self.should_resume);
                 if hidden {
                     // A hidden tab may never be shown again.
@@ -372,7 +381,8 @@ impl Component for App {
             Dialog::Columns => columns(&scene),
             Dialog::SavedRuns => html! { <SavedRunsDialog ..scene.clone() /> },
         };
-        let is_covered = self.ui.race.is_some() || self.frame.compared.is_some() || self.ui.editor.is_some();
+        let is_covered =
+            self.ui.race.is_some() || self.frame.compared.is_some() || self.ui.editor.is_some();
         let embed = self.ui.embed;
         let active_exercise = self.ui.exercise.as_ref().filter(|_| !is_covered);
         if let Some(presentation) = self.ui.presentation {
@@ -421,7 +431,9 @@ impl Component for App {
             },
         };
         let faults = match mode {
-            Mode::Builder(state) => [html! { <FaultBars ..scene.clone() /> }, fault_menu(&scene, state)],
+            Mode::Builder(state) => {
+                [html! { <FaultBars ..scene.clone() /> }, fault_menu(&scene, state)]
+            }
             _ => Default::default(),
         };
         html! {
@@ -458,7 +470,8 @@ impl Component for App {
         }
         // The stage element is removed during a race, and is recreated afterwards or when a second stage is added, so the resize watcher must be reattached.
         let is_presented = self.ui.presentation.is_some();
-        let single_stage = if self.ui.shows_picture(&self.frame) { Stages::Picture } else { Stages::One };
+        let single_stage =
+            if self.ui.shows_picture(&self.frame) { Stages::Picture } else { Stages::One };
         let stages = match Mode::current(&self.frame, &self.ui) {
             _ if is_presented && self.frame.protocol_frames.is_empty() => single_stage,
             _ if is_presented => Stages::Protocols,
@@ -471,7 +484,8 @@ impl Component for App {
         if drawn != self.drawn {
             self.drawn = drawn;
             let resized = || cx.link().callback(|()| Msg::Resized);
-            self.resize_watcher = (stages != Stages::None).then(|| browser::watch_size("yard", resized())).flatten();
+            self.resize_watcher =
+                (stages != Stages::None).then(|| browser::watch_size("yard", resized())).flatten();
             self.geometry = None;
         }
         if let Some(document) = browser::document() {
@@ -553,7 +567,9 @@ impl App {
 }
 
 fn listeners(cx: &Context<App>, embedded: bool) -> Vec<EventListener> {
-    let (Some(window), Some(document)) = (browser::window(), browser::document()) else { return Vec::new() };
+    let (Some(window), Some(document)) = (browser::window(), browser::document()) else {
+        return Vec::new();
+    };
     let link = cx.link().clone();
     let on_keydown = EventListener::new_with_options(
         &document,
@@ -561,7 +577,9 @@ fn listeners(cx: &Context<App>, embedded: bool) -> Vec<EventListener> {
         EventListenerOptions::enable_prevent_default(),
         move |event| {
             let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
-            if let Some(action) = keyboard::action_for(event).filter(|action| allows_shortcut(action)) {
+            if let Some(action) =
+                keyboard::action_for(event).filter(|action| allows_shortcut(action))
+            {
                 event.prevent_default();
                 link.send_message(Msg::Shortcut(action));
             }
@@ -580,7 +598,9 @@ fn listeners(cx: &Context<App>, embedded: bool) -> Vec<EventListener> {
         });
     });
     let link = cx.link().clone();
-    let on_reload = EventListener::new(&window, "switchyard-reload", move |_| link.send_message(Msg::Reloading));
+    let on_reload = EventListener::new(&window, "switchyard-reload", move |_| {
+        link.send_message(Msg::Reloading)
+    });
     let mut listeners = vec![on_keydown, on_visibility_change, on_hash_change, on_reload];
     listeners.extend(embedded.then(|| embedding::listener(cx)).flatten());
     listeners.extend(address::is_on_slide().then(|| keyboard::forward_slide_keys(&document)));
@@ -593,7 +613,8 @@ fn on_drag(scene: &Scene, is_over: bool) -> Callback<DragEvent> {
     Callback::from(move |event: DragEvent| {
         event.prevent_default();
         // `dragleave` also fires when the pointer moves between elements of the page, which does not end the drag.
-        let is_over = is_over && has_files(&event) || !is_over && event.related_target().is_some() && was_dragging;
+        let is_over = is_over && has_files(&event)
+            || !is_over && event.related_target().is_some() && was_dragging;
         if is_over != was_dragging {
             emit.emit(Command::DragFile(is_over));
         }

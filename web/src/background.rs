@@ -106,20 +106,28 @@ impl BackgroundWorker {
         let message_callback = callback.clone();
         let error_callback = callback.clone();
         let on_message = move |data: JsValue| match data.as_string().map(|text| from_text(&text)) {
-            None => message_callback
-                .emit(WorkerMessage::Written(data.unchecked_into::<Array>().get(0).as_string().unwrap_or_default())),
+            None => message_callback.emit(WorkerMessage::Written(
+                data.unchecked_into::<Array>().get(0).as_string().unwrap_or_default(),
+            )),
             Some(Ok(WorkerMessage::Ready)) => {}
             Some(Ok(message)) => message_callback.emit(message),
             Some(Err(error)) => message_callback.emit(WorkerMessage::Failed(error.to_string())),
         };
-        Worker::start(NAME, on_message, move |message| error_callback.emit(WorkerMessage::Failed(message))).map(Self)
+        Worker::start(NAME, on_message, move |message| {
+            error_callback.emit(WorkerMessage::Failed(message))
+        })
+        .map(Self)
     }
 
     /// Sends `job` to the worker in `slot`, starting a worker if the slot is empty.
     ///
     /// # Errors
     /// Returns an error with the browser's message if the worker cannot be started or the job cannot be sent.
-    pub fn start_or_send(slot: &mut Option<Self>, job: &Job, callback: &Callback<WorkerMessage>) -> Result<(), String> {
+    pub fn start_or_send(
+        slot: &mut Option<Self>,
+        job: &Job,
+        callback: &Callback<WorkerMessage>,
+    ) -> Result<(), String> {
         match slot {
             Some(worker) => worker.send_job(job),
             None => Self::start(job, callback).map(|worker| *slot = Some(worker)),
@@ -151,8 +159,13 @@ impl BackgroundWorker {
         .request(&Request::Cluster(question.clone()), files.iter().map(JsValue::from))
     }
 
-    fn request(&self, request: &Request, attached: impl IntoIterator<Item = JsValue>) -> Result<(), String> {
-        let request = JsValue::from(serde_json::to_string(request).map_err(|error| error.to_string())?);
+    fn request(
+        &self,
+        request: &Request,
+        attached: impl IntoIterator<Item = JsValue>,
+    ) -> Result<(), String> {
+        let request =
+            JsValue::from(serde_json::to_string(request).map_err(|error| error.to_string())?);
         self.0.post([request].into_iter().chain(attached).collect::<Array>().into())
     }
 }
@@ -171,12 +184,20 @@ pub async fn open(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> Open
     let callback = Callback::from(move |message| match message {
         WorkerMessage::Written(text) => drop(resolve.call1(&JsValue::NULL, &text.into())),
         WorkerMessage::Failed(error) => drop(reject.call1(&JsValue::NULL, &error.into())),
-        WorkerMessage::Ready | WorkerMessage::Progress(..) | WorkerMessage::Tried(..) | WorkerMessage::Done(_) => {}
+        WorkerMessage::Ready
+        | WorkerMessage::Progress(..)
+        | WorkerMessage::Tried(..)
+        | WorkerMessage::Done(_) => {}
     });
     let worker = BackgroundWorker::new(&callback)?;
-    worker.request(&Request::Open(name.to_owned(), columns.cloned()), [Uint8Array::from(bytes).into()])?;
+    worker.request(
+        &Request::Open(name.to_owned(), columns.cloned()),
+        [Uint8Array::from(bytes).into()],
+    )?;
     let text = |value: JsValue| value.as_string().unwrap_or_default();
-    file::decode(&JsFuture::from(reply).await.map(text).map_err(|error| OpenError::from(text(error)))?)
+    file::decode(
+        &JsFuture::from(reply).await.map(text).map_err(|error| OpenError::from(text(error)))?,
+    )
 }
 
 #[cfg(test)]
@@ -204,7 +225,9 @@ mod tests {
         while !sweep.advance(u64::MAX).unwrap() {}
         let text = serde_json::to_string(&WorkerMessage::Progress(0.25, sweep.curves())).unwrap();
         match from_text(&text).unwrap() {
-            WorkerMessage::Progress(progress, curves) => assert_eq!((progress, curves), (0.25, sweep.curves())),
+            WorkerMessage::Progress(progress, curves) => {
+                assert_eq!((progress, curves), (0.25, sweep.curves()))
+            }
             _ => panic!("{text}"),
         }
         assert!(matches!(from_text("\"Ready\"").unwrap(), WorkerMessage::Ready));

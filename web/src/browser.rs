@@ -3,8 +3,8 @@
 pub mod save;
 
 pub use switchyard_browser::{
-    ResizeWatcher, copy, document, focus_first, is_dark, load, prefers_reduced_motion, read, remove, root, store,
-    try_store, window,
+    ResizeWatcher, copy, document, focus_first, is_dark, load, prefers_reduced_motion, read,
+    remove, root, store, try_store, window,
 };
 
 use gloo_timers::callback::Timeout;
@@ -23,12 +23,16 @@ const DATE_LIMIT_MS: u64 = 8_640_000_000_000_000;
 
 /// Enters or leaves fullscreen. If the browser refuses to enter it, the page just fills its window.
 pub fn set_fullscreen(enable: bool) {
-    let receiver =
-        if enable { root().map(JsValue::from) } else { document().filter(|_| is_fullscreen()).map(JsValue::from) };
+    let receiver = if enable {
+        root().map(JsValue::from)
+    } else {
+        document().filter(|_| is_fullscreen()).map(JsValue::from)
+    };
     let name = if enable { "requestFullscreen" } else { "exitFullscreen" };
     let Some(receiver) = receiver else { return };
-    let method =
-        Reflect::get(&receiver, &name.into()).ok().and_then(|function| function.dyn_into::<js_sys::Function>().ok());
+    let method = Reflect::get(&receiver, &name.into())
+        .ok()
+        .and_then(|function| function.dyn_into::<js_sys::Function>().ok());
     // Await the returned promise, so that a refusal is not reported as an unhandled rejection.
     let promise = method
         .and_then(|function| function.call0(&receiver).ok())
@@ -126,7 +130,8 @@ pub fn is_touch_device() -> bool {
 }
 
 fn window_px() -> f64 {
-    let width = window().and_then(|window| window.inner_width().ok()).and_then(|width| width.as_f64());
+    let width =
+        window().and_then(|window| window.inner_width().ok()).and_then(|width| width.as_f64());
     width.unwrap_or(1_024.0)
 }
 
@@ -140,12 +145,16 @@ pub fn timeline_px() -> f64 {
 
 /// Returns the height of the window in CSS pixels.
 pub fn height() -> f64 {
-    window().and_then(|window| window.inner_height().ok()).and_then(|height| height.as_f64()).unwrap_or(800.0)
+    window()
+        .and_then(|window| window.inner_height().ok())
+        .and_then(|height| height.as_f64())
+        .unwrap_or(800.0)
 }
 
 /// Returns whether two panels fit side by side.
 pub fn is_wide() -> bool {
-    let width = window().and_then(|window| window.inner_width().ok()).and_then(|width| width.as_f64());
+    let width =
+        window().and_then(|window| window.inner_width().ok()).and_then(|width| width.as_f64());
     width.unwrap_or(WIDE_WINDOW_PX) >= WIDE_WINDOW_PX
 }
 
@@ -159,14 +168,18 @@ pub fn has_drawer() -> bool {
 /// # Errors
 /// Returns an error if the request fails or the response has an error status.
 pub async fn fetch_text(address: &str) -> Result<String, String> {
-    let describe_error = |error: JsValue| format!("{address}: {}", js_sys::Error::from(error).message());
+    let describe_error =
+        |error: JsValue| format!("{address}: {}", js_sys::Error::from(error).message());
     let window = window().ok_or("there is no window")?;
-    let response =
-        JsFuture::from(window.fetch_with_str(address)).await.map_err(describe_error)?.unchecked_into::<Response>();
+    let response = JsFuture::from(window.fetch_with_str(address))
+        .await
+        .map_err(describe_error)?
+        .unchecked_into::<Response>();
     if !response.ok() {
         return Err(format!("{address}: {}", response.status()));
     }
-    let text = JsFuture::from(response.text().map_err(describe_error)?).await.map_err(describe_error)?;
+    let text =
+        JsFuture::from(response.text().map_err(describe_error)?).await.map_err(describe_error)?;
     text.as_string().ok_or_else(|| format!("{address}: no text"))
 }
 
@@ -185,7 +198,10 @@ pub fn date_and_time(ms: u64, tag: &str) -> (String, String) {
     }
     // `toISOString` throws for a date that is out of range.
     let is_in_range = ms < DATE_LIMIT_MS;
-    (date.to_locale_string(tag, &style).into(), if is_in_range { date.to_iso_string().into() } else { String::new() })
+    (
+        date.to_locale_string(tag, &style).into(),
+        if is_in_range { date.to_iso_string().into() } else { String::new() },
+    )
 }
 
 /// Returns today's UTC date as `YYYY-MM-DD`, for file names.

@@ -30,7 +30,9 @@ pub fn inspector(scene: &Scene) -> Html {
         Selected::Worker(id) => worker::worker(scene, id),
         Selected::Task(id) => html! { <task::TaskTimeline scene={scene.clone()} {id} /> },
         Selected::Service(id) => service::service(scene, id),
-        Selected::Container(id) => html! { <container::ContainerTimeline scene={scene.clone()} {id} /> },
+        Selected::Container(id) => {
+            html! { <container::ContainerTimeline scene={scene.clone()} {id} /> }
+        }
     };
     // If the whole system is selected, the close button is only needed in layouts where the inspector is a drawer.
     let is_system_selected = scene.ui.selected == Selected::System;

@@ -45,7 +45,8 @@ pub async fn start() {
     }
     yew::set_custom_panic_hook(Box::new(panic_report::show));
     address::preload_interpreter().await;
-    let mount_point = browser::document().and_then(|document| document.get_element_by_id("playground"));
+    let mount_point =
+        browser::document().and_then(|document| document.get_element_by_id("playground"));
     match mount_point {
         Some(mount_point) => yew::Renderer::<app::App>::with_root(mount_point).render(),
         None => yew::Renderer::<app::App>::new().render(),

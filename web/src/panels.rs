@@ -69,7 +69,11 @@ switchyard_picture::panels!(bodies);
 
 /// Returns the tab that is pinned next to the selected one, if it is available in this run.
 fn pinned_tab(scene: &Scene) -> Option<Tab> {
-    scene.ui.layout.visible_pinned_tab(scene.ui.tab).filter(|tab| available_tabs(scene).contains(tab))
+    scene
+        .ui
+        .layout
+        .visible_pinned_tab(scene.ui.tab)
+        .filter(|tab| available_tabs(scene).contains(tab))
 }
 
 /// Renders the pin controls. Pinning moves the selected panel to the right and selects the first other available tab.
@@ -121,7 +125,8 @@ fn tabs(scene: &Scene) -> Vec<Tab> {
 /// Returns the tabs whose panels apply to the current run.
 pub fn available_tabs(scene: &Scene) -> Vec<Tab> {
     // The resilience panel stays available while it is open, and shows a notice if it is empty.
-    let is_available = |tab: &Tab| tab.applies(&scene.frame) || (*tab == Tab::Resilience && scene.ui.tab == *tab);
+    let is_available =
+        |tab: &Tab| tab.applies(&scene.frame) || (*tab == Tab::Resilience && scene.ui.tab == *tab);
     Tab::ALL.into_iter().filter(is_available).collect()
 }
 

@@ -46,7 +46,9 @@ pub fn show(info: &PanicHookInfo<'_>) {
         return;
     }
     let actions = ACTIONS.try_with(|actions| {
-        actions.try_borrow().map_or_else(|_| Vec::new(), |actions| actions.iter().cloned().collect::<Vec<_>>())
+        actions
+            .try_borrow()
+            .map_or_else(|_| Vec::new(), |actions| actions.iter().cloned().collect::<Vec<_>>())
     });
     let report = format!(
         "Switchyard {}\n{info}\nseed: {}\naddress: {}\nlast actions:\n  {}\n",
@@ -62,7 +64,9 @@ pub fn show(info: &PanicHookInfo<'_>) {
 }
 
 fn build(document: &Document, report: &str) -> Result<(), JsValue> {
-    let lang = Lang::from_tag(&browser::root().and_then(|root| root.get_attribute("lang")).unwrap_or_default());
+    let lang = Lang::from_tag(
+        &browser::root().and_then(|root| root.get_attribute("lang")).unwrap_or_default(),
+    );
     let create_element = |tag: &str, class: &str, text: &str| -> Result<Element, JsValue> {
         let element = document.create_element(tag)?;
         element.set_class_name(class);

@@ -68,14 +68,23 @@ pub fn scene_view(scene: &Scene) -> Html {
     }
     let unreachable = partitions::unreachable(view);
     let partition_label = |site: Site| {
-        let names =
-            unreachable.get(&site)?.iter().map(|id| scene.frame.replica_name(*id)).collect::<Vec<_>>().join(" ");
+        let names = unreachable
+            .get(&site)?
+            .iter()
+            .map(|id| scene.frame.replica_name(*id))
+            .collect::<Vec<_>>()
+            .join(" ");
         Some(scene.fill(Text::CutFrom, &[&names]))
     };
     // A lesson on consensus alone: no workload and no workers.
-    let is_consensus_only = !view.control.is_empty() && view.workers.is_empty() && view.classes.is_empty();
+    let is_consensus_only =
+        !view.control.is_empty() && view.workers.is_empty() && view.classes.is_empty();
     let has_services = !view.services.is_empty();
-    let tab_stop = roving_focus::tab_stop(&scene.ui, workers.clone().map(|worker| Selected::Worker(worker.id)), None);
+    let tab_stop = roving_focus::tab_stop(
+        &scene.ui,
+        workers.clone().map(|worker| Selected::Worker(worker.id)),
+        None,
+    );
     html! {
         <div ~style={uses_tile_map.then(|| format!("--weight:{}px", numbers::format_decimal(edge_width(scene), 1)))} class={classes!("yard", size, (!view.control.is_empty()).then_some("ringed"), is_consensus_only.then_some("bare"), has_services.then_some("hosting"), (has_services && view.classes.is_empty()).then_some("taskless"))} id={side.id("yard")}>
                 <svg class="layer" aria-hidden="true"><path class="rails" id={side.id("rails")} /><path class="edge" id={side.id("edge")} /></svg>
@@ -122,9 +131,12 @@ pub fn scene_view(scene: &Scene) -> Html {
 fn edge_width(scene: &Scene) -> f64 {
     let trace = scene.frame.trace();
     let now = scene.frame.view.now;
-    let recent = trace.until(scene.frame.view.next).rev().take_while(|event| event.at.0 + SECOND > now.0);
+    let recent =
+        trace.until(scene.frame.view.next).rev().take_while(|event| event.at.0 + SECOND > now.0);
     let is_worker_message = |event: &&Event| match event.kind {
-        EventKind::MessageSent { to, .. } => matches!((event.site, to), (Site::Worker(_), _) | (_, Site::Worker(_))),
+        EventKind::MessageSent { to, .. } => {
+            matches!((event.site, to), (Site::Worker(_), _) | (_, Site::Worker(_)))
+        }
         _ => false,
     };
     let messages = recent.filter(is_worker_message).count();
@@ -170,7 +182,8 @@ fn control(scene: &Scene) -> Html {
 fn central_queue(scene: &Scene, queue: &QueueView) -> Html {
     let now = scene.frame.view.now;
     let containers = &scene.frame.view.containers;
-    let pending = || containers.iter().filter(|container| container.status == ContainerStatus::Pending);
+    let pending =
+        || containers.iter().filter(|container| container.status == ContainerStatus::Pending);
     let label = match queue.length + pending().count() {
         0 => scene.translate(Text::NoneWaitsHere).to_owned(),
         count => scene.fill(Text::CentralQueue, &[&count.to_string()]),
@@ -196,8 +209,12 @@ fn central_queue(scene: &Scene, queue: &QueueView) -> Html {
 
 /// Renders the legend entries for container statuses.
 fn container_legend(scene: &Scene) -> Html {
-    let statuses =
-        [ContainerStatus::Pulling, ContainerStatus::Started, ContainerStatus::Ready, ContainerStatus::BackingOff];
+    let statuses = [
+        ContainerStatus::Pulling,
+        ContainerStatus::Started,
+        ContainerStatus::Ready,
+        ContainerStatus::BackingOff,
+    ];
     let item = |status: ContainerStatus| {
         html! {
             <li><span class={format!("crate c-0 {}", container_class(status))}></span>{ scene.translate(wording::container::status_text(status)) }</li>

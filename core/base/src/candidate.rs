@@ -80,7 +80,10 @@ impl Candidate {
     /// Returns the score of the chosen candidate, if there is one.
     #[doc(hidden)]
     pub fn chosen_score<'a>(candidates: impl IntoIterator<Item = &'a Self>) -> Option<i64> {
-        candidates.into_iter().find(|candidate| candidate.verdict == Verdict::Chosen).map(|candidate| candidate.score)
+        candidates
+            .into_iter()
+            .find(|candidate| candidate.verdict == Verdict::Chosen)
+            .map(|candidate| candidate.score)
     }
 
     /// Creates a node candidate with [`Verdict::Passed`]. The caller marks the chosen one.

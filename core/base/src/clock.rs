@@ -129,14 +129,21 @@ pub struct BadDuration {
 impl BadDuration {
     /// Creates the error for `text`. `secs` is its value in seconds, if it could be parsed.
     fn new(text: &str, secs: Option<f64>) -> Self {
-        Self { text: text.chars().take(40).collect(), is_too_long: secs.is_some_and(|secs| secs > 0.0) }
+        Self {
+            text: text.chars().take(40).collect(),
+            is_too_long: secs.is_some_and(|secs| secs > 0.0),
+        }
     }
 }
 
 impl fmt::Display for BadDuration {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.is_too_long {
-            return write!(f, "{:?} is too long a time: expected at most 104166d, about 285 years", self.text);
+            return write!(
+                f,
+                "{:?} is too long a time: expected at most 104166d, about 285 years",
+                self.text
+            );
         }
         write!(
             f,
@@ -166,18 +173,24 @@ type Term = (f64, Option<f64>);
 
 /// Parses a time of one or more terms, such as `90s`, `1h30m` or `1d 2h`, into seconds. `parse_term` parses each term, and a lone number without a unit is multiplied by `default_unit`. If there are several terms, each needs a smaller unit than the previous one, so `1h30` and `1m 5m` are rejected.
 #[doc(hidden)]
-pub fn sum_of_terms(text: &str, default_unit: f64, parse_term: &dyn Fn(&str) -> Option<Term>) -> Option<f64> {
+pub fn sum_of_terms(
+    text: &str,
+    default_unit: f64,
+    parse_term: &dyn Fn(&str) -> Option<Term>,
+) -> Option<f64> {
     let mut rest = text.trim();
     let mut sum = 0.0;
     let mut last_unit = None;
     loop {
         let ends_unit = |before: &str| {
-            let is_exponent =
-                before.strip_suffix(['e', 'E']).is_some_and(|mantissa| !mantissa.ends_with(char::is_alphabetic));
+            let is_exponent = before
+                .strip_suffix(['e', 'E'])
+                .is_some_and(|mantissa| !mantissa.ends_with(char::is_alphabetic));
             !is_exponent && before.trim_end().ends_with(char::is_alphabetic)
         };
         let mut digits = rest.match_indices(|ch: char| ch.is_ascii_digit()).map(|(index, _)| index);
-        let (first, next) = rest.split_at(digits.find(|index| ends_unit(&rest[..*index])).unwrap_or(rest.len()));
+        let (first, next) =
+            rest.split_at(digits.find(|index| ends_unit(&rest[..*index])).unwrap_or(rest.len()));
         match parse_term(first.trim_end())? {
             (number, unit) if last_unit.is_none() && next.is_empty() => {
                 return Some(number * unit.unwrap_or(default_unit));
@@ -200,9 +213,11 @@ impl FromStr for Duration {
 
     fn from_str(text: &str) -> Result<Self, BadDuration> {
         let term = |term: &str| {
-            let end = term.rfind(|c: char| c.is_ascii_digit() || c == '.').map_or(0, |last| last + 1);
+            let end =
+                term.rfind(|c: char| c.is_ascii_digit() || c == '.').map_or(0, |last| last + 1);
             let (number, name) = term.split_at(end);
-            let unit = if name.is_empty() { None } else { Some(unit(&name.trim_start().to_lowercase())?) };
+            let unit =
+                if name.is_empty() { None } else { Some(unit(&name.trim_start().to_lowercase())?) };
             let is_plain = number.bytes().all(|b| b.is_ascii_digit() || b".eE+-".contains(&b));
             Some((number.parse().ok().filter(|_| is_plain)?, unit))
         };
@@ -272,9 +287,9 @@ macro_rules! time_serde {
                         text.parse().map_err(E::custom)
                     }
                     fn visit_f64<E: de::Error>(self, secs: f64) -> Result<$type, E> {
-                        Duration::from_secs_f64(secs)
-                            .map(|d| $type(d.0))
-                            .ok_or_else(|| E::custom(BadDuration::new(&secs.to_string(), Some(secs))))
+                        Duration::from_secs_f64(secs).map(|d| $type(d.0)).ok_or_else(|| {
+                            E::custom(BadDuration::new(&secs.to_string(), Some(secs)))
+                        })
                     }
                     fn visit_u64<E: de::Error>(self, secs: u64) -> Result<$type, E> {
                         self.visit_f64(secs as f64)
@@ -320,9 +335,10 @@ mod tests {
 
     #[test]
     fn malformed_durations_are_rejected() {
-        for text in
-            ["", "-1s", "NaN", "inf", "1e400", "s", "1 parsec", "1e30h", "1h30", "1m 5m", "5s 1m", "-1h 70m", "1h -5m"]
-        {
+        for text in [
+            "", "-1s", "NaN", "inf", "1e400", "s", "1 parsec", "1e30h", "1h30", "1m 5m", "5s 1m",
+            "-1h 70m", "1h -5m",
+        ] {
             assert!(text.parse::<Duration>().is_err(), "{text}");
         }
     }

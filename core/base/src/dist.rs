@@ -59,16 +59,28 @@ impl Sampler {
         let tables = Ziggurat::tables();
         Ok(Self(match *distribution {
             Distribution::Fixed(length) => Shape::Fixed(length),
-            Distribution::Exponential { mean } => Shape::Exponential { mean: mean.0 as f64, tables },
-            Distribution::Uniform { low, high } => Shape::Uniform { low: low.0, span: high.0 - low.0 + 1 },
-            Distribution::Lognormal { mean, sigma } => {
-                Shape::Skewed(Skewed::Lognormal { mu: libm::log(mean.0 as f64) - sigma * sigma / 2.0, sigma })
+            Distribution::Exponential { mean } => {
+                Shape::Exponential { mean: mean.0 as f64, tables }
             }
-            Distribution::Pareto { scale, shape } => {
-                Shape::Skewed(Skewed::Pareto { scale: scale.0 as f64, inverse_shape: 1.0 / shape, tables })
+            Distribution::Uniform { low, high } => {
+                Shape::Uniform { low: low.0, span: high.0 - low.0 + 1 }
             }
+            Distribution::Lognormal { mean, sigma } => Shape::Skewed(Skewed::Lognormal {
+                mu: libm::log(mean.0 as f64) - sigma * sigma / 2.0,
+                sigma,
+            }),
+            Distribution::Pareto { scale, shape } => Shape::Skewed(Skewed::Pareto {
+                scale: scale.0 as f64,
+                inverse_shape: 1.0 / shape,
+                tables,
+            }),
             Distribution::Hyperexponential { p, mean1, mean2 } => {
-                Shape::Skewed(Skewed::Hyperexponential { p, mean1: mean1.0 as f64, mean2: mean2.0 as f64, tables })
+                Shape::Skewed(Skewed::Hyperexponential {
+                    p,
+                    mean1: mean1.0 as f64,
+                    mean2: mean2.0 as f64,
+                    tables,
+                })
             }
         }))
     }
@@ -136,7 +148,10 @@ impl Distribution {
                 if (0.0..=SIGMA_MAX).contains(&sigma) {
                     Ok(())
                 } else {
-                    fault("sigma", format!("sigma is {sigma}: expected a number from 0 to {SIGMA_MAX}"))
+                    fault(
+                        "sigma",
+                        format!("sigma is {sigma}: expected a number from 0 to {SIGMA_MAX}"),
+                    )
                 }
             }
             Self::Pareto { scale, shape } => {
@@ -144,7 +159,10 @@ impl Distribution {
                 if shape.is_finite() && shape >= SHAPE_MIN {
                     Ok(())
                 } else {
-                    fault("shape", format!("shape is {shape}: expected a number from {SHAPE_MIN} up"))
+                    fault(
+                        "shape",
+                        format!("shape is {shape}: expected a number from {SHAPE_MIN} up"),
+                    )
                 }
             }
             Self::Hyperexponential { p, mean1, mean2 } => {
@@ -170,7 +188,9 @@ impl Distribution {
             Self::Uniform { low, high } => (low.0 + high.0) as f64 / 2.0,
             Self::Pareto { shape, .. } if shape <= 1.0 => return None,
             Self::Pareto { scale, shape } => scale.0 as f64 * shape / (shape - 1.0),
-            Self::Hyperexponential { p, mean1, mean2 } => p * mean1.0 as f64 + (1.0 - p) * mean2.0 as f64,
+            Self::Hyperexponential { p, mean1, mean2 } => {
+                p * mean1.0 as f64 + (1.0 - p) * mean2.0 as f64
+            }
         })
     }
 }
@@ -246,14 +266,24 @@ mod tests {
     fn theory() -> Vec<Theory> {
         vec![
             (Distribution::Exponential { mean: secs(2.0) }, 2.0, 4.0, |x| exponential(2.0, x)),
-            (Distribution::Uniform { low: secs(1.0), high: secs(4.0) }, 2.5, 0.75, |x| (x - 1.0) / 3.0),
-            (Distribution::Lognormal { mean: secs(3.0), sigma: 0.5 }, 3.0, 9.0 * (libm::exp(0.25) - 1.0), |x| {
-                let z = (libm::log(x) - libm::log(3.0) + 0.125) / 0.5;
-                (1.0 + libm::erf(z / 2.0_f64.sqrt())) / 2.0
+            (Distribution::Uniform { low: secs(1.0), high: secs(4.0) }, 2.5, 0.75, |x| {
+                (x - 1.0) / 3.0
             }),
-            (Distribution::Pareto { scale: secs(1.0), shape: 5.0 }, 1.25, 5.0 / (16.0 * 3.0), |x| {
-                1.0 - libm::pow(x, -5.0)
-            }),
+            (
+                Distribution::Lognormal { mean: secs(3.0), sigma: 0.5 },
+                3.0,
+                9.0 * (libm::exp(0.25) - 1.0),
+                |x| {
+                    let z = (libm::log(x) - libm::log(3.0) + 0.125) / 0.5;
+                    (1.0 + libm::erf(z / 2.0_f64.sqrt())) / 2.0
+                },
+            ),
+            (
+                Distribution::Pareto { scale: secs(1.0), shape: 5.0 },
+                1.25,
+                5.0 / (16.0 * 3.0),
+                |x| 1.0 - libm::pow(x, -5.0),
+            ),
             (
                 Distribution::Hyperexponential { p: 0.9, mean1: secs(0.5), mean2: secs(5.5) },
                 1.0,
@@ -269,9 +299,16 @@ mod tests {
             let draws = draws(&distribution);
             let n = DRAWS as f64;
             let sample_mean = draws.iter().sum::<f64>() / n;
-            let sample_variance = draws.iter().map(|x| (x - sample_mean) * (x - sample_mean)).sum::<f64>() / n;
-            assert!((sample_mean - mean).abs() < 4.0 * (variance / n).sqrt(), "{distribution:?}: mean {sample_mean}");
-            assert!((sample_variance / variance - 1.0).abs() < 0.1, "{distribution:?}: variance {sample_variance}");
+            let sample_variance =
+                draws.iter().map(|x| (x - sample_mean) * (x - sample_mean)).sum::<f64>() / n;
+            assert!(
+                (sample_mean - mean).abs() < 4.0 * (variance / n).sqrt(),
+                "{distribution:?}: mean {sample_mean}"
+            );
+            assert!(
+                (sample_variance / variance - 1.0).abs() < 0.1,
+                "{distribution:?}: variance {sample_variance}"
+            );
             // A correct sampler exceeds 1.95 in one run out of a thousand; the seed is fixed.
             let statistic = distance(draws, cdf) * n.sqrt();
             assert!(statistic < 1.95, "{distribution:?}: {statistic}");
@@ -318,7 +355,10 @@ mod tests {
     fn invalid_parameters_are_rejected() {
         let one_second = Duration::SECOND;
         for (distribution, message) in [
-            (Distribution::Exponential { mean: Duration::ZERO }, "mean is 0: expected a length of time above 0"),
+            (
+                Distribution::Exponential { mean: Duration::ZERO },
+                "mean is 0: expected a length of time above 0",
+            ),
             (
                 Distribution::Uniform { low: one_second, high: Duration::ZERO },
                 "low is 1s and high is 0s: expected low to be at most high",
@@ -327,8 +367,14 @@ mod tests {
                 Distribution::Lognormal { mean: one_second, sigma: f64::NAN },
                 "sigma is NaN: expected a number from 0 to 20",
             ),
-            (Distribution::Lognormal { mean: one_second, sigma: -1.0 }, "sigma is -1: expected a number from 0 to 20"),
-            (Distribution::Pareto { scale: one_second, shape: 0.0 }, "shape is 0: expected a number from 0.01 up"),
+            (
+                Distribution::Lognormal { mean: one_second, sigma: -1.0 },
+                "sigma is -1: expected a number from 0 to 20",
+            ),
+            (
+                Distribution::Pareto { scale: one_second, shape: 0.0 },
+                "shape is 0: expected a number from 0.01 up",
+            ),
             (
                 Distribution::Pareto { scale: Duration::ZERO, shape: 2.0 },
                 "scale is 0: expected a length of time above 0",
@@ -346,7 +392,10 @@ mod tests {
                 "18446744073709.551615s is too long: expected at most 9000000000s",
             ),
         ] {
-            assert_eq!(distribution.check().map_err(|(_, message)| message), Err(message.to_owned()));
+            assert_eq!(
+                distribution.check().map_err(|(_, message)| message),
+                Err(message.to_owned())
+            );
         }
         assert_eq!(Distribution::Fixed(Duration::ZERO).check(), Ok(()));
     }

@@ -59,7 +59,10 @@ impl Graph {
         let mut index_by_name: BTreeMap<&str, Option<u32>> = BTreeMap::new();
         for (vertex, (name, _)) in vertices.iter().enumerate() {
             if let Some(name) = name {
-                index_by_name.entry(name).and_modify(|index| *index = None).or_insert(Some(vertex as u32));
+                index_by_name
+                    .entry(name)
+                    .and_modify(|index| *index = None)
+                    .or_insert(Some(vertex as u32));
             }
         }
         let mut predecessors: Vec<Vec<u32>> = Vec::with_capacity(vertices.len());
@@ -70,12 +73,18 @@ impl Graph {
             let mut list = Vec::with_capacity(names.len());
             for name in *names {
                 match index_by_name.get(name.as_str()) {
-                    Some(Some(index)) if last_dependent[*index as usize].replace(vertex) == Some(vertex) => {}
+                    Some(Some(index))
+                        if last_dependent[*index as usize].replace(vertex) == Some(vertex) => {}
                     Some(Some(index)) => list.push(*index),
-                    Some(None) => return fault(vertex, format!("more than one task is called {name:?}")),
+                    Some(None) => {
+                        return fault(vertex, format!("more than one task is called {name:?}"));
+                    }
                     None => {
                         let names: Vec<_> = index_by_name.keys().copied().collect();
-                        return fault(vertex, format!("there is no task {name:?}{}", hint(name, &names)));
+                        return fault(
+                            vertex,
+                            format!("there is no task {name:?}{}", hint(name, &names)),
+                        );
                     }
                 }
             }
@@ -94,9 +103,16 @@ impl Graph {
             let cycle = find_cycle(&predecessors, &order);
             let name = |vertex: &u32| vertices[*vertex as usize].0.unwrap_or_default().to_owned();
             let names: Vec<_> = cycle.iter().chain(cycle.first()).map(name).collect();
-            return fault(cycle[0] as usize, format!("tasks wait for each other: {}", names.join(" after ")));
+            return fault(
+                cycle[0] as usize,
+                format!("tasks wait for each other: {}", names.join(" after ")),
+            );
         }
-        Ok(Self { predecessors: Table::from_lists(&predecessors), successors: Table::from_lists(&successors), order })
+        Ok(Self {
+            predecessors: Table::from_lists(&predecessors),
+            successors: Table::from_lists(&successors),
+            order,
+        })
     }
 
     /// Returns the number of vertices.
@@ -132,12 +148,15 @@ impl Graph {
         assert_eq!(weights.len(), self.len(), "a weight for each");
         let mut sums = vec![0_u64; self.len()];
         let mut best_predecessor: Vec<Option<u32>> = vec![None; self.len()];
-        let heavier = |a: &u32, b: &u32, sums: &[u64]| sums[*a as usize].cmp(&sums[*b as usize]).then(b.cmp(a));
+        let heavier = |a: &u32, b: &u32, sums: &[u64]| {
+            sums[*a as usize].cmp(&sums[*b as usize]).then(b.cmp(a))
+        };
         for vertex in &self.order {
             let index = *vertex as usize;
-            best_predecessor[index] = self.before(index).iter().copied().max_by(|a, b| heavier(a, b, &sums));
-            sums[index] =
-                weights[index].saturating_add(best_predecessor[index].map_or(0, |other| sums[other as usize]));
+            best_predecessor[index] =
+                self.before(index).iter().copied().max_by(|a, b| heavier(a, b, &sums));
+            sums[index] = weights[index]
+                .saturating_add(best_predecessor[index].map_or(0, |other| sums[other as usize]));
         }
         let mut current = (0..self.len() as u32).max_by(|a, b| heavier(a, b, &sums));
         let mut path = Vec::new();
@@ -159,7 +178,8 @@ impl Graph {
         let mut levels = vec![0; self.len()];
         for vertex in &self.order {
             let predecessors = self.before(*vertex as usize).iter();
-            levels[*vertex as usize] = predecessors.map(|other| levels[*other as usize] + 1).max().unwrap_or(0);
+            levels[*vertex as usize] =
+                predecessors.map(|other| levels[*other as usize] + 1).max().unwrap_or(0);
         }
         levels
     }
@@ -188,11 +208,15 @@ fn find_cycle(predecessors: &[Vec<u32>], order: &[u32]) -> Vec<u32> {
     let mut stuck = vec![true; predecessors.len()];
     order.iter().for_each(|vertex| stuck[*vertex as usize] = false);
     // Every stuck vertex has a stuck predecessor.
-    let next = |vertex: u32| predecessors[vertex as usize].iter().copied().find(|other| stuck[*other as usize]);
+    let next = |vertex: u32| {
+        predecessors[vertex as usize].iter().copied().find(|other| stuck[*other as usize])
+    };
     let mut path = Vec::new();
     let mut seen = vec![false; predecessors.len()];
     let mut current = (0..predecessors.len() as u32).find(|vertex| stuck[*vertex as usize]);
-    while let Some(vertex) = current.filter(|vertex| !std::mem::replace(&mut seen[*vertex as usize], true)) {
+    while let Some(vertex) =
+        current.filter(|vertex| !std::mem::replace(&mut seen[*vertex as usize], true))
+    {
         path.push(vertex);
         current = next(vertex);
     }
@@ -210,10 +234,14 @@ mod tests {
             .split(' ')
             .map(|vertex| {
                 let (name, after) = vertex.split_once(':').unwrap_or((vertex, ""));
-                (name, after.split(',').filter(|name| !name.is_empty()).map(str::to_owned).collect())
+                (
+                    name,
+                    after.split(',').filter(|name| !name.is_empty()).map(str::to_owned).collect(),
+                )
             })
             .collect();
-        let vertices: Vec<_> = vertices.iter().map(|(name, after)| (Some(*name), &after[..])).collect();
+        let vertices: Vec<_> =
+            vertices.iter().map(|(name, after)| (Some(*name), &after[..])).collect();
         Graph::new(&vertices)
     }
 
@@ -231,8 +259,16 @@ mod tests {
         let diamond = graph("d:b,c b:a c:a a").unwrap();
         assert_eq!(diamond.critical_path(&[1, 3, 2, 1]), [3, 1, 0]);
         assert_eq!(diamond.critical_path(&[1, 2, 3, 1]), [3, 2, 0]);
-        assert_eq!(diamond.critical_path(&[1, 2, 2, 1]), [3, 1, 0], "of two as heavy the lower number");
-        assert_eq!(graph("a b c:a").unwrap().critical_path(&[1, 9, 1]), [1], "one without predecessors");
+        assert_eq!(
+            diamond.critical_path(&[1, 2, 2, 1]),
+            [3, 1, 0],
+            "of two as heavy the lower number"
+        );
+        assert_eq!(
+            graph("a b c:a").unwrap().critical_path(&[1, 9, 1]),
+            [1],
+            "one without predecessors"
+        );
         assert_eq!(Graph::default().critical_path(&[]), [0_u32; 0]);
     }
 

@@ -2,7 +2,9 @@
 
 /// Returns ` (did you mean "x"?)` for the candidate closest to `word`, or an empty string if none is close. One edit is allowed per three letters of the candidate, and two at most.
 pub fn hint(word: &str, candidates: &[&str]) -> String {
-    nearest_word(word, candidates).map(|candidate| format!(" (did you mean {candidate:?}?)")).unwrap_or_default()
+    nearest_word(word, candidates)
+        .map(|candidate| format!(" (did you mean {candidate:?}?)"))
+        .unwrap_or_default()
 }
 
 /// Returns the candidate that [`hint`] would suggest.
@@ -13,7 +15,8 @@ pub fn nearest_word<'a>(word: &str, candidates: &[&'a str]) -> Option<&'a str> {
         return None;
     }
     let distance = |candidate: &str| strsim::osa_distance(&word.to_ascii_lowercase(), candidate);
-    let (distance, candidate) = candidates.iter().map(|candidate| (distance(candidate), *candidate)).min()?;
+    let (distance, candidate) =
+        candidates.iter().map(|candidate| (distance(candidate), *candidate)).min()?;
     (distance <= (candidate.len() / 3).min(2)).then_some(candidate)
 }
 

@@ -251,7 +251,10 @@ impl RecordKind {
                 "price",
                 "id",
             ],
-            Self::Metrics => &["replicas", "ready", "value", "target", "busy", "slots", "backlog", "now", "service"],
+            Self::Metrics => &[
+                "replicas", "ready", "value", "target", "busy", "slots", "backlog", "now",
+                "service",
+            ],
         }
     }
 }
@@ -278,14 +281,18 @@ impl Fault {
 
     /// Returns the message followed by the suggestion, if there is one.
     pub fn sentence(&self) -> String {
-        let hint = self.fix.as_ref().map(|(_, suggestion)| format!(" (did you mean {suggestion:?}?)"));
+        let hint =
+            self.fix.as_ref().map(|(_, suggestion)| format!(" (did you mean {suggestion:?}?)"));
         self.message.clone() + &hint.unwrap_or_default()
     }
 
     /// Returns this error with `suggestion`, if any, as the replacement for `misspelt`.
     #[must_use]
     pub fn fixing(self, misspelt: &str, suggestion: Option<&str>) -> Self {
-        Self { fix: suggestion.map(|suggestion| (misspelt.to_owned(), suggestion.to_owned())), ..self }
+        Self {
+            fix: suggestion.map(|suggestion| (misspelt.to_owned(), suggestion.to_owned())),
+            ..self
+        }
     }
 }
 

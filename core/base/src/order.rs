@@ -62,8 +62,9 @@ fn sorted_indices(count: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> V
 /// Sorts stably by a two-part key. This is faster than [`Sort`].
 pub fn sort_by_key<T>(items: &mut [T], key: impl Fn(&T) -> (u64, u32)) {
     let keys = items.iter().map(key).zip(0_u32..);
-    let keys =
-        keys.map(|((first, second), index)| u128::from(first) << 64 | u128::from(second) << 32 | u128::from(index));
+    let keys = keys.map(|((first, second), index)| {
+        u128::from(first) << 64 | u128::from(second) << 32 | u128::from(index)
+    });
     permute(items, permutation(keys.collect()));
 }
 
@@ -123,7 +124,8 @@ mod tests {
     fn sorts_match_the_standard_stable_sort() {
         let mut rng = Rng::stream(1, "order");
         for length in 0..200 {
-            let mut items: Vec<_> = (0..length).map(|index| ((rng.unit() * 20.0) as i64 - 10, index)).collect();
+            let mut items: Vec<_> =
+                (0..length).map(|index| ((rng.unit() * 20.0) as i64 - 10, index)).collect();
             let mut expected = items.clone();
             expected.sort_by_key(|(key, _)| *key);
             let mut compared = items.clone();

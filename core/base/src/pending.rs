@@ -146,7 +146,8 @@ impl<T: Copy> EventQueue<T> {
         // The new entry has the same rank as the others and is newer, so only times need comparing.
         let is_later = |other: &Entry<T>| other.at > at.0;
         let lane = &mut self.lanes[lane as usize];
-        if lane.len() > LANE_SCAN_MAX && lane.get(lane.len() - LANE_SCAN_MAX).is_some_and(is_later) {
+        if lane.len() > LANE_SCAN_MAX && lane.get(lane.len() - LANE_SCAN_MAX).is_some_and(is_later)
+        {
             return self.heap.insert(entry);
         }
         lane.push(entry);
@@ -180,7 +181,8 @@ impl<T: Copy> EventQueue<T> {
         });
         assert!(u64::from(slot) < NO_SLOT, "too many timers are pending");
         let order = self.next_order(rank) | u64::from(slot);
-        self.owners[slot as usize] = SlotOwner { at: at.0, order, queued_at: at.0, queued_order: order };
+        self.owners[slot as usize] =
+            SlotOwner { at: at.0, order, queued_at: at.0, queued_order: order };
         self.heap.insert(Entry { at: at.0, order, item });
         TimerId(order)
     }
@@ -189,7 +191,8 @@ impl<T: Copy> EventQueue<T> {
     #[doc(hidden)]
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn reset(&mut self, id: TimerId, at: Time, rank: Rank, item: T) -> TimerId {
-        let Some(queued) = self.owner(id).filter(|owner| owner.queued_at <= at.0).map(|owner| owner.queued_order)
+        let Some(queued) =
+            self.owner(id).filter(|owner| owner.queued_at <= at.0).map(|owner| owner.queued_order)
         else {
             self.cancel(id);
             return self.set(at, rank, item);
@@ -273,7 +276,10 @@ impl<T: Copy> EventQueue<T> {
     fn next_order(&mut self, rank: Rank) -> u64 {
         self.pushes += 1 << PUSH_SHIFT;
         self.len += 1;
-        assert!(self.pushes >> RANK_SHIFT == 0, "a run of more than a hundred thousand million timers");
+        assert!(
+            self.pushes >> RANK_SHIFT == 0,
+            "a run of more than a hundred thousand million timers"
+        );
         (rank as u64) << RANK_SHIFT | self.pushes
     }
 
@@ -293,7 +299,8 @@ impl<T: Copy> EventQueue<T> {
     #[inline]
     fn settle_top(&mut self) {
         while let Some(&top) = self.heap.top()
-            && let Some(owner) = self.owners.get_mut(slot_of(top.order)).filter(|owner| owner.order != top.order)
+            && let Some(owner) =
+                self.owners.get_mut(slot_of(top.order)).filter(|owner| owner.order != top.order)
         {
             if owner.queued_order == top.order {
                 let SlotOwner { at, order, .. } = *owner;
@@ -311,8 +318,9 @@ impl<T: Copy> EventQueue<T> {
     #[inline(never)]
     fn sweep(&mut self) {
         let owners = &self.owners;
-        self.heap
-            .retain(|entry| owners.get(slot_of(entry.order)).is_none_or(|owner| owner.queued_order == entry.order));
+        self.heap.retain(|entry| {
+            owners.get(slot_of(entry.order)).is_none_or(|owner| owner.queued_order == entry.order)
+        });
         self.cancelled_count = 0;
         self.settle_top();
     }
@@ -369,7 +377,9 @@ mod tests {
                 7 => {
                     let earlier = item.saturating_sub(rng.below(50) as u32);
                     pending.withdraw(earlier);
-                    alive.retain(|entry| entry.1 != earlier || ids.iter().any(|(item, _)| *item == earlier));
+                    alive.retain(|entry| {
+                        entry.1 != earlier || ids.iter().any(|(item, _)| *item == earlier)
+                    });
                 }
                 0..=2 => {
                     let at = rng.below(1_000) + u64::from(item) / 10;

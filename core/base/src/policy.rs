@@ -45,7 +45,9 @@ pub trait Family: 'static {
 
     /// Returns the entry with this [`Policy::index`], which may be the entry for scripts.
     fn entry_at(index: usize) -> Option<&'static Entry<Self::Object>> {
-        Self::TABLE.get(index).or_else(|| Some(&Self::SCRIPTED.filter(|_| index == script::INDEX)?.entry))
+        Self::TABLE
+            .get(index)
+            .or_else(|| Some(&Self::SCRIPTED.filter(|_| index == script::INDEX)?.entry))
     }
 
     /// Returns the entry with this key, which may be the entry for scripts.
@@ -126,7 +128,8 @@ impl<F: Family> Policy<F> {
     /// Creates the policy `key` with default parameters. Returns `None` if the table has no such key.
     pub fn new(key: &str) -> Option<Self> {
         let index = F::TABLE.iter().position(|entry| entry.key == key)?;
-        let values = Values(F::TABLE[index].params.iter().map(|param| param.kind.default()).collect());
+        let values =
+            Values(F::TABLE[index].params.iter().map(|param| param.kind.default()).collect());
         Some(Self { index, values, script: None, family: PhantomData })
     }
 
@@ -182,7 +185,11 @@ impl<F: Family> Policy<F> {
                 format!("{} has no parameters, so not {key:?}", self.key())
             } else {
                 let hint = hint(key, &valid_keys);
-                format!("{} has no parameter {key:?}: expected one of {}{hint}", self.key(), valid_keys.join(", "))
+                format!(
+                    "{} has no parameter {key:?}: expected one of {}{hint}",
+                    self.key(),
+                    valid_keys.join(", ")
+                )
             }
         })
     }
@@ -230,7 +237,12 @@ impl<F: Family> Policy<F> {
 
 impl<F: Family> Clone for Policy<F> {
     fn clone(&self) -> Self {
-        Self { index: self.index, values: self.values.clone(), script: self.script.clone(), family: PhantomData }
+        Self {
+            index: self.index,
+            values: self.values.clone(),
+            script: self.script.clone(),
+            family: PhantomData,
+        }
     }
 }
 
@@ -259,8 +271,9 @@ impl<F: Family> Serialize for Policy<F> {
         if let Some(script) = self.script() {
             return serializer.collect_map([(script::KEY, script)]);
         }
-        let is_written =
-            |(param, value): &(&Param, &Value)| !(F::LATER_PARAMS.contains(&param.key) && param.is_default(value));
+        let is_written = |(param, value): &(&Param, &Value)| {
+            !(F::LATER_PARAMS.contains(&param.key) && param.is_default(value))
+        };
         let written: Vec<_> = self.params().filter(is_written).collect();
         if written.is_empty() {
             return serializer.serialize_str(self.key());

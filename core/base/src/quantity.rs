@@ -28,14 +28,18 @@ fn parse_number(text: &str) -> Option<f64> {
 
 /// Deserializes a field with [`parse_rate`].
 pub fn deserialize_rate<'de, D: Deserializer<'de>>(deserializer: D) -> Result<f64, D::Error> {
-    deserializer
-        .deserialize_any(Visitor { expected: "a number per second, or a rate such as 200/h", parse: parse_rate })
+    deserializer.deserialize_any(Visitor {
+        expected: "a number per second, or a rate such as 200/h",
+        parse: parse_rate,
+    })
 }
 
 /// Deserializes a field with [`parse_any`].
 pub fn deserialize_any<'de, D: Deserializer<'de>>(deserializer: D) -> Result<f64, D::Error> {
-    deserializer
-        .deserialize_any(Visitor { expected: "a number, or one with a unit such as 200ms or 99%", parse: parse_any })
+    deserializer.deserialize_any(Visitor {
+        expected: "a number, or one with a unit such as 200ms or 99%",
+        parse: parse_any,
+    })
 }
 
 /// Returns the schema of a field that accepts a unit on input and is always serialized as a number.
@@ -83,7 +87,9 @@ mod tests {
 
     #[test]
     fn a_unit_scales_its_number() {
-        for (text, number) in [("200ms", 0.2), ("99.9 %", 0.999), ("1800/h", 0.5), ("10 /s", 10.0), ("-3", -3.0)] {
+        for (text, number) in
+            [("200ms", 0.2), ("99.9 %", 0.999), ("1800/h", 0.5), ("10 /s", 10.0), ("-3", -3.0)]
+        {
             assert_eq!(parse_any(text), Some(number), "{text}");
         }
         assert_eq!(["200ms", "5%", "3/parsec", "/s", "1e999"].map(parse_rate), [None; 5]);

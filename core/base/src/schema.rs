@@ -35,7 +35,9 @@ impl JsonSchema for Duration {
     }
 
     fn json_schema(_: &mut SchemaGenerator) -> Schema {
-        time_schema("Duration: a number of seconds, or a number with a unit (us, ms, s, m, h, d), such as `250ms`.")
+        time_schema(
+            "Duration: a number of seconds, or a number with a unit (us, ms, s, m, h, d), such as `250ms`.",
+        )
     }
 }
 
@@ -80,7 +82,8 @@ impl<F: Family> JsonSchema for Policy<F> {
 }
 
 fn with_params<T: ?Sized>(entry: &Entry<T>, generator: &mut SchemaGenerator) -> Value {
-    let params: Map<_, _> = entry.params.iter().map(|p| (p.key.to_owned(), param(p, generator))).gather();
+    let params: Map<_, _> =
+        entry.params.iter().map(|p| (p.key.to_owned(), param(p, generator))).gather();
     json!({
         "title": entry.name,
         "description": entry.summary,
@@ -94,12 +97,20 @@ fn with_params<T: ?Sized>(entry: &Entry<T>, generator: &mut SchemaGenerator) -> 
 fn param(param: &Param, generator: &mut SchemaGenerator) -> Value {
     let mut schema = match param.kind {
         ParamKind::Duration { .. } => generator.subschema_for::<Duration>().to_value(),
-        ParamKind::Integer { min, max, .. } => json!({"type": "integer", "minimum": min, "maximum": max}),
-        ParamKind::Real { min, max, .. } => json!({"type": "number", "minimum": min, "maximum": max}),
+        ParamKind::Integer { min, max, .. } => {
+            json!({"type": "integer", "minimum": min, "maximum": max})
+        }
+        ParamKind::Real { min, max, .. } => {
+            json!({"type": "number", "minimum": min, "maximum": max})
+        }
         ParamKind::Flag { .. } => json!({"type": "boolean"}),
         ParamKind::Choice { options, .. } => json!({"enum": options}),
-        ParamKind::Durations { .. } => one_or_many(generator.subschema_for::<Duration>().to_value()),
-        ParamKind::Integers { min, max, .. } => one_or_many(json!({"type": "integer", "minimum": min, "maximum": max})),
+        ParamKind::Durations { .. } => {
+            one_or_many(generator.subschema_for::<Duration>().to_value())
+        }
+        ParamKind::Integers { min, max, .. } => {
+            one_or_many(json!({"type": "integer", "minimum": min, "maximum": max}))
+        }
     };
     schema["description"] = json!(param.help);
     schema

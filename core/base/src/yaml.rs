@@ -65,7 +65,9 @@ impl<'a> Node<'a> {
             if rest.is_empty() { Some(rest) } else { rest.strip_prefix('.') }
         };
         match &self.value {
-            Value::Map(pairs) => pairs.iter().enumerate().find_map(|(index, pair)| Some((index, after(&pair.key)?))),
+            Value::Map(pairs) => {
+                pairs.iter().enumerate().find_map(|(index, pair)| Some((index, after(&pair.key)?)))
+            }
             Value::List(items) => {
                 let (first, rest) = path.split_once('.').unwrap_or((path, ""));
                 let index = first.parse().ok().filter(|index| *index < items.len())?;
@@ -104,7 +106,9 @@ impl Serialize for Node<'_> {
             Value::Real(value) => serializer.serialize_f64(*value),
             Value::Text(text) => serializer.serialize_str(text),
             Value::List(items) => serializer.collect_seq(items),
-            Value::Map(pairs) => serializer.collect_map(pairs.iter().map(|pair| (&pair.key, &pair.node))),
+            Value::Map(pairs) => {
+                serializer.collect_map(pairs.iter().map(|pair| (&pair.key, &pair.node)))
+            }
         }
     }
 }
@@ -123,7 +127,12 @@ pub fn parse(text: &str) -> Result<Node<'_>, ReadError> {
 
 /// Parses like [`parse`], with a value limit that grows with the text. Each value takes at least 2 bytes, unless an alias repeats it.
 pub fn parse_long(text: &str) -> Result<Node<'_>, ReadError> {
-    Builder::new(text, u32::try_from(text.len() / 2).unwrap_or(u32::MAX).max(VALUES_MAX), Dialect::Native).document()
+    Builder::new(
+        text,
+        u32::try_from(text.len() / 2).unwrap_or(u32::MAX).max(VALUES_MAX),
+        Dialect::Native,
+    )
+    .document()
 }
 
 /// Parses JSON that this program generated, without a limit on the number of values.
@@ -152,9 +161,13 @@ pub fn top_keys(text: &str) -> Vec<String> {
         // Nodes that end at depth 1 alternate between keys and values.
         match (depth, &event.0) {
             (1, Event::MappingStart { .. }) => is_key = true,
-            (1, Event::Scalar { .. } | Event::Alias { .. } | Event::MappingEnd { .. } | Event::SequenceEnd { .. }) => {
-                is_key = !is_key
-            }
+            (
+                1,
+                Event::Scalar { .. }
+                | Event::Alias { .. }
+                | Event::MappingEnd { .. }
+                | Event::SequenceEnd { .. },
+            ) => is_key = !is_key,
             _ => {}
         }
     }
@@ -225,12 +238,19 @@ impl<'a> Builder<'a> {
             let (event, span) = self.next()?;
             match event {
                 Event::StreamEnd { .. } => {
-                    return root.ok_or_else(|| ReadError::at(Mark { line: 1, column: 1 }, "there is nothing here"));
+                    return root.ok_or_else(|| {
+                        ReadError::at(Mark { line: 1, column: 1 }, "there is nothing here")
+                    });
                 }
                 Event::DocumentStart { .. } if root.is_some() => {
-                    return Err(ReadError::at(mark(&span), "a second document starts here: expected one only"));
+                    return Err(ReadError::at(
+                        mark(&span),
+                        "a second document starts here: expected one only",
+                    ));
                 }
-                Event::StreamStart { .. } | Event::DocumentStart { .. } | Event::DocumentEnd { .. } => {}
+                Event::StreamStart { .. }
+                | Event::DocumentStart { .. }
+                | Event::DocumentEnd { .. } => {}
                 event => root = Some(self.node(event, &span, 0)?),
             }
         }
@@ -240,12 +260,16 @@ impl<'a> Builder<'a> {
         match self.parser.next() {
             Some(Ok(next)) => Ok(next),
             Some(Err(error)) => {
-                let position = Mark { line: error.marker().line() as u32, column: error.marker().col() as u32 + 1 };
+                let position = Mark {
+                    line: error.marker().line() as u32,
+                    column: error.marker().col() as u32 + 1,
+                };
                 let info = error.info();
                 Err(match info.contains("tab").then(|| self.tab_from(position.line)).flatten() {
-                    Some(tab) => {
-                        ReadError::at(tab, "a tab indents this line, and others have blanks: indent all with blanks")
-                    }
+                    Some(tab) => ReadError::at(
+                        tab,
+                        "a tab indents this line, and others have blanks: indent all with blanks",
+                    ),
                     None => ReadError::at(position, format!("this is not YAML: {info}")),
                 })
             }
@@ -257,7 +281,8 @@ impl<'a> Builder<'a> {
     fn tab_from(&self, line: u32) -> Option<Mark> {
         let lines = self.text.lines().zip(1..).skip(line.saturating_sub(1) as usize);
         let mut tabs = lines.filter_map(|(text, line)| {
-            let column = text.find(|ch: char| ch != ' ').filter(|index| text[*index..].starts_with('\t'))?;
+            let column =
+                text.find(|ch: char| ch != ' ').filter(|index| text[*index..].starts_with('\t'))?;
             Some(Mark { line, column: column as u32 + 1 })
         });
         tabs.next()
@@ -274,8 +299,12 @@ impl<'a> Builder<'a> {
                 let is_text = tag.as_ref().is_some_and(|tag| tag.suffix() == "str");
                 (anchor_id, tag, if is_text { Value::Text(value) } else { scalar(value, style) })
             }
-            Event::SequenceStart { anchor_id, tag, .. } => (anchor_id, tag, Value::List(self.list(depth)?)),
-            Event::MappingStart { anchor_id, tag, .. } => (anchor_id, tag, Value::Map(self.map(depth)?)),
+            Event::SequenceStart { anchor_id, tag, .. } => {
+                (anchor_id, tag, Value::List(self.list(depth)?))
+            }
+            Event::MappingStart { anchor_id, tag, .. } => {
+                (anchor_id, tag, Value::Map(self.map(depth)?))
+            }
             Event::Alias { anchor_id: id, .. } => return self.alias(id, mark, depth),
             _ => return Err(ReadError::at(mark, "a value was expected")),
         };
@@ -307,7 +336,10 @@ impl<'a> Builder<'a> {
         };
         let Anchored { values, depth: inner, .. } = self.anchors[index];
         if depth + inner > DEPTH_MAX {
-            return Err(ReadError::at(mark, format!("nested more than {DEPTH_MAX} deep, by way of aliases")));
+            return Err(ReadError::at(
+                mark,
+                format!("nested more than {DEPTH_MAX} deep, by way of aliases"),
+            ));
         }
         self.count(values, mark)?;
         Ok(self.anchors[index].node.clone())
@@ -320,7 +352,10 @@ impl<'a> Builder<'a> {
                 (Event::SequenceEnd { .. }, _) => return Ok(items),
                 (event, span) => {
                     let index = items.len();
-                    items.push(self.node(event, &span, depth + 1).map_err(|error| error.within_list(index))?);
+                    items.push(
+                        self.node(event, &span, depth + 1)
+                            .map_err(|error| error.within_list(index))?,
+                    );
                 }
             }
         }
@@ -342,7 +377,8 @@ impl<'a> Builder<'a> {
             };
             if self.dialect == Dialect::Foreign && key == MERGE_KEY {
                 let (event, span) = self.next()?;
-                let merged = self.node(event, &span, depth + 1).map_err(|error| error.within(MERGE_KEY))?;
+                let merged =
+                    self.node(event, &span, depth + 1).map_err(|error| error.within(MERGE_KEY))?;
                 defaults.push(merged);
                 continue;
             }
@@ -354,7 +390,10 @@ impl<'a> Builder<'a> {
                 ));
             }
             if pairs.len() == KEYS_MAX {
-                return Err(ReadError::at(key_mark, format!("more than {KEYS_MAX} entries in one map")));
+                return Err(ReadError::at(
+                    key_mark,
+                    format!("more than {KEYS_MAX} entries in one map"),
+                ));
             }
             let (event, span) = self.next()?;
             let node = self.node(event, &span, depth + 1).map_err(|error| error.within(&key))?;
@@ -364,7 +403,11 @@ impl<'a> Builder<'a> {
 
     fn count(&mut self, added: u32, mark: Mark) -> Result<(), ReadError> {
         self.values = self.values.saturating_add(added);
-        if self.values > self.max { Err(ReadError::at(mark, format!("more than {} values", self.max))) } else { Ok(()) }
+        if self.values > self.max {
+            Err(ReadError::at(mark, format!("more than {} values", self.max)))
+        } else {
+            Ok(())
+        }
     }
 }
 
@@ -382,13 +425,17 @@ fn merge<'a>(pairs: &mut Vec<Pair<'a>>, defaults: Node<'a>) -> Result<(), ReadEr
                 }
             }
             if pairs.len() > KEYS_MAX {
-                Err(ReadError::at(defaults.mark, format!("more than {KEYS_MAX} entries in one map")))
+                Err(ReadError::at(
+                    defaults.mark,
+                    format!("more than {KEYS_MAX} entries in one map"),
+                ))
             } else {
                 Ok(())
             }
         }
         Value::List(maps) => maps.into_iter().try_for_each(|node| merge(pairs, node)),
-        _ => Err(ReadError::at(defaults.mark, "a map was expected here, or a list of maps").within(MERGE_KEY)),
+        _ => Err(ReadError::at(defaults.mark, "a map was expected here, or a list of maps")
+            .within(MERGE_KEY)),
     }
 }
 
@@ -433,8 +480,12 @@ fn plain_scalar(text: Cow<'_, str>) -> Value<'_> {
 pub fn lenient_number<'a>(text: &str) -> Option<Value<'a>> {
     let text = text.trim().replace('_', "");
     let unpadded = text.trim_start_matches('0');
-    number(if unpadded.starts_with(|first: char| first.is_ascii_digit()) { unpadded } else { &text })
-        .or_else(|| (!text.is_empty() && unpadded.is_empty()).then_some(Value::Unsigned(0)))
+    number(if unpadded.starts_with(|first: char| first.is_ascii_digit()) {
+        unpadded
+    } else {
+        &text
+    })
+    .or_else(|| (!text.is_empty() && unpadded.is_empty()).then_some(Value::Unsigned(0)))
 }
 
 /// Parses a plain scalar as a number. `007` is just as likely a name, so it remains text until a number is requested.

@@ -70,7 +70,9 @@ impl Budget {
     /// Returns the number of pods that must stay ready. Percentages are rounded up under both rules.
     fn desired_healthy(&self) -> i64 {
         match self.rule {
-            Rule::MinAvailable(count) if self.is_computable() => count.resolve_ceil(self.expected_pods) as i64,
+            Rule::MinAvailable(count) if self.is_computable() => {
+                count.resolve_ceil(self.expected_pods) as i64
+            }
             Rule::MaxUnavailable(count) if self.is_computable() => {
                 self.expected_pods.saturating_sub(count.resolve_ceil(self.expected_pods)) as i64
             }
@@ -88,17 +90,24 @@ impl Budget {
 
     /// Caps the allowed disruptions at the value in the reported status. Call this after the pods are counted.
     pub fn apply_status(&mut self) {
-        self.withheld_evictions =
-            self.reported_status.as_ref().map_or(0, |(allowed, _)| (self.disruptions_allowed() - allowed).max(0));
+        self.withheld_evictions = self
+            .reported_status
+            .as_ref()
+            .map_or(0, |(allowed, _)| (self.disruptions_allowed() - allowed).max(0));
     }
 
     fn refusal(&self, pod: &Pod) -> Sentence {
-        let sentence = Phrase::BudgetBlocks.with(&[&self.name, &self.desired_healthy(), &self.healthy_pods]);
+        let sentence =
+            Phrase::BudgetBlocks.with(&[&self.name, &self.desired_healthy(), &self.healthy_pods]);
         match (self.rule, &self.reported_status) {
             (Rule::Neither, _) => sentence.with_detail(Detail::NoRule, &[&self.name]),
-            _ if !self.is_computable() => sentence
-                .with_detail(Detail::NoScale, &[&self.name, self.unscalable_workload.as_ref().unwrap_or(&pod.name)]),
-            (_, Some((_, message))) if self.withheld_evictions > 0 && self.healthy_pods > self.desired_healthy() => {
+            _ if !self.is_computable() => sentence.with_detail(
+                Detail::NoScale,
+                &[&self.name, self.unscalable_workload.as_ref().unwrap_or(&pod.name)],
+            ),
+            (_, Some((_, message)))
+                if self.withheld_evictions > 0 && self.healthy_pods > self.desired_healthy() =>
+            {
                 sentence.with_detail(Detail::ClusterSays, &[message])
             }
             _ => sentence,
@@ -121,8 +130,10 @@ pub(super) fn allows_eviction(budgets: &[Budget], pod: &Pod) -> bool {
         (Phase::Pending | Phase::Terminating, _) | (_, []) => true,
         (phase, [index]) => {
             let budget = &budgets[*index];
-            let is_met = budget.desired_healthy() > 0 && budget.healthy_pods >= budget.desired_healthy();
-            budget.disruptions_allowed() > 0 || phase == Phase::Unready && (budget.allows_unready || is_met)
+            let is_met =
+                budget.desired_healthy() > 0 && budget.healthy_pods >= budget.desired_healthy();
+            budget.disruptions_allowed() > 0
+                || phase == Phase::Unready && (budget.allows_unready || is_met)
         }
         _ => false,
     }
@@ -133,7 +144,8 @@ pub(super) fn refusal(budgets: &[Budget], pod: &Pod) -> Sentence {
     let matching: Vec<&Budget> = pod.budgets.iter().map(|budget| &budgets[*budget]).collect();
     match matching[..] {
         [budget] => budget.refusal(pod),
-        _ => Phrase::BudgetsOverlap
-            .with(&[&listed(&matching.iter().map(|budget| budget.name.as_str()).collect::<Vec<_>>())]),
+        _ => Phrase::BudgetsOverlap.with(&[&listed(
+            &matching.iter().map(|budget| budget.name.as_str()).collect::<Vec<_>>(),
+        )]),
     }
 }

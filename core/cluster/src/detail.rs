@@ -115,7 +115,9 @@ impl Sentence {
 
     /// Renders the sentence in another language. `phrase` is the translated text of the phrase, and `template` returns the translated template of each detail.
     pub fn detailed(&self, phrase: String, template: fn(Detail) -> &'static str) -> String {
-        self.details().fold(phrase, |text, (detail, values)| Detail::append_to(text, template(detail), values))
+        self.details().fold(phrase, |text, (detail, values)| {
+            Detail::append_to(text, template(detail), values)
+        })
     }
 
     /// Returns whether the sentence depends on something that is missing from the input files or is not simulated. If so, the sentence names it.
@@ -136,6 +138,9 @@ impl Sentence {
         if unchecked.is_empty() {
             return self;
         }
-        self.with_detail(Detail::Unchecked, &[&super::filter::join_distinct(unchecked.iter().copied())])
+        self.with_detail(
+            Detail::Unchecked,
+            &[&super::filter::join_distinct(unchecked.iter().copied())],
+        )
     }
 }

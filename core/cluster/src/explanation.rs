@@ -97,8 +97,13 @@ impl Snapshot {
             message: pod.message.clone(),
         };
         if let Some(node) = self.node_of(pod).map(|id| &self.node(id).name) {
-            let phrase = if pod.phase == Phase::Pending { Phrase::BoundNotStarted } else { Phrase::Bound };
-            return Ok(Explanation { cause: phrase.with(&[node]), node: Some(node.clone()), ..explanation });
+            let phrase =
+                if pod.phase == Phase::Pending { Phrase::BoundNotStarted } else { Phrase::Bound };
+            return Ok(Explanation {
+                cause: phrase.with(&[node]),
+                node: Some(node.clone()),
+                ..explanation
+            });
         }
         Ok(self.with_nominated_bound(pod).explain(pod, explanation))
     }
@@ -107,36 +112,66 @@ impl Snapshot {
     fn explain(&self, pod: &Pod, mut explanation: Explanation) -> Explanation {
         let groups = RejectionGroup::all(&self.scheduler, pod.template);
         let verdicts = Verdict::all(&groups);
-        let requested = self.cluster().requests(pod.template).map(|(resource, _)| Gate::from_resource(resource));
-        let failures: Vec<Option<Gate>> = verdicts.iter().map(|verdict| Some(verdict.first_failure()?.0)).collect();
-        let gates: Vec<Gate> =
-            failures.iter().flatten().copied().chain(requested).collect::<BTreeSet<_>>().into_iter().collect();
+        let requested = self
+            .cluster()
+            .requests(pod.template)
+            .map(|(resource, _)| Gate::from_resource(resource));
+        let failures: Vec<Option<Gate>> =
+            verdicts.iter().map(|verdict| Some(verdict.first_failure()?.0)).collect();
+        let gates: Vec<Gate> = failures
+            .iter()
+            .flatten()
+            .copied()
+            .chain(requested)
+            .collect::<BTreeSet<_>>()
+            .into_iter()
+            .collect();
         let remaining = |gate: Gate| {
-            failures.iter().filter(|failed_gate| failed_gate.is_none_or(|failed_gate| failed_gate > gate)).count()
+            failures
+                .iter()
+                .filter(|failed_gate| failed_gate.is_none_or(|failed_gate| failed_gate > gate))
+                .count()
         };
-        explanation.rows = gates.iter().map(|gate| self.row(pod, *gate, remaining(*gate))).collect();
+        explanation.rows =
+            gates.iter().map(|gate| self.row(pod, *gate, remaining(*gate))).collect();
         explanation.rows.truncate(explanation.rows.partition_point(|row| row.left > 0) + 1);
         explanation.zones = self.zones(pod, &verdicts, &gates);
 
-        let node = self.scheduler.clone().schedule(pod.template).node.map(|id| self.node(id).name.clone());
+        let node =
+            self.scheduler.clone().schedule(pod.template).node.map(|id| self.node(id).name.clone());
         let (hold, quota) = self.hold_reason(pod);
         explanation.remedies = match (&node, quota) {
-            (Some(node), Some(quota)) => remedy::raise_quota(&self.quotas, quota, pod, node).into_iter().collect(),
+            (Some(node), Some(quota)) => {
+                remedy::raise_quota(&self.quotas, quota, pod, node).into_iter().collect()
+            }
             (None, _) if hold.is_none() => remedy::all(self, pod, &verdicts),
-            (None, _) if pod.hold_reason.is_none() => remedy::await_victims(self, pod).into_iter().collect(),
+            (None, _) if pod.hold_reason.is_none() => {
+                remedy::await_victims(self, pod).into_iter().collect()
+            }
             _ => Vec::new(),
         };
-        let obstacles = Obstacles { cluster: self.cluster(), pod, pod_name: &|id| &self.pods[id.0 as usize].name };
+        let obstacles = Obstacles {
+            cluster: self.cluster(),
+            pod,
+            pod_name: &|id| &self.pods[id.0 as usize].name,
+        };
         let overall_cause = || filter::unschedulable_sentence(self.cluster(), &groups);
         explanation.node = node.filter(|_| hold.is_none());
         explanation.schedulable = explanation.node.is_some();
         explanation.cause = match (hold, &explanation.node) {
             (Some(hold), _) => hold,
             (None, Some(node)) => {
-                let sentence = if self.is_uncreated(pod) { Phrase::WouldRun.with(&[node]) } else { overall_cause() };
-                let sharers = pod.workload.map_or(1, |index| self.workloads[index].sharer_count().max(1));
-                sentence
-                    .with_unchecked(&pod.unchecked(sharers + usize::from(self.is_uncreated(pod))).collect::<Vec<_>>())
+                let sentence = if self.is_uncreated(pod) {
+                    Phrase::WouldRun.with(&[node])
+                } else {
+                    overall_cause()
+                };
+                let sharers =
+                    pod.workload.map_or(1, |index| self.workloads[index].sharer_count().max(1));
+                sentence.with_unchecked(
+                    &pod.unchecked(sharers + usize::from(self.is_uncreated(pod)))
+                        .collect::<Vec<_>>(),
+                )
             }
             (None, None) if explanation.remedies.is_empty() => {
                 self.with_nominated(obstacles.with_nearest_node(overall_cause(), &verdicts))
@@ -148,17 +183,27 @@ impl Snapshot {
 
     /// Returns the reason why `pod` cannot get any node now, and the refusing quota if a quota is the reason.
     fn hold_reason(&self, pod: &Pod) -> (Option<Sentence>, Option<&Quota>) {
-        let Some(workload) = pod.workload.map(|index| &self.workloads[index]).filter(|_| self.is_uncreated(pod)) else {
+        let Some(workload) =
+            pod.workload.map(|index| &self.workloads[index]).filter(|_| self.is_uncreated(pod))
+        else {
             return (pod.hold_reason.clone().or_else(|| self.awaits_victims(pod)), None);
         };
-        let admission = workload.next_pod.hold_reason.as_ref().filter(|hold| hold.phrase == Phrase::Gated);
-        let quota = quota::refusing_quota(&self.quotas, &pod.quota_charge).filter(|_| admission.is_none());
-        let is_ahead = |other: &&Pod| workload.is_ordered && other.ordinal < pod.ordinal && other.phase != Phase::Ready;
+        let admission =
+            workload.next_pod.hold_reason.as_ref().filter(|hold| hold.phrase == Phrase::Gated);
+        let quota =
+            quota::refusing_quota(&self.quotas, &pod.quota_charge).filter(|_| admission.is_none());
+        let is_ahead = |other: &&Pod| {
+            workload.is_ordered && other.ordinal < pod.ordinal && other.phase != Phase::Ready
+        };
         let ahead = self.replicas(pod).filter(is_ahead).min_by_key(|other| other.ordinal);
-        let awaits_predecessor =
-            ahead.map(|other| not_created().with_detail(Detail::AwaitsOrdinal, &[&short_key(&other.name)]));
+        let awaits_predecessor = ahead.map(|other| {
+            not_created().with_detail(Detail::AwaitsOrdinal, &[&short_key(&other.name)])
+        });
         (
-            quota.map(|quota| quota::refusal(quota, pod)).or_else(|| pod.hold_reason.clone()).or(awaits_predecessor),
+            quota
+                .map(|quota| quota::refusal(quota, pod))
+                .or_else(|| pod.hold_reason.clone())
+                .or(awaits_predecessor),
             quota,
         )
     }
@@ -167,8 +212,9 @@ impl Snapshot {
     pub(super) fn victims(&self, pod: &Pod) -> Option<(NodeId, Vec<&Pod>)> {
         let node = pod.nominated_node?;
         let priority = |pod: &Pod| self.cluster().pod_template(pod.template).priority;
-        let victims =
-            self.pods_on(node).filter(|victim| victim.phase == Phase::Terminating && priority(victim) < priority(pod));
+        let victims = self.pods_on(node).filter(|victim| {
+            victim.phase == Phase::Terminating && priority(victim) < priority(pod)
+        });
         Some((node, victims.collect::<Vec<_>>())).filter(|(_, victims)| !victims.is_empty())
     }
 
@@ -176,15 +222,19 @@ impl Snapshot {
     fn awaits_victims(&self, pod: &Pod) -> Option<Sentence> {
         let (node, victims) = self.victims(pod)?;
         let victims = join_distinct(victims.iter().map(|victim| short_key(&victim.name)));
-        let sentence =
-            filter::unschedulable_sentence(self.cluster(), &RejectionGroup::all(&self.scheduler, pod.template));
-        (sentence.phrase != Phrase::FitsNow)
-            .then(|| sentence.with_detail(Detail::AwaitsVictims, &[&self.node(node).name, &victims]))
+        let sentence = filter::unschedulable_sentence(
+            self.cluster(),
+            &RejectionGroup::all(&self.scheduler, pod.template),
+        );
+        (sentence.phrase != Phrase::FitsNow).then(|| {
+            sentence.with_detail(Detail::AwaitsVictims, &[&self.node(node).name, &victims])
+        })
     }
 
     /// Appends to `sentence` the nominated pods that this snapshot treats as bound.
     fn with_nominated(&self, sentence: Sentence) -> Sentence {
-        let nominees = self.pods.iter().filter(|pod| pod.nominated_node.is_some() && pod.bound_id.is_some());
+        let nominees =
+            self.pods.iter().filter(|pod| pod.nominated_node.is_some() && pod.bound_id.is_some());
         match join_distinct(nominees.map(|pod| short_key(&pod.name))) {
             names if names.is_empty() => sentence,
             names => sentence.with_detail(Detail::Promised, &[&names]),
@@ -193,10 +243,15 @@ impl Snapshot {
 
     fn pod_facts(&self, pod: &Pod) -> Vec<Sentence> {
         let waited = pod.created.filter(|created| pod.is_unscheduled() && *created < self.now);
-        let waited = waited.map(|created| Phrase::PendingFor.with(&[&span(self.now.abs_diff(created))]));
+        let waited =
+            waited.map(|created| Phrase::PendingFor.with(&[&span(self.now.abs_diff(created))]));
         let replicas = pod.workload.map(|index| {
             let workload = &self.workloads[index];
-            Phrase::Replicas.with(&[&short_key(&workload.name), &self.sibling_nodes(pod).count(), &workload.replicas])
+            Phrase::Replicas.with(&[
+                &short_key(&workload.name),
+                &self.sibling_nodes(pod).count(),
+                &workload.replicas,
+            ])
         });
         waited.into_iter().chain(replicas).collect()
     }
@@ -209,13 +264,17 @@ impl Snapshot {
     fn row(&self, pod: &Pod, gate: Gate, remaining: usize) -> Row {
         let template = self.cluster().pod_template(pod.template);
         let mut requests = self.cluster().requests(pod.template);
-        let request_detail = |request: String| (!request.is_empty()).then(|| Phrase::AsksFor.with(&[&request]));
+        let request_detail =
+            |request: String| (!request.is_empty()).then(|| Phrase::AsksFor.with(&[&request]));
         let (title, detail) = match gate {
             Gate::Cordon => (Phrase::RowCordon.with(&[]), None),
             Gate::Taints => (Phrase::RowTaints.with(&[]), None),
             Gate::Labels => {
-                let labels: Vec<_> =
-                    template.node_selector.iter().map(|(key, value)| format!("{}={value}", short_key(key))).collect();
+                let labels: Vec<_> = template
+                    .node_selector
+                    .iter()
+                    .map(|(key, value)| format!("{}={value}", short_key(key)))
+                    .collect();
                 let terms = template.node_affinity.required.as_deref().map(node::format_terms);
                 (
                     Phrase::RowLabels.with(&[]),
@@ -228,23 +287,33 @@ impl Snapshot {
             ),
             Gate::Ports => (
                 Phrase::RowPorts.with(&[]),
-                request_detail(join_distinct(requests.filter_map(|(name, _)| name.strip_prefix(PORT_PREFIX)))),
+                request_detail(join_distinct(
+                    requests.filter_map(|(name, _)| name.strip_prefix(PORT_PREFIX)),
+                )),
             ),
             Gate::Pods => (Phrase::RowPods.with(&[]), None),
             Gate::Cpu | Gate::Memory | Gate::Other(_) => {
-                let (name, requested) = requests.find(|(name, _)| Some(*name) == gate.resource()).unwrap_or_default();
-                (Phrase::RowResource.with(&[&short_key(name)]), request_detail(amount(name, requested)))
+                let (name, requested) =
+                    requests.find(|(name, _)| Some(*name) == gate.resource()).unwrap_or_default();
+                (
+                    Phrase::RowResource.with(&[&short_key(name)]),
+                    request_detail(amount(name, requested)),
+                )
             }
             Gate::Spread => {
                 let hard: Vec<_> = template
                     .spread
                     .iter()
-                    .filter(|constraint| constraint.when_unsatisfiable == WhenUnsatisfiable::DoNotSchedule)
+                    .filter(|constraint| {
+                        constraint.when_unsatisfiable == WhenUnsatisfiable::DoNotSchedule
+                    })
                     .collect();
-                let detail = (hard.len() == 1).then(|| Phrase::AtMostApart.with(&[&hard[0].max_skew]));
+                let detail =
+                    (hard.len() == 1).then(|| Phrase::AtMostApart.with(&[&hard[0].max_skew]));
                 (
-                    Phrase::RowSpread
-                        .with(&[&join_distinct(hard.iter().map(|constraint| topology_noun(&constraint.topology_key)))]),
+                    Phrase::RowSpread.with(&[&join_distinct(
+                        hard.iter().map(|constraint| topology_noun(&constraint.topology_key)),
+                    )]),
                     detail,
                 )
             }
@@ -257,22 +326,28 @@ impl Snapshot {
         let by_zone = self.groups(node::zone).len() <= ZONES_MAX;
         let zone = |id: NodeId| node::zone(self.node(id)).filter(|_| by_zone).unwrap_or_default();
         let passed = |verdict: &Verdict| {
-            verdict
-                .first_failure()
-                .map_or(gates.len(), |(failed_gate, _)| gates.partition_point(|gate| *gate < failed_gate))
+            verdict.first_failure().map_or(gates.len(), |(failed_gate, _)| {
+                gates.partition_point(|gate| *gate < failed_gate)
+            })
         };
         let mut groups: BTreeMap<(&str, usize), Vec<&Verdict>> = BTreeMap::new();
         for (index, verdict) in verdicts.iter().enumerate() {
-            let rank = if verdicts.len() <= SINGLE_BARS_MAX { index } else { gates.len() - passed(verdict) };
+            let rank = if verdicts.len() <= SINGLE_BARS_MAX {
+                index
+            } else {
+                gates.len() - passed(verdict)
+            };
             groups.entry((zone(verdict.node), rank)).or_default().push(verdict);
         }
         let mut siblings = vec![0; verdicts.len()];
         self.sibling_nodes(pod).for_each(|id| siblings[id.0 as usize] += 1);
         let mut zones: Vec<Zone> = Vec::new();
         for ((name, _), members) in groups {
-            let nodes = members.iter().map(|verdict| self.node(verdict.node).name.clone()).collect();
+            let nodes =
+                members.iter().map(|verdict| self.node(verdict.node).name.clone()).collect();
             let replicas = members.iter().map(|verdict| siblings[verdict.node.0 as usize]).sum();
-            let bar = Bar { nodes, replicas, passed: passed(members[0]), found: format_found(&members) };
+            let bar =
+                Bar { nodes, replicas, passed: passed(members[0]), found: format_found(&members) };
             match zones.last_mut().filter(|last| last.name == name) {
                 Some(last) => last.bars.push(bar),
                 None => zones.push(Zone { name: name.to_owned(), bars: vec![bar] }),
@@ -286,7 +361,11 @@ fn format_found(members: &[&Verdict]) -> String {
     let failures = || members.iter().filter_map(|verdict| verdict.first_failure());
     if let Some(resource) = failures().next().and_then(|(gate, _)| gate.resource()) {
         let max_free = failures().map(|(_, reason)| filter::free_amount(reason)).max().unwrap_or(0);
-        return format!("{}{}", if members.len() > 1 && max_free > 0 { "≤" } else { "" }, amount(resource, max_free));
+        return format!(
+            "{}{}",
+            if members.len() > 1 && max_free > 0 { "≤" } else { "" },
+            amount(resource, max_free)
+        );
     }
     join_distinct(failures().filter_map(|(_, reason)| match reason {
         Reason::Untolerated { key, .. } => Some(short_key(key)),

@@ -5,7 +5,9 @@ use super::resource::{CPU, MEMORY, PORT_PREFIX, VOLUME, amount, format_with_reso
 use super::sentence::{Phrase, Sentence, listed};
 use std::collections::BTreeSet;
 use std::rc::Rc;
-use switchyard_algorithms::kube::{Cluster, Filter, NodeId, Reason, Rejection, Scheduler, TemplateId};
+use switchyard_algorithms::kube::{
+    Cluster, Filter, NodeId, Reason, Rejection, Scheduler, TemplateId,
+};
 use switchyard_base::order::{self, Gather as _};
 
 /// A scheduler filter. Variants follow the scheduler's order, except that `Volume` is next to the other filters that restrict a pod to particular nodes.
@@ -32,7 +34,9 @@ impl<'a> Gate<'a> {
             Reason::Untolerated { .. } => Self::Taints,
             Reason::OtherLabel { .. } | Reason::NoTermMet => Self::Labels,
             Reason::OtherNode { .. } => Self::Volume,
-            Reason::Refused { key, .. } | Reason::RefusedByOthers { key, .. } if key == VOLUME => Self::Volume,
+            Reason::Refused { key, .. } | Reason::RefusedByOthers { key, .. } if key == VOLUME => {
+                Self::Volume
+            }
             Reason::TooManyPods { .. } => Self::Pods,
             Reason::Insufficient { resource, .. } => Self::from_resource(resource),
             _ if rejection.filter == Filter::PodTopologySpread => Self::Spread,
@@ -71,7 +75,9 @@ impl Verdict {
     pub fn all(groups: &[RejectionGroup]) -> Vec<Self> {
         let mut verdicts = Vec::new();
         for RejectionGroup { verdict, nodes } in groups {
-            verdicts.extend(nodes.iter().map(|&node| Self { node, rejections: Rc::clone(&verdict.rejections) }));
+            verdicts.extend(
+                nodes.iter().map(|&node| Self { node, rejections: Rc::clone(&verdict.rejections) }),
+            );
         }
         order::sort_by_key(&mut verdicts, |verdict| (0, verdict.node.0));
         verdicts
@@ -127,17 +133,32 @@ pub(super) fn free_amount(reason: &Reason) -> i64 {
 
 /// Explains in one sentence why a pod has no node. The sentence is about the last gate that any node reaches.
 pub(super) fn unschedulable_sentence(cluster: &Cluster, groups: &[RejectionGroup]) -> Sentence {
-    let failures: Vec<_> = groups.iter().filter_map(|group| Some((group, group.verdict.first_failure()?))).collect();
-    let Some(gate) = failures.iter().map(|(_, (gate, _))| *gate).max().filter(|_| failures.len() == groups.len())
+    let failures: Vec<_> =
+        groups.iter().filter_map(|group| Some((group, group.verdict.first_failure()?))).collect();
+    let Some(gate) = failures
+        .iter()
+        .map(|(_, (gate, _))| *gate)
+        .max()
+        .filter(|_| failures.len() == groups.len())
     else {
-        return Phrase::FitsNow.with(&[&node_count(groups.iter().filter(|group| group.verdict.rejections.is_empty()))]);
+        return Phrase::FitsNow.with(&[&node_count(
+            groups.iter().filter(|group| group.verdict.rejections.is_empty()),
+        )]);
     };
-    let furthest: Vec<(&RejectionGroup, &Reason)> =
-        failures.iter().filter(|(_, failure)| failure.0 == gate).map(|(group, failure)| (*group, failure.1)).collect();
+    let furthest: Vec<(&RejectionGroup, &Reason)> = failures
+        .iter()
+        .filter(|(_, failure)| failure.0 == gate)
+        .map(|(group, failure)| (*group, failure.1))
+        .collect();
     let count = node_count(furthest.iter().map(|(group, _)| *group));
-    let rank = |reason: &Reason| if matches!(reason, Reason::NoTopology { .. }) { -1 } else { free_amount(reason) };
-    let (best, reason) =
-        *furthest.iter().rev().max_by_key(|(_, reason)| rank(reason)).expect("a node stops at the gate");
+    let rank = |reason: &Reason| {
+        if matches!(reason, Reason::NoTopology { .. }) { -1 } else { free_amount(reason) }
+    };
+    let (best, reason) = *furthest
+        .iter()
+        .rev()
+        .max_by_key(|(_, reason)| rank(reason))
+        .expect("a node stops at the gate");
     match reason {
         _ if gate == Gate::Cordon => Phrase::AllCordoned.with(&[]),
         Reason::Untolerated { .. } | Reason::Unschedulable => {
@@ -146,7 +167,9 @@ pub(super) fn unschedulable_sentence(cluster: &Cluster, groups: &[RejectionGroup
             });
             Phrase::AllTainted.with(&[&join_distinct(keys)])
         }
-        Reason::OtherLabel { .. } | Reason::NoTermMet | Reason::OtherNode { .. } => confinement_sentence(groups, gate),
+        Reason::OtherLabel { .. } | Reason::NoTermMet | Reason::OtherNode { .. } => {
+            confinement_sentence(groups, gate)
+        }
         _ if gate == Gate::Volume => confinement_sentence(groups, gate),
         Reason::Insufficient { resource, .. } if gate == Gate::Ports => {
             Phrase::PortTaken.with(&[&count, &&resource[PORT_PREFIX.len()..]])
@@ -155,12 +178,19 @@ pub(super) fn unschedulable_sentence(cluster: &Cluster, groups: &[RejectionGroup
         Reason::Insufficient { resource, asked: requested, .. } => {
             let size = |id: NodeId| node::allocatable(node::get(cluster, id), resource);
             let allowed = failures.iter().filter(|(_, failure)| failure.0 > Gate::Volume);
-            let largest = allowed.clone().map(|(group, _)| size(group.verdict.node)).max().unwrap_or(0);
+            let largest =
+                allowed.clone().map(|(group, _)| size(group.verdict.node)).max().unwrap_or(0);
             if largest < *requested {
-                return Phrase::LargerThanNodes
-                    .with(&[&format_with_resource(resource, *requested), &amount(resource, largest)]);
+                return Phrase::LargerThanNodes.with(&[
+                    &format_with_resource(resource, *requested),
+                    &amount(resource, largest),
+                ]);
             }
-            let phrase = if allowed.count() == furthest.len() { Phrase::NoRoom } else { Phrase::NoRoomTogether };
+            let phrase = if allowed.count() == furthest.len() {
+                Phrase::NoRoom
+            } else {
+                Phrase::NoRoomTogether
+            };
             phrase.with(&[
                 &format_with_resource(resource, *requested),
                 &count,
@@ -169,10 +199,14 @@ pub(super) fn unschedulable_sentence(cluster: &Cluster, groups: &[RejectionGroup
             ])
         }
         Reason::NoTopology { key } => Phrase::NoTopology.with(&[&count, key]),
-        Reason::Skew { key, max_skew, .. } => skew_sentence(cluster, groups, &furthest, (key, *max_skew)),
+        Reason::Skew { key, max_skew, .. } => {
+            skew_sentence(cluster, groups, &furthest, (key, *max_skew))
+        }
         Reason::NotMet { key, .. } => Phrase::NoCompanion.with(&[&count, &topology_noun(key)]),
         Reason::Refused { key, .. } => Phrase::AvoidsOthers.with(&[&count, &topology_noun(key)]),
-        Reason::RefusedByOthers { key, .. } => Phrase::AvoidedByOthers.with(&[&count, &topology_noun(key)]),
+        Reason::RefusedByOthers { key, .. } => {
+            Phrase::AvoidedByOthers.with(&[&count, &topology_noun(key)])
+        }
     }
 }
 
@@ -180,8 +214,9 @@ pub(super) fn unschedulable_sentence(cluster: &Cluster, groups: &[RejectionGroup
 fn confinement_sentence(groups: &[RejectionGroup], gate: Gate) -> Sentence {
     let matching = || groups.iter().filter(|group| group.passes(gate));
     let count = node_count(matching());
-    let is_cordoned =
-        |group: &RejectionGroup| group.verdict.first_failure().is_some_and(|(gate, _)| gate == Gate::Cordon);
+    let is_cordoned = |group: &RejectionGroup| {
+        group.verdict.first_failure().is_some_and(|(gate, _)| gate == Gate::Cordon)
+    };
     match gate {
         Gate::Volume if count == 0 => Phrase::VolumeUnreachable.with(&[]),
         Gate::Volume => Phrase::VolumeConfines.with(&[&count]),
@@ -203,9 +238,11 @@ fn skew_sentence(
     furthest: &[(&RejectionGroup, &Reason)],
     (key, max_skew): (&str, u32),
 ) -> Sentence {
-    let within_skew = groups.iter().filter(|group| group.passes(Gate::Spread) && group.passes(Gate::Labels));
-    let allowed_domains =
-        join_distinct(cluster.domain_values(key, within_skew.flat_map(|group| &group.nodes).copied()));
+    let within_skew =
+        groups.iter().filter(|group| group.passes(Gate::Spread) && group.passes(Gate::Labels));
+    let allowed_domains = join_distinct(
+        cluster.domain_values(key, within_skew.flat_map(|group| &group.nodes).copied()),
+    );
     let count = node_count(furthest.iter().map(|(group, _)| *group));
     let fails_on_key = |(_, reason): &(&RejectionGroup, &Reason)| matches!(reason, Reason::Skew { key: skew_key, .. } if skew_key == key);
     if key == HOSTNAME || allowed_domains.is_empty() || !furthest.iter().all(fails_on_key) {
@@ -214,7 +251,9 @@ fn skew_sentence(
     Phrase::WrongDomain.with(&[
         &count,
         &topology_noun(key),
-        &join_distinct(cluster.domain_values(key, furthest.iter().map(|(group, _)| group.verdict.node))),
+        &join_distinct(
+            cluster.domain_values(key, furthest.iter().map(|(group, _)| group.verdict.node)),
+        ),
         &allowed_domains,
     ])
 }

@@ -11,7 +11,9 @@ use super::resource::{CPU, MEMORY, format_with_resource, is_physical};
 use super::sentence::{Phrase, Sentence};
 use super::snapshot::{Refusal, Snapshot};
 use serde::{Deserialize, Serialize};
-use switchyard_algorithms::kube::{Cluster, NodeId, PodId, Scheduler, TemplateId, WhenUnsatisfiable};
+use switchyard_algorithms::kube::{
+    Cluster, NodeId, PodId, Scheduler, TemplateId, WhenUnsatisfiable,
+};
 use switchyard_base::order;
 
 /// Maximum count for pods whose placements do not affect each other.
@@ -70,7 +72,8 @@ impl Snapshot {
     /// # Errors
     /// Returns an error if `name` matches no workload or pod, or is ambiguous.
     pub fn fits_like(&self, name: &str) -> Result<Fits, Refusal> {
-        if let Ok(Workload { next_pod, later_pods, .. }) = self.find_workload(name).map(|index| &self.workloads[index])
+        if let Ok(Workload { next_pod, later_pods, .. }) =
+            self.find_workload(name).map(|index| &self.workloads[index])
         {
             return Ok(self
                 .with_nominated_bound(next_pod)
@@ -84,7 +87,9 @@ impl Snapshot {
     fn fill(&self, pods: &[&Pod]) -> Fits {
         let mut scheduler = self.scheduler.clone();
         let (last, leading) = pods.split_last().expect("there is a pod to ask about");
-        let stuck = leading.iter().find(|pod| pod.hold_reason.is_some() || !place_one(&mut scheduler, pod.template));
+        let stuck = leading
+            .iter()
+            .find(|pod| pod.hold_reason.is_some() || !place_one(&mut scheduler, pod.template));
         let pod = *stuck.unwrap_or(last);
         if stuck.is_none() && pod.hold_reason.is_none() {
             place_all(&mut scheduler, pod.template);
@@ -92,13 +97,16 @@ impl Snapshot {
         let cluster = scheduler.cluster();
         let groups = RejectionGroup::all(&scheduler, pod.template);
         let added = |id: NodeId| cluster.pods_on(id).len() - self.cluster().pods_on(id).len();
-        let nodes = cluster.nodes().map(|(id, node)| Group { name: node.name.clone(), count: added(id) });
+        let nodes =
+            cluster.nodes().map(|(id, node)| Group { name: node.name.clone(), count: added(id) });
         let mut nodes: Vec<Group> = nodes.filter(|node| node.count > 0).collect();
         order::sort_by_key(&mut nodes, |node| (!(node.count as u64), 0));
         let capacity: usize = nodes.iter().map(|node| node.count).sum();
         let (count, summary, limit) = self.limit(cluster, pod, &groups, (capacity, nodes.len()));
         let summary = summary.with_unchecked(
-            &pod.unchecked(count + self.replicas(pod).count()).filter(|_| count > 0).collect::<Vec<_>>(),
+            &pod.unchecked(count + self.replicas(pod).count())
+                .filter(|_| count > 0)
+                .collect::<Vec<_>>(),
         );
         let requests = cluster
             .requests(pod.template)
@@ -125,8 +133,8 @@ impl Snapshot {
         groups: &[RejectionGroup],
         (capacity, node_count): (usize, usize),
     ) -> (usize, Sentence, Option<Sentence>) {
-        if let Some((quota, remaining)) =
-            quota::tightest_quota(&self.quotas, &pod.quota_charge).filter(|(_, remaining)| *remaining < capacity as i64)
+        if let Some((quota, remaining)) = quota::tightest_quota(&self.quotas, &pod.quota_charge)
+            .filter(|(_, remaining)| *remaining < capacity as i64)
         {
             let mut spent = [quota.clone()];
             quota::charge(&mut spent, &pod.quota_charge, remaining);
@@ -136,19 +144,26 @@ impl Snapshot {
                 Some(quota::refusal(&spent[0], pod)),
             );
         }
-        if pod.hold_reason.is_none() && groups.iter().any(|group| group.verdict.rejections.is_empty()) {
+        if pod.hold_reason.is_none()
+            && groups.iter().any(|group| group.verdict.rejections.is_empty())
+        {
             return (capacity, Phrase::FitAtLeast.with(&[&capacity]), None);
         }
         let name = |id: PodId| {
-            &*self.pods.get(id.0 as usize).filter(|candidate| candidate.bound_id.is_some()).unwrap_or(pod).name
+            &*self
+                .pods
+                .get(id.0 as usize)
+                .filter(|candidate| candidate.bound_id.is_some())
+                .unwrap_or(pod)
+                .name
         };
-        let limit = pod
-            .hold_reason
-            .clone()
-            .unwrap_or_else(|| Obstacles { cluster: filled_cluster, pod, pod_name: &name }.cause(groups));
+        let limit = pod.hold_reason.clone().unwrap_or_else(|| {
+            Obstacles { cluster: filled_cluster, pod, pod_name: &name }.cause(groups)
+        });
         (
             capacity,
-            if capacity == 0 { Phrase::FitNone } else { Phrase::Fit }.with(&[&capacity, &node_count]),
+            if capacity == 0 { Phrase::FitNone } else { Phrase::Fit }
+                .with(&[&capacity, &node_count]),
             Some(limit),
         )
     }
@@ -160,8 +175,10 @@ fn place_one(scheduler: &mut Scheduler, template: TemplateId) -> bool {
 
 fn place_all(scheduler: &mut Scheduler, template: TemplateId) {
     let pod = scheduler.cluster().pod_template(template);
-    let is_spread =
-        pod.spread.iter().any(|constraint| constraint.when_unsatisfiable == WhenUnsatisfiable::DoNotSchedule);
+    let is_spread = pod
+        .spread
+        .iter()
+        .any(|constraint| constraint.when_unsatisfiable == WhenUnsatisfiable::DoNotSchedule);
     if is_spread || !pod.affinity.is_empty() || !pod.anti_affinity.is_empty() {
         return scheduler.fill(template, DEPENDENT_MAX);
     }
@@ -187,11 +204,15 @@ fn stranded(cluster: &Cluster, template: TemplateId, verdicts: &[Verdict]) -> Ve
     );
     let full: Vec<&Verdict> = verdicts
         .iter()
-        .filter(|verdict| verdict.fails_only(|gate| gate == Gate::Pods || gate.resource().is_some()))
+        .filter(|verdict| {
+            verdict.fails_only(|gate| gate == Gate::Pods || gate.resource().is_some())
+        })
         .collect();
     let find_stranded = |resource: &str, lacking: &str| {
         let is_stranded = |verdict: &&&Verdict| {
-            verdict.first_failure().is_some_and(|(gate, _)| gate.resource().unwrap_or("pods") == lacking)
+            verdict
+                .first_failure()
+                .is_some_and(|(gate, _)| gate.resource().unwrap_or("pods") == lacking)
                 && verdict.fails_only(|gate| gate.resource() != Some(resource))
         };
         let ids = || full.iter().filter(is_stranded).map(|verdict| verdict.node);
@@ -207,10 +228,14 @@ fn stranded(cluster: &Cluster, template: TemplateId, verdicts: &[Verdict]) -> Ve
             summary,
         })
     };
-    let lacking_resources: std::collections::BTreeSet<&str> =
-        full.iter().filter_map(|verdict| Some(verdict.first_failure()?.0.resource().unwrap_or("pods"))).collect();
+    let lacking_resources: std::collections::BTreeSet<&str> = full
+        .iter()
+        .filter_map(|verdict| Some(verdict.first_failure()?.0.resource().unwrap_or("pods")))
+        .collect();
     resources
         .iter()
-        .flat_map(|resource| lacking_resources.iter().filter_map(|lacking| find_stranded(resource, lacking)))
+        .flat_map(|resource| {
+            lacking_resources.iter().filter_map(|lacking| find_stranded(resource, lacking))
+        })
         .collect()
 }

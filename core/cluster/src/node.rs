@@ -1,13 +1,17 @@
 //! Well-known labels and taints of nodes: zones, pools, cordons.
 
-use switchyard_algorithms::kube::{Cluster, Effect, Node, NodeId, NodeTerm, PodTemplate, Scheduler, Taint, TemplateId};
+use switchyard_algorithms::kube::{
+    Cluster, Effect, Node, NodeId, NodeTerm, PodTemplate, Scheduler, Taint, TemplateId,
+};
 
 pub(super) use switchyard_algorithms::kube::HOSTNAME;
 pub(super) use switchyard_import::kubernetes::node::UNSCHEDULABLE;
 pub(super) use switchyard_import::kubernetes::spec::{UNREACHABLE, node_name_term as named};
 
-pub(super) const ZONES: [&str; 2] = ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"];
-pub(super) const REGIONS: [&str; 2] = ["topology.kubernetes.io/region", "failure-domain.beta.kubernetes.io/region"];
+pub(super) const ZONES: [&str; 2] =
+    ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"];
+pub(super) const REGIONS: [&str; 2] =
+    ["topology.kubernetes.io/region", "failure-domain.beta.kubernetes.io/region"];
 /// The labels in which providers store a node's pool. The last entry is a fallback that treats nodes of one instance type as a pool.
 pub(super) const POOLS: [&str; 8] = [
     "karpenter.sh/nodepool",
@@ -19,7 +23,8 @@ pub(super) const POOLS: [&str; 8] = [
     "kops.k8s.io/instancegroup",
     "node.kubernetes.io/instance-type",
 ];
-pub(super) const CONTROL_PLANE: [&str; 2] = ["node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master"];
+pub(super) const CONTROL_PLANE: [&str; 2] =
+    ["node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master"];
 
 pub(super) fn zone(node: &Node) -> Option<&str> {
     ZONES.iter().find_map(|key| node.labels.get(*key)).map(String::as_str)
@@ -48,20 +53,25 @@ pub(super) fn taint(key: &str, effect: Effect) -> Taint {
 }
 
 /// Returns the taints that keep `pod` off `node`.
-pub(super) fn untolerated<'a>(node: &'a Node, pod: &'a PodTemplate) -> impl Iterator<Item = &'a Taint> {
+pub(super) fn untolerated<'a>(
+    node: &'a Node,
+    pod: &'a PodTemplate,
+) -> impl Iterator<Item = &'a Taint> {
     let hard = node.taints.iter().filter(|taint| taint.effect != Effect::PreferNoSchedule);
     hard.filter(|taint| !pod.tolerations.iter().any(|toleration| toleration.tolerates(taint)))
 }
 
 /// Formats a taint in the syntax of `kubectl taint`, such as `gpu=true:NoSchedule`.
 pub(super) fn taint_text(Taint { key, value, effect }: &Taint) -> String {
-    let effect = Effect::ALL.iter().find(|(_, candidate)| candidate == effect).map_or("", |(name, _)| name);
+    let effect =
+        Effect::ALL.iter().find(|(_, candidate)| candidate == effect).map_or("", |(name, _)| name);
     format!("{key}{}{value}:{effect}", if value.is_empty() { "" } else { "=" })
 }
 
 /// Formats `terms` in selector syntax, with `|` between the alternatives.
 pub(super) fn format_terms(terms: &[NodeTerm]) -> String {
-    let format_term = |term: &NodeTerm| format!("{},{}", term.labels, term.fields).trim_matches(',').to_owned();
+    let format_term =
+        |term: &NodeTerm| format!("{},{}", term.labels, term.fields).trim_matches(',').to_owned();
     terms.iter().map(format_term).collect::<Vec<_>>().join(" | ")
 }
 
@@ -79,17 +89,22 @@ pub(super) fn free(cluster: &Cluster, id: NodeId, resource: &str) -> i64 {
 
 /// Returns how many more pods of `template` fit on the node.
 pub(super) fn pod_capacity(cluster: &Cluster, id: NodeId, template: TemplateId) -> usize {
-    let slots = (get(cluster, id).pods_max.unwrap_or(u32::MAX) as usize).saturating_sub(cluster.pods_on(id).len());
-    cluster.requests(template).map(|(name, requested)| free(cluster, id, name) / requested).fold(slots as i64, i64::min)
-        as usize
+    let slots = (get(cluster, id).pods_max.unwrap_or(u32::MAX) as usize)
+        .saturating_sub(cluster.pods_on(id).len());
+    cluster
+        .requests(template)
+        .map(|(name, requested)| free(cluster, id, name) / requested)
+        .fold(slots as i64, i64::min) as usize
 }
 
 /// Returns a new, healthy node of the same kind and in the same zone as `model`.
 pub(super) fn healthy_copy(model: &Node) -> Node {
-    let mut copy = Node { name: format!("{}+twin", model.name), unschedulable: false, ..model.clone() };
+    let mut copy =
+        Node { name: format!("{}+twin", model.name), unschedulable: false, ..model.clone() };
     copy.taints.retain(|taint| !is_condition(taint));
     // Local volume drivers store the node's name under their own label keys.
-    let name_labels = copy.labels.iter_mut().filter(|(key, value)| *key == HOSTNAME || **value == model.name);
+    let name_labels =
+        copy.labels.iter_mut().filter(|(key, value)| *key == HOSTNAME || **value == model.name);
     name_labels.for_each(|(_, value)| value.clone_from(&copy.name));
     copy
 }

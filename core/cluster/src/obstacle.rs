@@ -6,7 +6,9 @@ use super::node::{self, UNSCHEDULABLE, short_key};
 use super::pod::{ClaimBinding, Mount, Pod};
 use super::resource::{PORT_PREFIX, VOLUME, format_with_resource};
 use super::sentence::{Phrase, Sentence};
-use switchyard_algorithms::kube::{Cluster, NodeId, PodId, PodTemplate, PodTerm, Reason, Rejection};
+use switchyard_algorithms::kube::{
+    Cluster, NodeId, PodId, PodTemplate, PodTerm, Reason, Rejection,
+};
 
 /// The context needed to describe why an unscheduled pod gets no node.
 pub(super) struct Obstacles<'a> {
@@ -25,20 +27,26 @@ impl Obstacles<'_> {
             .rev()
             .map(|group| &group.verdict)
             .max_by_key(|verdict| verdict.first_failure().map(|(gate, _)| gate));
-        let Some((last, (gate, reason))) = farthest.and_then(|verdict| Some((verdict, verdict.first_failure()?)))
+        let Some((last, (gate, reason))) =
+            farthest.and_then(|verdict| Some((verdict, verdict.first_failure()?)))
         else {
             return sentence;
         };
         let passing = || groups.iter().filter(|group| group.passes(gate));
-        if let Some(mount) = self.mount(reason).filter(|_| sentence.phrase == Phrase::VolumeConfines) {
-            sentence = sentence.with_detail(Detail::ClaimTies, &[&mount.claim, &filter::node_count(passing())]);
+        if let Some(mount) =
+            self.mount(reason).filter(|_| sentence.phrase == Phrase::VolumeConfines)
+        {
+            sentence = sentence
+                .with_detail(Detail::ClaimTies, &[&mount.claim, &filter::node_count(passing())]);
             sentence = self.describe(sentence, last.node, reason);
         }
         let is_confined = matches!(gate, Gate::Labels | Gate::Volume);
         let example = passing().next().filter(|_| is_confined).map_or(last, |group| &group.verdict);
         match sentence.phrase {
             Phrase::FitsNow | Phrase::AllCordoned => sentence,
-            _ if is_confined => self.describe_all(sentence, example, &|failed_gate| failed_gate <= gate),
+            _ if is_confined => {
+                self.describe_all(sentence, example, &|failed_gate| failed_gate <= gate)
+            }
             _ if matches!(gate, Gate::Taints | Gate::Ports | Gate::Affinity) => {
                 self.describe(sentence, last.node, reason)
             }
@@ -49,8 +57,10 @@ impl Obstacles<'_> {
     /// Appends the node with the fewest obstacles, and lists all of them. Nodes that cannot reach a volume rank last, because volumes are hardest to move, while capacity is easiest to free.
     pub fn with_nearest_node(&self, sentence: Sentence, verdicts: &[Verdict]) -> Sentence {
         let distance = |verdict: &&Verdict| {
-            let is_out_of_reach =
-                verdict.rejections.iter().any(|rejection| Gate::from_rejection(rejection) == Gate::Volume);
+            let is_out_of_reach = verdict
+                .rejections
+                .iter()
+                .any(|rejection| Gate::from_rejection(rejection) == Gate::Volume);
             (
                 is_out_of_reach,
                 verdict.rejections.len(),
@@ -58,50 +68,84 @@ impl Obstacles<'_> {
             )
         };
         let Some(nearest) = verdicts.iter().min_by_key(distance) else { return sentence };
-        let sentence = sentence.with_detail(Detail::Nearest, &[&node::get(self.cluster, nearest.node).name]);
+        let sentence =
+            sentence.with_detail(Detail::Nearest, &[&node::get(self.cluster, nearest.node).name]);
         self.describe_all(sentence, nearest, &|_| true)
     }
 
-    fn describe_all(&self, sentence: Sentence, verdict: &Verdict, include_gate: &dyn Fn(Gate) -> bool) -> Sentence {
-        let rejections = verdict.rejections.iter().filter(|rejection| include_gate(Gate::from_rejection(rejection)));
-        rejections.fold(sentence, |sentence, Rejection { reason, .. }| self.describe(sentence, verdict.node, reason))
+    fn describe_all(
+        &self,
+        sentence: Sentence,
+        verdict: &Verdict,
+        include_gate: &dyn Fn(Gate) -> bool,
+    ) -> Sentence {
+        let rejections = verdict
+            .rejections
+            .iter()
+            .filter(|rejection| include_gate(Gate::from_rejection(rejection)));
+        rejections.fold(sentence, |sentence, Rejection { reason, .. }| {
+            self.describe(sentence, verdict.node, reason)
+        })
     }
 
     fn describe(&self, sentence: Sentence, id: NodeId, reason: &Reason) -> Sentence {
         let node = node::get(self.cluster, id);
         let pod = self.template();
         let (detail, obstacle) = match reason {
-            Reason::Untolerated { key, .. } if key == UNSCHEDULABLE && node.unschedulable => return sentence,
+            Reason::Untolerated { key, .. } if key == UNSCHEDULABLE && node.unschedulable => {
+                return sentence;
+            }
             Reason::Unschedulable => (Detail::Cordoned, String::new()),
             Reason::Untolerated { .. } => {
-                let taints =
-                    node::untolerated(node, pod).filter(|taint| taint.key != UNSCHEDULABLE || !node.unschedulable);
+                let taints = node::untolerated(node, pod)
+                    .filter(|taint| taint.key != UNSCHEDULABLE || !node.unschedulable);
                 (Detail::Tainted, taints.map(node::taint_text).collect::<Vec<_>>().join(", "))
             }
             Reason::OtherLabel { .. } => {
-                let missing = pod.node_selector.iter().filter(|(key, value)| node.labels.get(*key) != Some(value));
-                (Detail::Unlabelled, missing.map(|(key, value)| format!("{key}={value}")).collect::<Vec<_>>().join(","))
+                let missing = pod
+                    .node_selector
+                    .iter()
+                    .filter(|(key, value)| node.labels.get(*key) != Some(value));
+                (
+                    Detail::Unlabelled,
+                    missing
+                        .map(|(key, value)| format!("{key}={value}"))
+                        .collect::<Vec<_>>()
+                        .join(","),
+                )
             }
-            Reason::NoTermMet => {
-                (Detail::Unlabelled, node::format_terms(pod.node_affinity.required.as_deref().unwrap_or(&[])))
-            }
+            Reason::NoTermMet => (
+                Detail::Unlabelled,
+                node::format_terms(pod.node_affinity.required.as_deref().unwrap_or(&[])),
+            ),
             Reason::NoTopology { key } => (Detail::Unlabelled, key.clone()),
             Reason::TooManyPods { .. } => (Detail::Full, String::new()),
             Reason::Insufficient { resource, .. } if resource.starts_with(PORT_PREFIX) => {
                 let holds = |other: &PodTemplate| other.overhead.contains_key(resource);
-                let holders = self.matching_pod_names(&|other, node_id| node_id == id && holds(other));
-                return sentence
-                    .with_detail(Detail::PortHeld, &[&node.name, &&resource[PORT_PREFIX.len()..], &holders]);
+                let holders =
+                    self.matching_pod_names(&|other, node_id| node_id == id && holds(other));
+                return sentence.with_detail(
+                    Detail::PortHeld,
+                    &[&node.name, &&resource[PORT_PREFIX.len()..], &holders],
+                );
             }
-            Reason::Insufficient { resource, asked: requested, .. } if !resource.starts_with(VOLUME) => {
-                (Detail::Short, format_with_resource(resource, requested - filter::free_amount(reason)))
+            Reason::Insufficient { resource, asked: requested, .. }
+                if !resource.starts_with(VOLUME) =>
+            {
+                (
+                    Detail::Short,
+                    format_with_resource(resource, requested - filter::free_amount(reason)),
+                )
             }
             Reason::Insufficient { .. } | Reason::OtherNode { .. } => {
                 return self.describe_claim(sentence, &node.name, reason);
             }
             Reason::Skew { key, .. } => (Detail::Uneven, topology_noun(key).to_owned()),
             Reason::NotMet { .. } => {
-                let selectors = pod.affinity.iter().filter_map(|term| Some(term.selector.as_ref()?.to_string()));
+                let selectors = pod
+                    .affinity
+                    .iter()
+                    .filter_map(|term| Some(term.selector.as_ref()?.to_string()));
                 (Detail::Unaccompanied, selectors.collect::<Vec<_>>().join(","))
             }
             Reason::Refused { key, .. } | Reason::RefusedByOthers { key, .. } => {
@@ -121,8 +165,12 @@ impl Obstacles<'_> {
             ClaimBinding::Volume { name, terms } => {
                 sentence.with_detail(Detail::OutOfReach, &[&node, claim, name, terms])
             }
-            ClaimBinding::Class(class) => sentence.with_detail(Detail::NoVolume, &[&node, claim, class]),
-            ClaimBinding::Node(selected) => sentence.with_detail(Detail::NodeSelected, &[claim, selected]),
+            ClaimBinding::Class(class) => {
+                sentence.with_detail(Detail::NoVolume, &[&node, claim, class])
+            }
+            ClaimBinding::Node(selected) => {
+                sentence.with_detail(Detail::NodeSelected, &[claim, selected])
+            }
         }
     }
 
@@ -132,20 +180,23 @@ impl Obstacles<'_> {
         let pod = self.template();
         let domain = |id| node::get(cluster, id).labels.get(key);
         let avoids = |subject: &PodTemplate, other: &PodTemplate| {
-            subject
-                .anti_affinity
-                .iter()
-                .any(|term: &PodTerm| term.topology_key == key && term.covers(cluster, subject, other))
+            subject.anti_affinity.iter().any(|term: &PodTerm| {
+                term.topology_key == key && term.covers(cluster, subject, other)
+            })
         };
         let conflicting_pods = self.matching_pod_names(&|other, node_id| {
             domain(node_id) == domain(id) && (avoids(pod, other) || avoids(other, pod))
         });
         if key != VOLUME {
-            return sentence.with_detail(Detail::Collides, &[&node::get(cluster, id).name, &conflicting_pods]);
+            return sentence
+                .with_detail(Detail::Collides, &[&node::get(cluster, id).name, &conflicting_pods]);
         }
         sentence.with_detail(
             Detail::ClaimInUse,
-            &[&join_distinct(pod.labels.keys().filter_map(|label| label.strip_prefix(VOLUME))), &conflicting_pods],
+            &[
+                &join_distinct(pod.labels.keys().filter_map(|label| label.strip_prefix(VOLUME))),
+                &conflicting_pods,
+            ],
         )
     }
 
@@ -163,8 +214,10 @@ impl Obstacles<'_> {
     }
 
     fn matching_pod_names(&self, is_match: &dyn Fn(&PodTemplate, NodeId) -> bool) -> String {
-        let pods =
-            self.cluster.pods().filter(|(_, bound)| is_match(self.cluster.pod_template(bound.template), bound.node));
+        let pods = self
+            .cluster
+            .pods()
+            .filter(|(_, bound)| is_match(self.cluster.pod_template(bound.template), bound.node));
         join_distinct(pods.map(|(id, _)| short_key((self.pod_name)(id))))
     }
 }

@@ -63,16 +63,25 @@ impl Snapshot {
     /// Returns a summary of the cluster's nodes, workloads and resource usage.
     pub fn overview(&self) -> Overview {
         let cluster = self.cluster();
-        let scalable = self.workloads.iter().filter(|workload| workload.next_pod.controller != Controller::Daemon);
+        let scalable = self
+            .workloads
+            .iter()
+            .filter(|workload| workload.next_pod.controller != Controller::Daemon);
         Overview {
             nodes: cluster
                 .nodes()
-                .map(|(id, node)| Group { name: node.name.clone(), count: cluster.pods_on(id).len() })
+                .map(|(id, node)| Group {
+                    name: node.name.clone(),
+                    count: cluster.pods_on(id).len(),
+                })
                 .collect(),
             zones: self.groups(node::zone),
             pools: self.groups(node::pool),
             workloads: scalable
-                .map(|workload| Group { name: workload.name.clone(), count: workload.replicas as usize })
+                .map(|workload| Group {
+                    name: workload.name.clone(),
+                    count: workload.replicas as usize,
+                })
                 .collect(),
             pods: self.bound().count(),
             pending: self.pending_groups(),
@@ -87,7 +96,10 @@ impl Snapshot {
             .nodes()
             .filter_map(|(_, node)| group_name(node))
             .for_each(|name| *counts.entry(name).or_default() += 1);
-        counts.into_iter().map(|(name, count)| Group { name: name.to_owned(), count: count as usize }).collect()
+        counts
+            .into_iter()
+            .map(|(name, count)| Group { name: name.to_owned(), count: count as usize })
+            .collect()
     }
 
     fn pending_groups(&self) -> Vec<Pending> {
@@ -108,14 +120,21 @@ impl Snapshot {
     fn usage(&self) -> Vec<Usage> {
         let cluster = self.cluster();
         let mut totals = Quantities::new();
-        for (name, amount) in
-            cluster.nodes().flat_map(|(_, node)| &node.allocatable).filter(|(name, _)| is_physical(name))
+        for (name, amount) in cluster
+            .nodes()
+            .flat_map(|(_, node)| &node.allocatable)
+            .filter(|(name, _)| is_physical(name))
         {
-            totals.entry(name.clone()).and_modify(|total| *total = total.saturating_add(*amount)).or_insert(*amount);
+            totals
+                .entry(name.clone())
+                .and_modify(|total| *total = total.saturating_add(*amount))
+                .or_insert(*amount);
         }
         let usage = |(resource, allocatable): (String, i64)| {
-            let requested =
-                cluster.nodes().map(|(id, _)| cluster.requested(id, &resource)).fold(0, i64::saturating_add);
+            let requested = cluster
+                .nodes()
+                .map(|(id, _)| cluster.requested(id, &resource))
+                .fold(0, i64::saturating_add);
             (requested > 0).then_some(Usage { resource, allocatable, requested })
         };
         totals.into_iter().filter_map(usage).collect()

@@ -10,11 +10,13 @@ pub(super) use switchyard_import::kubernetes::quota::{
 
 /// Returns the reason why `quota` refuses `pod`. The caller has already found that it does.
 pub(super) fn refusal(quota: &Quota, pod: &Pod) -> Sentence {
-    let [hard, used, requested] =
-        [quota.hard, quota.used, quota.usage_of(&pod.quota_charge)].map(|value| amount(&quota.resource, value));
+    let [hard, used, requested] = [quota.hard, quota.used, quota.usage_of(&pod.quota_charge)]
+        .map(|value| amount(&quota.resource, value));
     let unstated = || Phrase::QuotaNeedsAmount.with(&[&quota.name, &quota.resource]);
     match quota.container_lacking_resource(&pod.quota_charge) {
-        None => Phrase::QuotaExceeded.with(&[&quota.name, &quota.resource, &hard, &used, &requested]),
+        None => {
+            Phrase::QuotaExceeded.with(&[&quota.name, &quota.resource, &hard, &used, &requested])
+        }
         Some("") => unstated(),
         Some(container) => unstated().with_detail(Detail::Unstated, &[&container]),
     }

@@ -68,12 +68,16 @@ pub struct File {
 pub fn is_dump(head: &[u8]) -> bool {
     let head = Incoming::new(head).and_then(|file| file.bytes(0)).unwrap_or_default();
     // Dropping the non-printable bytes makes UTF-16 text look like ASCII.
-    let head: String =
-        head.into_iter().filter(|byte| byte.is_ascii_graphic() && *byte != b'"').map(char::from).collect();
+    let head: String = head
+        .into_iter()
+        .filter(|byte| byte.is_ascii_graphic() && *byte != b'"')
+        .map(char::from)
+        .collect();
     let has = |word| head.contains(word);
     let first = head.split("kind:").skip(1).find(|kind| !kind.starts_with("List"));
-    first
-        .is_some_and(|kind| kind.starts_with("Node") || has("resourceVersion:") || has("kind:Node") && has("nodeName:"))
+    first.is_some_and(|kind| {
+        kind.starts_with("Node") || has("resourceVersion:") || has("kind:Node") && has("nodeName:")
+    })
 }
 
 /// Returns whether a file found in a folder should be read, judging by its extension.
@@ -91,8 +95,9 @@ pub(super) struct Item<'a> {
 impl Item<'_> {
     /// Runs `reader` on the object, and adds the file name and position to any error.
     fn read<T>(&self, reader: impl FnOnce(&Object) -> Result<T, ReadError>) -> Result<T, Refusal> {
-        reader(&self.object)
-            .map_err(|error| refusal(self.file, &self.object.locate(error.or_at(self.object.node.mark)).into()))
+        reader(&self.object).map_err(|error| {
+            refusal(self.file, &self.object.locate(error.or_at(self.object.node.mark)).into())
+        })
     }
 }
 
@@ -119,10 +124,14 @@ impl Snapshot {
         refuse_foreign(manifest)?;
         let mut snapshot = self.clone();
         let pod = with_items(std::slice::from_ref(manifest), &mut |items| {
-            items.iter().try_for_each(|item| item.read(|object| snapshot.admission.add_object(object)))?;
+            items
+                .iter()
+                .try_for_each(|item| item.read(|object| snapshot.admission.add_object(object)))?;
             let mut admit_object = |object: &Object| {
                 let ordinal = (object.kind == "StatefulSet").then_some(NEW_ORDINAL);
-                let Some(mut spec) = Owner::from_object(object)?.next_spec(None, ordinal) else { return Ok(None) };
+                let Some(mut spec) = Owner::from_object(object)?.next_spec(None, ordinal) else {
+                    return Ok(None);
+                };
                 // In a pod printed by kubectl, the node name was chosen by the scheduler and is not a constraint.
                 spec.pod.node_name.take_if(|_| spec.pod.was_admitted);
                 snapshot.admit_new(&spec).map(Some)
@@ -145,8 +154,10 @@ pub(super) fn with_items<T>(
     callback: &mut dyn FnMut(&[Item]) -> Result<T, Refusal>,
 ) -> Result<T, Refusal> {
     let texts = decode_files(files)?;
-    let pruned: Vec<_> =
-        texts.iter().map(|text| (text.len() >= PRUNE_BYTES_MIN).then(|| prune::yaml(text)).flatten()).collect();
+    let pruned: Vec<_> = texts
+        .iter()
+        .map(|text| (text.len() >= PRUNE_BYTES_MIN).then(|| prune::yaml(text)).flatten())
+        .collect();
     let mut trees = Vec::new();
     for ((file, text), pruned) in files.iter().zip(&texts).zip(&pruned) {
         trees.push(parse(text, pruned.as_deref()).map_err(|error| refusal(&file.name, &error))?);
@@ -166,7 +177,9 @@ fn decode_files(files: &[File]) -> Result<Vec<Cow<'_, str>>, Refusal> {
         let too_large = || Phrase::TooLarge.with(&[&(DUMP_LIMIT / 1_000_000)]);
         let text = if bytes.starts_with(b"\x1f\x8b") {
             let bytes = Incoming::new(&bytes[..]).and_then(|file| file.bytes(remaining_bytes + 1));
-            let bytes = bytes.map_err(|error| refusal(name, &ScenarioError::without_position(error.to_string())))?;
+            let bytes = bytes.map_err(|error| {
+                refusal(name, &ScenarioError::without_position(error.to_string()))
+            })?;
             remaining_bytes = remaining_bytes.checked_sub(bytes.len()).ok_or_else(too_large)?;
             import::decode_text(&bytes).map(|text| Cow::Owned(text.into_owned()))
         } else {
@@ -174,18 +187,23 @@ fn decode_files(files: &[File]) -> Result<Vec<Cow<'_, str>>, Refusal> {
             import::decode_text(bytes)
         };
         let text = text.map_err(|error| refusal(name, &error))?;
-        texts.push(if text.len() < PRUNE_BYTES_MIN { Cow::Owned(repair_yaml(&text).into_owned()) } else { text });
+        texts.push(if text.len() < PRUNE_BYTES_MIN {
+            Cow::Owned(repair_yaml(&text).into_owned())
+        } else {
+            text
+        });
     }
     Ok(texts)
 }
 
 /// Parses `pruned`, falling back to the full `text`. Pruning can break unusual input, such as an anchor defined in a dropped field.
 fn parse<'a>(text: &'a str, pruned: Option<&'a str>) -> Result<Vec<Node<'a>>, ScenarioError> {
-    let parse_unpruned = || yaml::documents(text).map_err(|error| source::explain(text, error.into()));
+    let parse_unpruned =
+        || yaml::documents(text).map_err(|error| source::explain(text, error.into()));
     match pruned {
-        Some(pruned) => {
-            yaml::block_documents(pruned).or_else(|| yaml::documents(pruned).ok()).map_or_else(parse_unpruned, Ok)
-        }
+        Some(pruned) => yaml::block_documents(pruned)
+            .or_else(|| yaml::documents(pruned).ok())
+            .map_or_else(parse_unpruned, Ok),
         None if text.len() >= PRUNE_BYTES_MIN => prune::json(text).map_or_else(parse_unpruned, Ok),
         // Only the YAML parser reports line numbers, and only the JSON parser accepts documents without `---` between them.
         None => parse_unpruned().or_else(|error| prune::json(text).ok_or(error)),
@@ -196,12 +214,13 @@ fn items<'a>(files: &'a [File], trees: &'a [Vec<Node<'a>>]) -> Result<Vec<Item<'
     let mut items = Vec::new();
     let mut index_by_key = BTreeMap::new();
     for (file, documents) in files.iter().zip(trees) {
-        for object in object::objects(documents).map_err(|error| refusal(&file.name, &error.into()))? {
+        for object in
+            object::objects(documents).map_err(|error| refusal(&file.name, &error.into()))?
+        {
             // Operators define kinds with the same names in their own API groups.
-            if !KINDS
-                .iter()
-                .any(|(kind, group)| *kind == object.kind && (object.group.is_empty() || *group == object.group))
-            {
+            if !KINDS.iter().any(|(kind, group)| {
+                *kind == object.kind && (object.group.is_empty() || *group == object.group)
+            }) {
                 continue;
             }
             let item = Item { file: &file.name, object };

@@ -13,7 +13,9 @@ use super::rollout::Rollout;
 use super::sentence::{Phrase, Sentence};
 use super::snapshot::Snapshot;
 use serde::{Deserialize, Serialize};
-use switchyard_algorithms::kube::{Container, NodeId, PodTemplate, Quantities, Reason, Scheduler, Taint, Toleration};
+use switchyard_algorithms::kube::{
+    Container, NodeId, PodTemplate, Quantities, Reason, Scheduler, Taint, Toleration,
+};
 use switchyard_base::order::Gather as _;
 
 /// Maximum number of candidates to try for one remedy.
@@ -36,7 +38,8 @@ pub struct Remedy {
 
 /// Returns the remedies for `pod`, ordered by what they affect: the pod alone, one node, the workload's constraints, other pods, and finally cost.
 pub(super) fn all(snapshot: &Snapshot, pod: &Pod, verdicts: &[Verdict]) -> Vec<Remedy> {
-    let trial = Trial { snapshot, pod, template: snapshot.cluster().pod_template(pod.template), verdicts };
+    let trial =
+        Trial { snapshot, pod, template: snapshot.cluster().pod_template(pod.template), verdicts };
     let mut remedies = vec![trial.request_less(), trial.uncordon(), trial.tolerate()];
     // A daemon pod is only useful on its own node.
     let can_move = pod.controller != Controller::Daemon;
@@ -48,11 +51,21 @@ pub(super) fn all(snapshot: &Snapshot, pod: &Pod, verdicts: &[Verdict]) -> Vec<R
 }
 
 /// Returns the remedy of raising `quota`, or `None` if another quota limit would also refuse the pod.
-pub(super) fn raise_quota(quotas: &[Quota], quota: &Quota, pod: &Pod, node: &str) -> Option<Remedy> {
+pub(super) fn raise_quota(
+    quotas: &[Quota],
+    quota: &Quota,
+    pod: &Pod,
+    node: &str,
+) -> Option<Remedy> {
     let needed = quota.used.saturating_add(quota.requested_by(&pod.quota_charge)?);
-    let others: Vec<Quota> = quotas.iter().filter(|other| !std::ptr::eq(*other, quota)).cloned().collect();
+    let others: Vec<Quota> =
+        quotas.iter().filter(|other| !std::ptr::eq(*other, quota)).cloned().collect();
     quota::refusing_quota(&others, &pod.quota_charge).is_none().then(|| Remedy {
-        change: Phrase::RaiseQuota.with(&[&quota.resource, &quota.name, &format_rounded_up(&quota.resource, needed)]),
+        change: Phrase::RaiseQuota.with(&[
+            &quota.resource,
+            &quota.name,
+            &format_rounded_up(&quota.resource, needed),
+        ]),
         effect: Phrase::OneMorePod.with(&[]),
         node: Some(node.to_owned()),
     })
@@ -66,7 +79,10 @@ pub(super) fn await_victims(snapshot: &Snapshot, pod: &Pod) -> Option<Remedy> {
         scheduler.unbind(victim.bound_id?);
     }
     scheduler.feasible_nodes(pod.template).find(|id| *id == node)?;
-    let highest = victims.iter().map(|victim| snapshot.cluster().pod_template(victim.template).priority).max()?;
+    let highest = victims
+        .iter()
+        .map(|victim| snapshot.cluster().pod_template(victim.template).priority)
+        .max()?;
     let names = join_distinct(victims.iter().map(|victim| node::short_key(&victim.name)));
     Some(Remedy {
         change: Phrase::Preempt.with(&[&names, &highest]).with_detail(Detail::ByItself, &[&names]),
@@ -94,13 +110,21 @@ struct Trial<'a> {
 
 impl<'a> Trial<'a> {
     /// Returns the remedy if more pods run after the template change `edit` is rolled out.
-    fn confirm(&self, edit: &dyn Fn(&mut PodTemplate), change: Sentence, effect: Sentence) -> Option<Remedy> {
-        let (change, effect, node) = Rollout::new(self.snapshot, self.pod, edit).describe(change, effect)?;
+    fn confirm(
+        &self,
+        edit: &dyn Fn(&mut PodTemplate),
+        change: Sentence,
+        effect: Sentence,
+    ) -> Option<Remedy> {
+        let (change, effect, node) =
+            Rollout::new(self.snapshot, self.pod, edit).describe(change, effect)?;
         Some(Remedy { change, effect, node: Some(self.snapshot.node(node).name.clone()) })
     }
 
     fn failing_only(&self, gate: Gate<'static>) -> impl Iterator<Item = &'a Verdict> + use<'a> {
-        self.verdicts.iter().filter(move |verdict| verdict.fails_only(|failed_gate| failed_gate == gate))
+        self.verdicts
+            .iter()
+            .filter(move |verdict| verdict.fails_only(|failed_gate| failed_gate == gate))
     }
 
     fn request_less(&self) -> Option<Remedy> {
@@ -112,22 +136,34 @@ impl<'a> Trial<'a> {
                 _ => None,
             })
         };
-        let permille =
-            |verdict| lacking(verdict).map(|(_, requested, free)| free * 1_000 / requested).min().unwrap_or(0);
-        let short_of_resources =
-            self.verdicts.iter().rev().filter(|verdict| verdict.fails_only(|gate| gate.resource().is_some()));
+        let permille = |verdict| {
+            lacking(verdict).map(|(_, requested, free)| free * 1_000 / requested).min().unwrap_or(0)
+        };
+        let short_of_resources = self
+            .verdicts
+            .iter()
+            .rev()
+            .filter(|verdict| verdict.fails_only(|gate| gate.resource().is_some()));
         // Cutting a request to less than a tenth is not a realistic remedy.
         let best = short_of_resources
             .max_by_key(|verdict| permille(verdict))
             .filter(|verdict| permille(verdict) >= REQUEST_PERMILLE_MIN)?;
         // A manifest states requests without the overhead.
         let overhead = |name: &str| self.template.overhead.get(name).copied().unwrap_or(0);
-        let requests = self.snapshot.cluster().requests(self.pod.template).filter(|(name, _)| is_physical(name));
-        let mut requests: Quantities =
-            requests.map(|(name, requested)| (name.to_owned(), requested - overhead(name))).gather();
+        let requests = self
+            .snapshot
+            .cluster()
+            .requests(self.pod.template)
+            .filter(|(name, _)| is_physical(name));
+        let mut requests: Quantities = requests
+            .map(|(name, requested)| (name.to_owned(), requested - overhead(name)))
+            .gather();
         let (mut new, mut old) = (Vec::new(), Vec::new());
         for (name, requested, free) in lacking(best) {
-            requests.insert(name.clone(), Some(free - overhead(name)).filter(|available| *available > 0)?);
+            requests.insert(
+                name.clone(),
+                Some(free - overhead(name)).filter(|available| *available > 0)?,
+            );
             new.push(format_with_resource(name, free - overhead(name)));
             old.push(format_with_resource(name, requested - overhead(name)));
         }
@@ -138,7 +174,8 @@ impl<'a> Trial<'a> {
         let change = Phrase::RequestLess.with(&[&new.join(", "), &old.join(", ")]);
         let remedy = self.confirm(&edit, change, Phrase::TouchesNothing.with(&[]))?;
         Some(Remedy {
-            effect: lacking(best).fold(remedy.effect, |sentence, (name, ..)| self.itemize(sentence, name)),
+            effect: lacking(best)
+                .fold(remedy.effect, |sentence, (name, ..)| self.itemize(sentence, name)),
             ..remedy
         })
     }
@@ -147,40 +184,58 @@ impl<'a> Trial<'a> {
     fn itemize(&self, mut sentence: Sentence, resource: &str) -> Sentence {
         let containers = self.template.containers.iter().chain(&self.template.init_containers);
         let share = |(container, name): (&Container, &String)| {
-            Some(format!("{name} {}", format_with_resource(resource, *container.requests.get(resource)?)))
+            Some(format!(
+                "{name} {}",
+                format_with_resource(resource, *container.requests.get(resource)?)
+            ))
         };
-        let shares: Vec<String> = containers.zip(&self.pod.facts.containers).filter_map(share).collect();
+        let shares: Vec<String> =
+            containers.zip(&self.pod.facts.containers).filter_map(share).collect();
         if shares.len() > 1 {
             sentence = sentence.with_detail(Detail::Shares, &[&shares.join(", ").trim()]);
         }
         match self.template.overhead.get(resource) {
-            Some(overhead) => {
-                sentence.with_detail(Detail::BesidesOverhead, &[&format_with_resource(resource, *overhead)])
-            }
+            Some(overhead) => sentence.with_detail(
+                Detail::BesidesOverhead,
+                &[&format_with_resource(resource, *overhead)],
+            ),
             None => sentence,
         }
     }
 
     fn uncordon(&self) -> Option<Remedy> {
-        let cordoned = self.failing_only(Gate::Cordon).filter(|verdict| self.snapshot.node(verdict.node).unschedulable);
+        let cordoned = self
+            .failing_only(Gate::Cordon)
+            .filter(|verdict| self.snapshot.node(verdict.node).unschedulable);
         cordoned.take(TRIALS_MAX).find_map(|verdict| {
             let mut scheduler = self.snapshot.scheduler.clone();
             node::edit(&mut scheduler, verdict.node, node::uncordon);
-            let node = Some(self.snapshot.node(scheduler.schedule(self.pod.template).node?).name.clone());
+            let node =
+                Some(self.snapshot.node(scheduler.schedule(self.pod.template).node?).name.clone());
             let change = Phrase::Uncordon.with(&[&self.snapshot.node(verdict.node).name]);
             Some(Remedy { change, effect: Phrase::OpensToAll.with(&[]), node })
         })
     }
 
     fn tolerate(&self) -> Option<Remedy> {
-        let untolerated = |id: NodeId| node::untolerated(self.snapshot.node(id), self.template).collect::<Vec<_>>();
-        let candidates = self.failing_only(Gate::Taints).map(|verdict| (verdict.node, untolerated(verdict.node)));
-        let healthy = candidates.filter(|(_, taints)| !taints.iter().copied().any(node::is_condition));
-        let (_, taints) =
-            healthy.min_by_key(|(id, taints)| (node::is_control_plane(self.snapshot.node(*id)), taints.len()))?;
-        let toleration =
-            |taint: &&Taint| Toleration { key: taint.key.clone(), value: taint.value.clone(), ..Toleration::default() };
-        let change = Phrase::Tolerate.with(&[&join_distinct(taints.iter().map(|taint| taint.key.as_str()))]);
+        let untolerated = |id: NodeId| {
+            node::untolerated(self.snapshot.node(id), self.template).collect::<Vec<_>>()
+        };
+        let candidates = self
+            .failing_only(Gate::Taints)
+            .map(|verdict| (verdict.node, untolerated(verdict.node)));
+        let healthy =
+            candidates.filter(|(_, taints)| !taints.iter().copied().any(node::is_condition));
+        let (_, taints) = healthy.min_by_key(|(id, taints)| {
+            (node::is_control_plane(self.snapshot.node(*id)), taints.len())
+        })?;
+        let toleration = |taint: &&Taint| Toleration {
+            key: taint.key.clone(),
+            value: taint.value.clone(),
+            ..Toleration::default()
+        };
+        let change =
+            Phrase::Tolerate.with(&[&join_distinct(taints.iter().map(|taint| taint.key.as_str()))]);
         let edit = |pod: &mut PodTemplate| pod.tolerations.extend(taints.iter().map(toleration));
         self.confirm(&edit, change, Phrase::TakesReservedRoom.with(&[]))
     }
@@ -189,26 +244,39 @@ impl<'a> Trial<'a> {
         self.failing_only(Gate::Labels).next()?;
         let template = self.template;
         let effect = || Phrase::OtherNodes.with(&[]);
-        let selector_remedy = template.node_selector.iter().take(TRIALS_MAX).find_map(|(key, value)| {
-            self.confirm(&|pod| drop(pod.node_selector.remove(key)), Phrase::DropSelector.with(&[key, value]), effect())
-        });
+        let selector_remedy =
+            template.node_selector.iter().take(TRIALS_MAX).find_map(|(key, value)| {
+                self.confirm(
+                    &|pod| drop(pod.node_selector.remove(key)),
+                    Phrase::DropSelector.with(&[key, value]),
+                    effect(),
+                )
+            });
         selector_remedy.or_else(|| {
             template.node_affinity.required.as_ref()?;
-            self.confirm(&|pod| pod.node_affinity.required = None, Phrase::DropNodeAffinity.with(&[]), effect())
+            self.confirm(
+                &|pod| pod.node_affinity.required = None,
+                Phrase::DropNodeAffinity.with(&[]),
+                effect(),
+            )
         })
     }
 
     fn allow_skew(&self) -> Option<Remedy> {
-        let skews = self.failing_only(Gate::Spread).filter_map(|verdict| match &verdict.rejections[0].reason {
-            Reason::Skew { key, count, own: self_match, least: min_count, .. } => {
-                Some((count + self_match - min_count, key, count + self_match, *min_count))
+        let skews = self.failing_only(Gate::Spread).filter_map(|verdict| {
+            match &verdict.rejections[0].reason {
+                Reason::Skew { key, count, own: self_match, least: min_count, .. } => {
+                    Some((count + self_match - min_count, key, count + self_match, *min_count))
+                }
+                _ => None,
             }
-            _ => None,
         });
         let (skew, key, max_count, min_count) = skews.min()?;
         let edit = |pod: &mut PodTemplate| {
-            let constraints = pod.spread.iter_mut().filter(|constraint| constraint.topology_key == *key);
-            constraints.for_each(|constraint| constraint.max_skew = constraint.max_skew.max(skew as u32));
+            let constraints =
+                pod.spread.iter_mut().filter(|constraint| constraint.topology_key == *key);
+            constraints
+                .for_each(|constraint| constraint.max_skew = constraint.max_skew.max(skew as u32));
         };
         let key = topology_noun(key);
         self.confirm(
@@ -221,11 +289,17 @@ impl<'a> Trial<'a> {
     fn relax_affinity(&self) -> Option<Remedy> {
         self.failing_only(Gate::Affinity).next()?;
         let affinity_remedy = self.template.affinity.first().and_then(|_| {
-            self.confirm(&|pod| pod.affinity.clear(), Phrase::DropAffinity.with(&[]), Phrase::FartherApart.with(&[]))
+            self.confirm(
+                &|pod| pod.affinity.clear(),
+                Phrase::DropAffinity.with(&[]),
+                Phrase::FartherApart.with(&[]),
+            )
         });
         affinity_remedy.or_else(|| {
             self.template.anti_affinity.first()?;
-            let edit = |pod: &mut PodTemplate| pod.anti_affinity.retain(|term| term.topology_key == VOLUME);
+            let edit = |pod: &mut PodTemplate| {
+                pod.anti_affinity.retain(|term| term.topology_key == VOLUME)
+            };
             self.confirm(&edit, Phrase::DropAntiAffinity.with(&[]), Phrase::FailTogether.with(&[]))
         })
     }
@@ -235,8 +309,10 @@ impl<'a> Trial<'a> {
         let mut scheduler = self.snapshot.scheduler.clone();
         for id in self.snapshot.replicas(self.pod).filter_map(|sibling| sibling.bound_id) {
             let bound = scheduler.unbind(id)?;
-            let raised =
-                PodTemplate { priority: PRIORITY_MAX, ..scheduler.cluster().pod_template(bound.template).clone() };
+            let raised = PodTemplate {
+                priority: PRIORITY_MAX,
+                ..scheduler.cluster().pod_template(bound.template).clone()
+            };
             let template = scheduler.template(raised).ok()?;
             scheduler.bind(template, bound.node, bound.start).ok()?;
         }
@@ -249,15 +325,24 @@ impl<'a> Trial<'a> {
         let current_priority = self.template.priority;
         let budgets: Vec<_> = snapshot.budgets.iter().map(Budget::for_scheduler).collect();
         let attempt = |mut scheduler: Scheduler, priority| {
-            let template = scheduler.template(PodTemplate { never_preempts: false, priority, ..self.template.clone() });
+            let template = scheduler.template(PodTemplate {
+                never_preempts: false,
+                priority,
+                ..self.template.clone()
+            });
             scheduler.preempt(template.ok()?, &budgets)
         };
         let preemption = attempt(snapshot.scheduler.clone(), current_priority)
             .or_else(|| attempt(self.with_raised_siblings()?, PRIORITY_MAX))?;
-        let victims: Vec<&Pod> = preemption.victims.iter().map(|id| &snapshot.pods[id.0 as usize]).collect();
-        let highest = victims.iter().map(|pod| snapshot.cluster().pod_template(pod.template).priority).max()?;
+        let victims: Vec<&Pod> =
+            preemption.victims.iter().map(|id| &snapshot.pods[id.0 as usize]).collect();
+        let highest = victims
+            .iter()
+            .map(|pod| snapshot.cluster().pod_template(pod.template).priority)
+            .max()?;
         let names = join_distinct(victims.iter().map(|pod| node::short_key(&pod.name)));
-        let effect = if preemption.violations > 0 { Phrase::BreaksBudget } else { Phrase::StopsPods };
+        let effect =
+            if preemption.violations > 0 { Phrase::BreaksBudget } else { Phrase::StopsPods };
         let effect = effect.with(&[&victims.len()]);
         let node = Some(snapshot.node(preemption.node).name.clone());
         if highest >= current_priority {
@@ -265,11 +350,14 @@ impl<'a> Trial<'a> {
                 pod.priority = highest + 1;
                 pod.never_preempts = false;
             };
-            let remedy = self.confirm(&edit, Phrase::RaisePriority.with(&[&names, &highest]), effect)?;
+            let remedy =
+                self.confirm(&edit, Phrase::RaisePriority.with(&[&names, &highest]), effect)?;
             return Some(Remedy { node, ..remedy });
         }
         let change = match Phrase::Preempt.with(&[&names, &highest]) {
-            change if self.template.never_preempts => change.with_detail(Detail::MayNotPreempt, &[]),
+            change if self.template.never_preempts => {
+                change.with_detail(Detail::MayNotPreempt, &[])
+            }
             change => change.with_detail(Detail::ByItself, &[&names]),
         };
         Some(Remedy { change, effect, node })

@@ -55,8 +55,13 @@ impl Snapshot {
     /// Finds the nodes that can be emptied within the disruption budgets, and the moves that empty them.
     pub fn repack(&self) -> Repack {
         let weights = vec![(Plugin::NodeResourcesFit, 1)];
-        let profile = Profile { strategy: Strategy::MostAllocated, weights, ..self.scheduler.profile().clone() };
-        let mut scheduler = self.scheduler.with_profile(profile).expect("the weight is in its range");
+        let profile = Profile {
+            strategy: Strategy::MostAllocated,
+            weights,
+            ..self.scheduler.profile().clone()
+        };
+        let mut scheduler =
+            self.scheduler.with_profile(profile).expect("the weight is in its range");
         let mut nodes: Vec<NodeId> = self.cluster().nodes().map(|(id, _)| id).collect();
         order::sort_by_key(&mut nodes, |id| {
             let used = self.dominant_share(*id, |resource| self.cluster().requested(*id, resource));
@@ -74,9 +79,11 @@ impl Snapshot {
             }
             let node = self.node(id);
             match self.check_drainable(id).and_then(|()| self.drain(&mut scheduler, id)) {
-                Err((pod, cause)) => {
-                    kept.push(Kept { node: node.name.clone(), pod: pod.map(|pod| pod.name.clone()), cause })
-                }
+                Err((pod, cause)) => kept.push(Kept {
+                    node: node.name.clone(),
+                    pod: pod.map(|pod| pod.name.clone()),
+                    cause,
+                }),
                 Ok(placed) => {
                     let step = |(pod, to): (&Pod, NodeId)| {
                         has_received[to.0 as usize] = true;
@@ -85,9 +92,20 @@ impl Snapshot {
                         now = bound + u64::from(pod.startup_seconds);
                         let from = Some(node.name.clone());
                         let to = self.node(to).name.clone();
-                        Move { pod: pod.name.clone(), from, to, down, bound, ready: now, note: None }
+                        Move {
+                            pod: pod.name.clone(),
+                            from,
+                            to,
+                            down,
+                            bound,
+                            ready: now,
+                            note: None,
+                        }
                     };
-                    freed.push(Freed { node: node.name.clone(), moves: placed.into_iter().map(step).collect() });
+                    freed.push(Freed {
+                        node: node.name.clone(),
+                        moves: placed.into_iter().map(step).collect(),
+                    });
                     freed_cpu = freed_cpu.saturating_add(node::allocatable(node, CPU));
                     freed_memory = freed_memory.saturating_add(node::allocatable(node, MEMORY));
                 }
@@ -112,19 +130,24 @@ impl Snapshot {
             .flat_map(|id| self.movable_pods(id))
             .filter_map(|pod| Some((pod.replacement.as_ref()?, pod.workload?)));
         let unchecked: Vec<&str> = moved
-            .flat_map(|(replacement, index)| replacement.unchecked(self.workloads[index].sharer_count()))
+            .flat_map(|(replacement, index)| {
+                replacement.unchecked(self.workloads[index].sharer_count())
+            })
             .collect();
         Repack { summary: summary.with_unchecked(&unchecked), freed, kept }
     }
 
     /// Returns the larger of the fractions of the node's CPU and memory that `amount_of` represents, in millionths.
     fn dominant_share(&self, id: NodeId, amount_of: impl Fn(&str) -> i64) -> u64 {
-        let share = |resource| amount_of(resource) as f64 / node::allocatable(self.node(id), resource).max(1) as f64;
+        let share = |resource| {
+            amount_of(resource) as f64 / node::allocatable(self.node(id), resource).max(1) as f64
+        };
         (share(CPU).max(share(MEMORY)).min(1e6) * 1e6) as u64
     }
 
     fn movable_pods(&self, id: NodeId) -> impl Iterator<Item = &Pod> {
-        self.pods_on(id).filter(|pod| pod.controller != Controller::Daemon && pod.phase != Phase::Terminating)
+        self.pods_on(id)
+            .filter(|pod| pod.controller != Controller::Daemon && pod.phase != Phase::Terminating)
     }
 
     /// Checks whether the node may be drained, using the cluster autoscaler's rules.
@@ -140,8 +163,14 @@ impl Snapshot {
                 Some(false) => Phrase::Annotated.with(&[]),
                 _ if pod.controller == Controller::None => Phrase::NoController.with(&[]),
                 None if pod.has_local_data => Phrase::HasLocalData.with(&[]),
-                _ if !budget::allows_eviction(&self.budgets, pod) => budget::refusal(&self.budgets, pod),
-                _ => return self.refusal_of_replacement(pod).map_or(Ok(()), |cause| Err((Some(pod), cause))),
+                _ if !budget::allows_eviction(&self.budgets, pod) => {
+                    budget::refusal(&self.budgets, pod)
+                }
+                _ => {
+                    return self
+                        .refusal_of_replacement(pod)
+                        .map_or(Ok(()), |cause| Err((Some(pod), cause)));
+                }
             };
             Err((Some(pod), cause))
         })
@@ -150,18 +179,29 @@ impl Snapshot {
     /// Returns the reason why the replacement of an evicted `pod` would not be created or not reach the scheduler.
     fn refusal_of_replacement(&self, pod: &Pod) -> Option<Sentence> {
         let replacement = pod.replacement_pod();
-        let mut quotas: Vec<_> =
-            self.quotas.iter().filter(|quota| quota.namespace == pod.namespace()).cloned().collect();
+        let mut quotas: Vec<_> = self
+            .quotas
+            .iter()
+            .filter(|quota| quota.namespace == pod.namespace())
+            .cloned()
+            .collect();
         quota::charge(&mut quotas, &pod.quota_charge, -1);
         quota::first_refusal(&quotas, &replacement).or(replacement.hold_reason)
     }
 
     /// Moves all pods of a node and leaves it cordoned, or changes nothing.
-    fn drain(&self, scheduler: &mut Scheduler, id: NodeId) -> Result<Vec<(&Pod, NodeId)>, Blocker<'_>> {
+    fn drain(
+        &self,
+        scheduler: &mut Scheduler,
+        id: NodeId,
+    ) -> Result<Vec<(&Pod, NodeId)>, Blocker<'_>> {
         let mut pods_to_move: Vec<&Pod> = self.movable_pods(id).collect();
         order::sort_by_key(&mut pods_to_move, |pod| {
             let requested = |resource: &str| {
-                self.cluster().requests(pod.template).find(|(name, _)| *name == resource).map_or(0, |request| request.1)
+                self.cluster()
+                    .requests(pod.template)
+                    .find(|(name, _)| *name == resource)
+                    .map_or(0, |request| request.1)
             };
             (!self.dominant_share(id, requested), 0)
         });

@@ -39,23 +39,39 @@ struct State<'a> {
 
 impl<'a> Rollout<'a> {
     pub fn new(snapshot: &'a Snapshot, pod: &'a Pod, change: &'a dyn Fn(&mut PodTemplate)) -> Self {
-        let siblings: Vec<&Pod> = snapshot.replicas(pod).filter(|other| other.name != pod.name).collect();
+        let siblings: Vec<&Pod> =
+            snapshot.replicas(pod).filter(|other| other.name != pod.name).collect();
         let bound_before = siblings.iter().filter(|sibling| sibling.bound_id.is_some()).count();
         let desired = pod.workload.map_or(1, |index| snapshot.workloads[index].replicas as usize);
-        Self { snapshot, pod, change, siblings, bound_before, replicas: desired.max(bound_before + 1) }
+        Self {
+            snapshot,
+            pod,
+            change,
+            siblings,
+            bound_before,
+            replicas: desired.max(bound_before + 1),
+        }
     }
 
     /// Simulates the rollout. Returns `change` extended by any further steps needed, `effect` extended by the side effects, and the first new pod's node. Returns `None` if the number of running pods does not increase.
-    pub fn describe(&self, change: Sentence, effect: Sentence) -> Option<(Sentence, Sentence, NodeId)> {
-        let update =
-            self.pod.workload.map_or(UpdateStrategy::None, |index| self.snapshot.workloads[index].update_strategy);
+    pub fn describe(
+        &self,
+        change: Sentence,
+        effect: Sentence,
+    ) -> Option<(Sentence, Sentence, NodeId)> {
+        let update = self
+            .pod
+            .workload
+            .map_or(UpdateStrategy::None, |index| self.snapshot.workloads[index].update_strategy);
         let (state, change) = match update {
             _ if self.replicas > REPLICAS_MAX => {
                 (self.replace_pending_only()?, change.with_detail(Detail::Untried, &[]))
             }
-            UpdateStrategy::Rolling { surge, unavailable } => {
-                self.deployment(change, surge.resolve_ceil(self.replicas), unavailable.resolve_floor(self.replicas))?
-            }
+            UpdateStrategy::Rolling { surge, unavailable } => self.deployment(
+                change,
+                surge.resolve_ceil(self.replicas),
+                unavailable.resolve_floor(self.replicas),
+            )?,
             UpdateStrategy::ByOrdinal => match self.by_ordinal() {
                 // The controller waits for a pod that is not ready, even for one of an old revision.
                 Some(state) if !self.snapshot.is_uncreated(self.pod) => {
@@ -64,14 +80,20 @@ impl<'a> Rollout<'a> {
                 Some(state) => (state, change),
                 None => (self.all_at_once()?, change.with_detail(Detail::DeleteAll, &[])),
             },
-            UpdateStrategy::ByNode => (self.replace_pending_only()?, change.with_detail(Detail::Untried, &[])),
+            UpdateStrategy::ByNode => {
+                (self.replace_pending_only()?, change.with_detail(Detail::Untried, &[]))
+            }
             UpdateStrategy::None => match self.replace_pending_only() {
                 Some(state) => (state, change),
                 None => (self.all_at_once()?, change.with_detail(Detail::DeleteAll, &[])),
             },
         };
         let mut effect = match effect.phrase {
-            _ if self.bound_before == 0 || update == UpdateStrategy::None && state.new.len() == 1 => effect,
+            _ if self.bound_before == 0
+                || update == UpdateStrategy::None && state.new.len() == 1 =>
+            {
+                effect
+            }
             Phrase::TouchesNothing => effect.with_detail(Detail::OnlyRolls, &[&self.replicas]),
             _ => effect.with_detail(Detail::Rolls, &[&self.replicas]),
         };
@@ -82,7 +104,12 @@ impl<'a> Rollout<'a> {
     }
 
     /// Simulates a Deployment's rollout with its configured limits, or else with the smallest `maxUnavailable` that is found to work.
-    fn deployment(&self, change: Sentence, surge: usize, unavailable: usize) -> Option<(State<'_>, Sentence)> {
+    fn deployment(
+        &self,
+        change: Sentence,
+        surge: usize,
+        unavailable: usize,
+    ) -> Option<(State<'_>, Sentence)> {
         let replicas = self.replicas;
         let unavailable = unavailable.max(usize::from(surge == 0));
         let configured = self.rolling(surge, unavailable);
@@ -91,11 +118,14 @@ impl<'a> Rollout<'a> {
         }
         let unrestricted = self.rolling(surge, replicas);
         if unrestricted.new.len() == replicas {
-            let bounds = std::iter::successors(Some(unavailable + 1), |bound| Some(bound + 1 + bound / 4));
-            let mut tried =
-                bounds.take_while(|bound| *bound < replicas).map(|bound| (self.rolling(surge, bound), bound));
-            let (state, bound) =
-                tried.find(|(state, _)| state.new.len() == replicas).unwrap_or((unrestricted, replicas));
+            let bounds =
+                std::iter::successors(Some(unavailable + 1), |bound| Some(bound + 1 + bound / 4));
+            let mut tried = bounds
+                .take_while(|bound| *bound < replicas)
+                .map(|bound| (self.rolling(surge, bound), bound));
+            let (state, bound) = tried
+                .find(|(state, _)| state.new.len() == replicas)
+                .unwrap_or((unrestricted, replicas));
             return Some((state, change.with_detail(Detail::WithUnavailable, &[&bound])));
         }
         let (state, change) = if configured.running() > self.bound_before {
@@ -104,7 +134,8 @@ impl<'a> Rollout<'a> {
             (unrestricted, change.with_detail(Detail::WithUnavailable, &[&replicas]))
         };
         let running = state.running();
-        (running > self.bound_before).then(|| (state, change.with_detail(Detail::Partly, &[&running, &replicas])))
+        (running > self.bound_before)
+            .then(|| (state, change.with_detail(Detail::Partly, &[&running, &replicas])))
     }
 
     /// Applies the Deployment controller's two rules until nothing changes: there are at most `surge` extra pods, and an old pod is deleted only if enough old pods and ready new pods remain. Unready old pods are deleted first, then the newest.
@@ -115,11 +146,17 @@ impl<'a> Rollout<'a> {
         }
         loop {
             let before = (state.new.len(), state.old.len());
-            let desired = self.replicas.min((self.replicas + surge).saturating_sub(state.old.len()));
+            let desired =
+                self.replicas.min((self.replicas + surge).saturating_sub(state.old.len()));
             while state.new.len() < desired && state.start(self.pod) {}
             while state.old.len() + state.new.len() > self.replicas.saturating_sub(unavailable) {
-                let rank = |(pod, id): &(&Pod, Option<PodId>)| (id.is_none(), pod.phase != Phase::Ready, pod.created);
-                let Some(index) = (0..state.old.len()).max_by_key(|index| rank(&state.old[*index])) else { break };
+                let rank = |(pod, id): &(&Pod, Option<PodId>)| {
+                    (id.is_none(), pod.phase != Phase::Ready, pod.created)
+                };
+                let Some(index) = (0..state.old.len()).max_by_key(|index| rank(&state.old[*index]))
+                else {
+                    break;
+                };
                 state.stop(index);
             }
             if before == (state.new.len(), state.old.len()) {
@@ -132,7 +169,8 @@ impl<'a> Rollout<'a> {
     fn by_ordinal(&self) -> Option<State<'_>> {
         let mut state = self.replace_pending_only()?;
         state.old.retain(|(_, id)| id.is_some());
-        while let Some(index) = (0..state.old.len()).max_by_key(|index| state.old[*index].0.ordinal) {
+        while let Some(index) = (0..state.old.len()).max_by_key(|index| state.old[*index].0.ordinal)
+        {
             let pod = state.stop(index);
             state.start(pod).then_some(())?;
         }
@@ -152,8 +190,9 @@ impl<'a> Rollout<'a> {
         while !state.old.is_empty() {
             state.stop(0);
         }
-        let mut pods =
-            [self.pod].into_iter().chain(self.siblings.iter().copied().filter(|sibling| sibling.bound_id.is_some()));
+        let mut pods = [self.pod]
+            .into_iter()
+            .chain(self.siblings.iter().copied().filter(|sibling| sibling.bound_id.is_some()));
         pods.all(|pod| state.start(pod)).then_some(state)
     }
 
@@ -178,16 +217,21 @@ impl<'a> State<'a> {
         pod.labels.entry(REVISION_LABEL.to_owned()).and_modify(|revision| revision.push('+'));
         let is_raised = pod.priority > priority;
         let is_refused = quota::refusing_quota(&self.quotas, &original.quota_charge).is_some();
-        let Some(template) = self.scheduler.template(pod).ok().filter(|_| !is_refused) else { return false };
+        let Some(template) = self.scheduler.template(pod).ok().filter(|_| !is_refused) else {
+            return false;
+        };
         let free = self.scheduler.schedule(template).node;
-        let Some(node) = free.or_else(|| is_raised.then(|| self.preempt(template))?) else { return false };
+        let Some(node) = free.or_else(|| is_raised.then(|| self.preempt(template))?) else {
+            return false;
+        };
         quota::charge(&mut self.quotas, &original.quota_charge, 1);
         self.new.push(node);
         self.scheduler.bind(template, node, self.rollout.snapshot.now).is_ok()
     }
 
     fn preempt(&mut self, template: TemplateId) -> Option<NodeId> {
-        let budgets: Vec<_> = self.rollout.snapshot.budgets.iter().map(Budget::for_scheduler).collect();
+        let budgets: Vec<_> =
+            self.rollout.snapshot.budgets.iter().map(Budget::for_scheduler).collect();
         let preemption = self.scheduler.preempt(template, &budgets)?;
         for victim in preemption.victims {
             self.scheduler.unbind(victim);

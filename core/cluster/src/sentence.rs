@@ -48,7 +48,11 @@ pub fn span(seconds: u64) -> String {
         3_600..172_800 => (seconds / 3_600, "h", seconds / 60 % 60, "min"),
         _ => (seconds / 86_400, "d", seconds / 3_600 % 24, "h"),
     };
-    if minor == 0 { format!("{major} {major_unit}") } else { format!("{major} {major_unit} {minor} {minor_unit}") }
+    if minor == 0 {
+        format!("{major} {major_unit}")
+    } else {
+        format!("{major} {major_unit} {minor} {minor_unit}")
+    }
 }
 
 macro_rules! phrases {

@@ -96,9 +96,11 @@ pub enum Names {
 pub fn shared(files: &[File], names: Names) -> Result<String, Refusal> {
     with_items(files, &mut |items| {
         let aliases = (names == Names::Anonymous).then(|| Aliases::from_items(items));
-        let mut writer = Writer { out: r#"{"apiVersion":"v1","kind":"List","items":["#.to_owned(), aliases };
+        let mut writer =
+            Writer { out: r#"{"apiVersion":"v1","kind":"List","items":["#.to_owned(), aliases };
         // Nodes come first, because `is_dump` recognises a dump by them.
-        let (nodes, others): (Vec<_>, Vec<_>) = items.iter().partition(|item| item.object.kind == "Node");
+        let (nodes, others): (Vec<_>, Vec<_>) =
+            items.iter().partition(|item| item.object.kind == "Node");
         for Item { object, .. } in nodes.into_iter().chain(others) {
             writer.separate();
             // The items of a NodeList or a PodList have no `kind` field.
@@ -111,8 +113,10 @@ pub fn shared(files: &[File], names: Names) -> Result<String, Refusal> {
 
 /// Encodes the output of [`shared`] as a URL fragment. Returns `None` if it is too large for a link.
 pub fn to_link(list: &str) -> Option<String> {
-    let packed = (list.len() <= UNPACKED_LIMIT).then(|| compress_to_vec_zlib(list.as_bytes(), 6))?;
-    Some(format!("{LINK_PREFIX}{}", URL_SAFE_NO_PAD.encode(packed))).filter(|link| link.len() <= LINK_LIMIT)
+    let packed =
+        (list.len() <= UNPACKED_LIMIT).then(|| compress_to_vec_zlib(list.as_bytes(), 6))?;
+    Some(format!("{LINK_PREFIX}{}", URL_SAFE_NO_PAD.encode(packed)))
+        .filter(|link| link.len() <= LINK_LIMIT)
 }
 
 /// Decodes the cluster file from a link or from its fragment.
@@ -127,8 +131,12 @@ pub fn from_link(link: &str) -> Result<File, Refusal> {
         .filter(|fragment| fragment.len() <= LINK_LIMIT)
         .and_then(|fragment| fragment.strip_prefix(LINK_PREFIX));
     let packed = payload.and_then(|payload| URL_SAFE_NO_PAD.decode(payload).ok());
-    let bytes = packed.and_then(|packed| decompress_to_vec_zlib_with_limit(&packed, UNPACKED_LIMIT).ok());
-    Ok(File { name: "cluster.json".to_owned(), bytes: bytes.ok_or_else(|| Phrase::BrokenLink.with(&[]))? })
+    let bytes =
+        packed.and_then(|packed| decompress_to_vec_zlib_with_limit(&packed, UNPACKED_LIMIT).ok());
+    Ok(File {
+        name: "cluster.json".to_owned(),
+        bytes: bytes.ok_or_else(|| Phrase::BrokenLink.with(&[]))?,
+    })
 }
 
 struct Aliases {
@@ -152,19 +160,26 @@ impl Aliases {
             by_name: preserved.map(|word| (word.to_owned(), word.to_owned())).gather(),
             counts: BTreeMap::new(),
         };
-        let label = |item: &Item, key: &str| text(at(item.object.node, &["metadata", "labels", key])?).ok();
+        let label =
+            |item: &Item, key: &str| text(at(item.object.node, &["metadata", "labels", key])?).ok();
         for item in items {
             // A Deployment is found by the name of its ReplicaSet.
-            if let (Ok(Some(owner)), Some(hash)) = (item.object.owner(), label(item, "pod-template-hash"))
+            if let (Ok(Some(owner)), Some(hash)) =
+                (item.object.owner(), label(item, "pod-template-hash"))
                 && let Some(stem) = owner.name.strip_suffix(&format!("-{hash}"))
             {
-                let alias = format!("{}-{}", aliases.alias(stem, "deployment"), aliases.alias(&hash, "hash"));
+                let alias = format!(
+                    "{}-{}",
+                    aliases.alias(stem, "deployment"),
+                    aliases.alias(&hash, "hash")
+                );
                 aliases.by_name.entry(owner.name).or_insert(alias);
             }
         }
         aliases.keep_derived_names(items);
         for item in items {
-            let labels = ZONES.map(|key| (key, "zone")).into_iter().chain(POOLS.map(|key| (key, "pool")));
+            let labels =
+                ZONES.map(|key| (key, "zone")).into_iter().chain(POOLS.map(|key| (key, "pool")));
             for (value, stem) in labels.filter_map(|(key, stem)| Some((label(item, key)?, stem))) {
                 aliases.alias(&value, stem);
             }
@@ -178,28 +193,46 @@ impl Aliases {
 
     /// Creates aliases that preserve how controllers derive names: pods are named by their ordinals, and claims after their pods.
     fn keep_derived_names(&mut self, items: &[Item]) {
-        let objects_of_kind =
-            |kind: &'static str| items.iter().filter(move |item| item.object.kind == kind).map(|item| &item.object);
+        let objects_of_kind = |kind: &'static str| {
+            items.iter().filter(move |item| item.object.kind == kind).map(|item| &item.object)
+        };
         let mut stems: Vec<(String, String)> = Vec::new();
         for set in objects_of_kind("StatefulSet") {
             let name = set.name().unwrap_or_default();
             let templates = list_at(set.node, &["spec", "volumeClaimTemplates"]);
-            for claim in templates.iter().filter_map(|template| text_at(template, &["metadata", "name"])) {
-                let alias = format!("{}-{}", self.alias(claim, "claim"), self.alias(&name, "statefulset"));
+            for claim in
+                templates.iter().filter_map(|template| text_at(template, &["metadata", "name"]))
+            {
+                let alias =
+                    format!("{}-{}", self.alias(claim, "claim"), self.alias(&name, "statefulset"));
                 stems.push((format!("{claim}-{name}"), alias));
             }
         }
         for object in objects_of_kind("PersistentVolumeClaim").chain(objects_of_kind("Pod")) {
             let name = object.name().unwrap_or_default();
-            let set = object.owner().ok().flatten().filter(|owner| owner.kind == "StatefulSet" && object.kind == "Pod");
-            if let Some((stem, ordinal)) = name.rsplit_once('-').filter(|(_, suffix)| suffix.parse::<u32>().is_ok()) {
-                let claim = || stems.iter().find(|(original, _)| original == stem).map(|(_, alias)| alias.clone());
-                if let Some(alias) = set.map(|set| self.alias(&set.name, "statefulset")).or_else(claim) {
+            let set = object
+                .owner()
+                .ok()
+                .flatten()
+                .filter(|owner| owner.kind == "StatefulSet" && object.kind == "Pod");
+            if let Some((stem, ordinal)) =
+                name.rsplit_once('-').filter(|(_, suffix)| suffix.parse::<u32>().is_ok())
+            {
+                let claim = || {
+                    stems
+                        .iter()
+                        .find(|(original, _)| original == stem)
+                        .map(|(_, alias)| alias.clone())
+                };
+                if let Some(alias) =
+                    set.map(|set| self.alias(&set.name, "statefulset")).or_else(claim)
+                {
                     self.by_name.entry(name.clone()).or_insert(format!("{alias}-{ordinal}"));
                 }
             }
-            let ephemeral =
-                list_at(object.node, &["spec", "volumes"]).iter().filter(|volume| volume.get("ephemeral").is_some());
+            let ephemeral = list_at(object.node, &["spec", "volumes"])
+                .iter()
+                .filter(|volume| volume.get("ephemeral").is_some());
             for volume in ephemeral.filter_map(|volume| text_at(volume, &["name"])) {
                 let alias = format!("{}-{}", self.alias(&name, "pod"), self.alias(volume, "name"));
                 self.by_name.entry(format!("{name}-{volume}")).or_insert(alias);
@@ -210,7 +243,11 @@ impl Aliases {
     fn alias(&mut self, word: &str, stem: &str) -> String {
         // The label of a volume may list several zones.
         if word.contains("__") {
-            return word.split("__").map(|part| self.alias(part, stem)).collect::<Vec<_>>().join("__");
+            return word
+                .split("__")
+                .map(|part| self.alias(part, stem))
+                .collect::<Vec<_>>()
+                .join("__");
         }
         if word.len() <= DIGITS_MAX && word.bytes().all(|byte| byte.is_ascii_digit()) {
             return word.to_owned();
@@ -246,7 +283,9 @@ impl Writer {
             }
             (Value::Null, _) => self.out += "null",
             (Value::Text(text), Shape::Plain) => self.string(text),
-            (Value::Real(value), Shape::Plain) => self.out += &serde_json::Value::from(*value).to_string(),
+            (Value::Real(value), Shape::Plain) => {
+                self.out += &serde_json::Value::from(*value).to_string()
+            }
             (_, Shape::Plain) => self.out += &text(node).unwrap_or_default(),
             // The scheduler adds a missing tag to a pod's image before it looks for it on nodes.
             (Value::Text(image), Shape::Image) if self.aliases.is_some() => {
@@ -264,7 +303,9 @@ impl Writer {
     fn fields(&mut self, map: &Node, shape: Shape, except: &[&str]) {
         let pairs = entries(map).unwrap_or_default();
         for pair in pairs.iter().filter(|pair| !except.contains(&&*pair.key)) {
-            let inner = shape.field(&pair.key).filter(|inner| !matches!(inner, Shape::Text) || self.aliases.is_none());
+            let inner = shape
+                .field(&pair.key)
+                .filter(|inner| !matches!(inner, Shape::Text) || self.aliases.is_none());
             let Some(inner) = inner else { continue };
             let key = match (shape, pair.key.split_once('.')) {
                 (Shape::Labels, _) => self.alias(&pair.key, "label"),

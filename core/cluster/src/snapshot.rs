@@ -75,7 +75,10 @@ impl Snapshot {
 
     /// Returns the name of each pod that waits for a node, with its template ID in [`Self::scheduler`].
     pub fn pending(&self) -> impl Iterator<Item = (&str, TemplateId)> {
-        self.pods.iter().filter(|pod| pod.is_unscheduled()).map(|pod| (pod.name.as_str(), pod.template))
+        self.pods
+            .iter()
+            .filter(|pod| pod.is_unscheduled())
+            .map(|pod| (pod.name.as_str(), pod.template))
     }
 
     /// Returns notes on data that is missing from the input files or is ignored.
@@ -107,7 +110,8 @@ impl Snapshot {
     /// Returns the existing pods of `pod`'s workload that are not being deleted.
     pub(super) fn replicas(&self, pod: &Pod) -> impl Iterator<Item = &Pod> + use<'_> {
         let workload = pod.workload;
-        let siblings = self.pods.iter().filter(move |other| workload.is_some() && other.workload == workload);
+        let siblings =
+            self.pods.iter().filter(move |other| workload.is_some() && other.workload == workload);
         siblings.filter(|other| other.phase != Phase::Terminating && !self.is_uncreated(other))
     }
 
@@ -117,8 +121,9 @@ impl Snapshot {
         let mut view = Cow::Borrowed(self);
         let mut bound = self.bound().count();
         for (index, other) in self.pods.iter().enumerate().skip(bound) {
-            if let Some(node) =
-                other.nominated_node.filter(|_| other.name != pod.name && priority(other) >= priority(pod))
+            if let Some(node) = other
+                .nominated_node
+                .filter(|_| other.name != pod.name && priority(other) >= priority(pod))
                 && let Ok(id) = view.to_mut().scheduler.bind(other.template, node, self.now)
             {
                 let pods = &mut view.to_mut().pods;
@@ -138,9 +143,11 @@ impl Snapshot {
             Err(error) if error.phrase == Phrase::Ambiguous => return Err(error),
             Err(error) => error,
         };
-        let workload =
-            self.find_workload(name).map_err(|error| if error.phrase == Phrase::Ambiguous { error } else { no_pod })?;
-        let pending = self.pods.iter().find(|pod| pod.workload == Some(workload) && pod.is_unscheduled());
+        let workload = self
+            .find_workload(name)
+            .map_err(|error| if error.phrase == Phrase::Ambiguous { error } else { no_pod })?;
+        let pending =
+            self.pods.iter().find(|pod| pod.workload == Some(workload) && pod.is_unscheduled());
         Ok(pending.unwrap_or(&self.workloads[workload].next_pod))
     }
 
@@ -162,14 +169,19 @@ impl Snapshot {
         };
         let targets = || targets.split(',').map(str::trim);
         let nodes = || self.cluster().nodes();
-        if let Some(unknown) = targets().find(|target| !nodes().any(|(_, node)| matches_target(target, node))) {
+        if let Some(unknown) =
+            targets().find(|target| !nodes().any(|(_, node)| matches_target(target, node)))
+        {
             return Err(not_found(
                 &nodes().map(|(_, node)| node.name.as_str()).collect::<Vec<_>>(),
                 unknown,
                 Phrase::NoNode,
             ));
         }
-        Ok(nodes().filter(|(_, node)| targets().any(|target| matches_target(target, node))).map(|(id, _)| id).collect())
+        Ok(nodes()
+            .filter(|(_, node)| targets().any(|target| matches_target(target, node)))
+            .map(|(id, _)| id)
+            .collect())
     }
 }
 
@@ -181,15 +193,16 @@ fn find(names: &[&str], query: &str, not_found_phrase: Phrase) -> Result<usize, 
     let is_match = |name: &str| {
         let mut name_parts = name.rsplit('/');
         let mut query_parts = query.rsplit('/');
-        name_parts.next() == query_parts.next() && query_parts.all(|part| name_parts.any(|name_part| name_part == part))
+        name_parts.next() == query_parts.next()
+            && query_parts.all(|part| name_parts.any(|name_part| name_part == part))
     };
     match &(0..names.len()).filter(|index| is_match(names[*index])).collect::<Vec<_>>()[..] {
         [] => Err(not_found(names, query, not_found_phrase)),
         [index] => Ok(*index),
-        indices => {
-            Err(Phrase::Ambiguous
-                .with(&[&query, &listed(&indices.iter().map(|index| names[*index]).collect::<Vec<_>>())]))
-        }
+        indices => Err(Phrase::Ambiguous.with(&[
+            &query,
+            &listed(&indices.iter().map(|index| names[*index]).collect::<Vec<_>>()),
+        ])),
     }
 }
 

@@ -99,8 +99,9 @@ impl Snapshot {
             Change::Upgrade(nodes) => {
                 let nodes = self.find_nodes(nodes)?;
                 let done = nodes.iter().take_while(|node| run.upgrade(**node)).count();
-                progress =
-                    nodes.get(done).map(|id| Phrase::UpgradeStops.with(&[&self.node(*id).name, &done, &nodes.len()]));
+                progress = nodes.get(done).map(|id| {
+                    Phrase::UpgradeStops.with(&[&self.node(*id).name, &done, &nodes.len()])
+                });
             }
             Change::Scale(name, replicas) => {
                 let index = self.find_workload(name)?;
@@ -124,7 +125,12 @@ impl Snapshot {
 
 fn summary(result: &WhatIf, caveats: &Caveats) -> Vec<Sentence> {
     let failed = |kind| {
-        result.setbacks.iter().filter(|setback| setback.kind == kind).map(|setback| setback.pods.len()).sum::<usize>()
+        result
+            .setbacks
+            .iter()
+            .filter(|setback| setback.kind == kind)
+            .map(|setback| setback.pods.len())
+            .sum::<usize>()
     };
     let moved = result.moves.iter().filter(|pod_move| pod_move.from.is_some()).count();
     let counts = [
@@ -134,8 +140,11 @@ fn summary(result: &WhatIf, caveats: &Caveats) -> Vec<Sentence> {
         (Phrase::PodsPending, failed(SetbackKind::Pending)),
         (Phrase::PodsLost, failed(SetbackKind::Lost)),
     ];
-    let mut sentences: Vec<Sentence> =
-        counts.iter().filter(|(_, count)| *count > 0).map(|(phrase, count)| phrase.with(&[count])).collect();
+    let mut sentences: Vec<Sentence> = counts
+        .iter()
+        .filter(|(_, count)| *count > 0)
+        .map(|(phrase, count)| phrase.with(&[count]))
+        .collect();
     if sentences.is_empty() {
         sentences.push(Phrase::NothingMoves.with(&[]));
     }

@@ -53,7 +53,8 @@ impl schemars::JsonSchema for MessageName {
     }
 
     fn json_schema(_: &mut schemars::SchemaGenerator) -> schemars::Schema {
-        let mut names: Vec<_> = super::MESSAGES.iter().flat_map(|kinds| kinds.iter().map(|kind| kind.0)).collect();
+        let mut names: Vec<_> =
+            super::MESSAGES.iter().flat_map(|kinds| kinds.iter().map(|kind| kind.0)).collect();
         names.sort_unstable();
         names.dedup();
         schemars::json_schema!({

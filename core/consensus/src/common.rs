@@ -6,20 +6,36 @@ use switchyard_base::clock::Duration;
 use switchyard_base::policy::{KeyedValues, Param, ParamKind};
 
 pub(super) const NODES: Param = nodes("How many control nodes; a majority of them has to work.", 3);
-pub(super) const TIMEOUT_MIN: Param =
-    duration_param("election_timeout_min", "The shortest wait for a leader; short ones depose healthy leaders.", 150);
-pub(super) const TIMEOUT_MAX: Param =
-    duration_param("election_timeout_max", "The longest wait; a wide range makes split votes rare.", 300);
-pub(super) const HEARTBEAT: Param =
-    duration_param("heartbeat", "How often a leader sends heartbeats; well below the election timeout.", 50);
-pub(super) const SNAPSHOT_ENTRIES: Param =
-    count_param("snapshot_entries", "Take a snapshot after so many entries; 0 for never.", 0, 1_000);
+pub(super) const TIMEOUT_MIN: Param = duration_param(
+    "election_timeout_min",
+    "The shortest wait for a leader; short ones depose healthy leaders.",
+    150,
+);
+pub(super) const TIMEOUT_MAX: Param = duration_param(
+    "election_timeout_max",
+    "The longest wait; a wide range makes split votes rare.",
+    300,
+);
+pub(super) const HEARTBEAT: Param = duration_param(
+    "heartbeat",
+    "How often a leader sends heartbeats; well below the election timeout.",
+    50,
+);
+pub(super) const SNAPSHOT_ENTRIES: Param = count_param(
+    "snapshot_entries",
+    "Take a snapshot after so many entries; 0 for never.",
+    0,
+    1_000,
+);
 
 pub(super) const fn reads(default: Reads) -> Param {
     Param {
         key: "reads",
         help: "How reads are answered: through the log, or at once and perhaps stale.",
-        kind: ParamKind::Choice { options: &["log", "local"], default: matches!(default, Reads::Local) as usize },
+        kind: ParamKind::Choice {
+            options: &["log", "local"],
+            default: matches!(default, Reads::Local) as usize,
+        },
     }
 }
 
@@ -66,12 +82,17 @@ impl Common {
     pub(super) fn check(&self) -> Result<(), (&'static str, String)> {
         let [min, max] = self.timeout;
         if max < min {
-            return Err(("election_timeout_max", format!("{max} is below election_timeout_min, {min}")));
+            return Err((
+                "election_timeout_max",
+                format!("{max} is below election_timeout_min, {min}"),
+            ));
         }
         if self.heartbeat >= min {
             return Err((
                 "heartbeat",
-                format!("expected less than election_timeout_min, {min}: or every leader is deposed"),
+                format!(
+                    "expected less than election_timeout_min, {min}: or every leader is deposed"
+                ),
             ));
         }
         Ok(())

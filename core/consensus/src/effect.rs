@@ -143,7 +143,11 @@ impl<P: Protocol> Outbox<P> {
     }
 
     /// Removes and returns the messages that need not wait for pending writes. See [`Protocol::release_early`].
-    pub fn take_early_messages(&mut self, durable: &P::Storage, applied: Index) -> Vec<(ReplicaId, P::Message)> {
+    pub fn take_early_messages(
+        &mut self,
+        durable: &P::Storage,
+        applied: Index,
+    ) -> Vec<(ReplicaId, P::Message)> {
         let is_early = |effect: &mut Effect<P>| match effect {
             Effect::Send { message, .. } => P::release_early(message, durable, applied),
             _ => false,

@@ -79,7 +79,10 @@ pub struct Batch<C>(Arc<[Entry<C>]>);
 impl<C> FromIterator<(Stamp, C)> for Batch<C> {
     /// Collects the commands, with a single allocation if the iterator's length is known.
     fn from_iter<I: IntoIterator<Item = (Stamp, C)>>(commands: I) -> Self {
-        let entry = |(stamp, command)| Entry { term: Term(0), payload: Payload::Command { stamp, command } };
+        let entry = |(stamp, command)| Entry {
+            term: Term(0),
+            payload: Payload::Command { stamp, command },
+        };
         Self(commands.into_iter().map(entry).collect())
     }
 }

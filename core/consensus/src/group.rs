@@ -58,7 +58,10 @@ impl Acks {
     pub fn views(&self, peers: ReplicaSet, last: Index) -> Vec<PeerView> {
         let next_index = last.next();
         let flow = super::Flow::Replicate;
-        peers.iter().map(|id| PeerView { id, next_index, match_index: self.get(id), flow, active: true }).collect()
+        peers
+            .iter()
+            .map(|id| PeerView { id, next_index, match_index: self.get(id), flow, active: true })
+            .collect()
     }
 }
 

@@ -20,7 +20,9 @@ pub trait IntoAny: Protocol {
             match effect {
                 Effect::Persist(write) => out.persist(Self::any_write(write)),
                 Effect::Send { to, message } => out.send_with(to, || Self::any_message(message)),
-                Effect::SetTimer { timer, min, max } => out.set_timer(Self::any_timer(timer), min, max),
+                Effect::SetTimer { timer, min, max } => {
+                    out.set_timer(Self::any_timer(timer), min, max)
+                }
                 Effect::CancelTimer(timer) => out.cancel_timer(Self::any_timer(timer)),
                 Effect::Apply { first, entries } => out.apply(first, entries),
                 Effect::Lead { term } => out.lead(term),
@@ -85,7 +87,11 @@ impl<P: Member> Hosted<P> {
 
     /// Calls `handler` and forwards its effects to `out`. Never inlined, for the same reason as [`out_of_line`].
     #[inline(never)]
-    pub(super) fn call(&mut self, out: &mut Outbox<P::Any>, handler: impl FnOnce(&mut P, &mut Outbox<P>)) {
+    pub(super) fn call(
+        &mut self,
+        out: &mut Outbox<P::Any>,
+        handler: impl FnOnce(&mut P, &mut Outbox<P>),
+    ) {
         let typed_outbox = self.out.get_or_insert_default();
         typed_outbox.copy_options(out);
         handler(&mut self.replica, typed_outbox);

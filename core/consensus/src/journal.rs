@@ -127,14 +127,25 @@ impl<C: Value, S: Value> Executor<C, S> {
     }
 
     pub fn status(&self, role: Role, term: Term, leader: Option<ReplicaId>) -> Status {
-        Status { role, term, leader, commit: self.commit, base: self.log().base_index(), last: self.last() }
+        Status {
+            role,
+            term,
+            leader,
+            commit: self.commit,
+            base: self.log().base_index(),
+            last: self.last(),
+        }
     }
 
     /// Returns the entries after `index`, with the checkpoint if some of them have been compacted.
     pub fn suffix_after(&self, index: Index) -> Box<Suffix<C, S>> {
         let previous = index.clamp(self.log().base_index(), self.last());
         let checkpoint = self.journal.checkpoint.clone().filter(|_| index < previous);
-        Box::new(Suffix { checkpoint, previous, entries: self.log().entries(previous.next(), usize::MAX) })
+        Box::new(Suffix {
+            checkpoint,
+            previous,
+            entries: self.log().entries(previous.next(), usize::MAX),
+        })
     }
 
     pub fn append(&mut self, entries: Entries<C>) {
@@ -179,7 +190,10 @@ impl<C: Value, S: Value> Executor<C, S> {
 
     /// Replaces the log up to the applied entry at `index` with the snapshot `state`, and returns the edit to persist.
     pub fn compact(&mut self, index: Index, state: S) -> Option<Edit<C, S>> {
-        let term = self.log().term_at(index).filter(|_| index > self.log().base_index() && index <= self.commit)?;
+        let term = self
+            .log()
+            .term_at(index)
+            .filter(|_| index > self.log().base_index() && index <= self.commit)?;
         let edit = Edit::Compact(Checkpoint { index, term, state });
         self.journal.edit(edit.clone());
         Some(edit)

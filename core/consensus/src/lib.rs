@@ -112,8 +112,12 @@ pub use member::{Membership, REPLICAS_MAX, ReplicaSet};
 pub use profile::{BrokenRule, Datum, Numbering, Profile, ROSETTA};
 pub use request::{Change, Proposal, Reads, Refusal, Request, RequestId, Response};
 pub use sessions::{Admission, REPLIES, SESSIONS, SessionId, Sessions};
-pub use shared::{Abilities, Alarm, Milestone, Named, PeerMessage, Purpose, Reason, Settings, Status, Stored};
-pub use table::{CONTROL_NODES, Consensus, ControlPolicy, MISTAKE, Plan, messages, profile, term_noun};
+pub use shared::{
+    Abilities, Alarm, Milestone, Named, PeerMessage, Purpose, Reason, Settings, Status, Stored,
+};
+pub use table::{
+    CONTROL_NODES, Consensus, ControlPolicy, MISTAKE, Plan, messages, profile, term_noun,
+};
 pub use view::{Details, Flow, LOG_SHOWN, PeerView, ReplicaView, Role, Votes};
 
 use serde::{Deserialize, Serialize};
@@ -135,13 +139,17 @@ any::protocols! {
 }
 
 /// A term (or ballot, epoch, view): it has at most one leader. It is counted from 1; 0 is before the first election.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(
+    Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
+)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(transparent)]
 pub struct Term(pub u64);
 
 /// A log index, counted from 1; 0 is before the first entry.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(
+    Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
+)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(transparent)]
 pub struct Index(pub u64);
@@ -245,7 +253,11 @@ pub trait Protocol: Clone + Debug + 'static {
     fn on_timer(&mut self, timer: Self::Timer, out: &mut Outbox<Self>);
 
     /// Handles a request from a local client or the host.
-    fn on_request(&mut self, request: Request<Self::Command, Self::Snapshot>, out: &mut Outbox<Self>);
+    fn on_request(
+        &mut self,
+        request: Request<Self::Command, Self::Snapshot>,
+        out: &mut Outbox<Self>,
+    );
 
     /// Returns the replica's role, term and log indices, in a form that all protocols share.
     fn status(&self) -> Status;
@@ -299,7 +311,11 @@ pub trait Protocol: Clone + Debug + 'static {
     /// A host with a slow disk can use this to let a leader send entries while it writes them. `durable` is what the disk
     /// has now, and `applied` is the last entry that the host has applied. If the result is true, `message` may have been
     /// changed so that it claims nothing that depends on the pending writes. All other effects still have to wait.
-    fn release_early(_message: &mut Self::Message, _durable: &Self::Storage, _applied: Index) -> bool {
+    fn release_early(
+        _message: &mut Self::Message,
+        _durable: &Self::Storage,
+        _applied: Index,
+    ) -> bool {
         false
     }
 
@@ -310,7 +326,11 @@ pub trait Protocol: Clone + Debug + 'static {
     fn stored(storage: &Self::Storage) -> Stored;
 
     /// Builds the storage of a replica whose highest known term is `latest` and whose log holds `entries`. Returns `None` if the protocol cannot start from a preset log.
-    fn with_log(_params: &Self::Params, _latest: Term, _entries: Entries<Self::Command>) -> Option<Self::Storage> {
+    fn with_log(
+        _params: &Self::Params,
+        _latest: Term,
+        _entries: Entries<Self::Command>,
+    ) -> Option<Self::Storage> {
         None
     }
 }

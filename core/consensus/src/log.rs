@@ -54,7 +54,9 @@ impl<C: Clone> Run<C> {
     fn slice(&self, from: usize, count: usize) -> Entries<C> {
         match self {
             Self::Shared(entries) => entries.cut(from, count),
-            Self::Owned(entries) => Entries::copied(&entries[from..entries.len().min(from.saturating_add(count))]),
+            Self::Owned(entries) => {
+                Entries::copied(&entries[from..entries.len().min(from.saturating_add(count))])
+            }
         }
     }
 }
@@ -125,7 +127,9 @@ impl<C> Log<C> {
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn get(&self, index: Index) -> Option<&Entry<C>> {
         match self.runs.last() {
-            Some((first, Run::Owned(entries))) if *first <= index => entries.get((index.0 - first.0) as usize),
+            Some((first, Run::Owned(entries))) if *first <= index => {
+                entries.get((index.0 - first.0) as usize)
+            }
             _ => self.find(index),
         }
     }
@@ -161,7 +165,11 @@ impl<C> Log<C> {
                 end = first.previous();
             }
         }
-        if end < self.base_index || self.base_term <= term { end } else { self.base_index.previous() }
+        if end < self.base_index || self.base_term <= term {
+            end
+        } else {
+            self.base_index.previous()
+        }
     }
 
     /// Removes all entries after `index`. Returns whether a membership entry was removed.
@@ -179,7 +187,8 @@ impl<C> Log<C> {
         }
         self.terms.truncate(self.terms.partition_point(|(first, _)| *first <= index));
         let old_membership_count = self.memberships.len();
-        self.memberships.truncate(self.memberships.partition_point(|(entry_index, _)| *entry_index <= index));
+        self.memberships
+            .truncate(self.memberships.partition_point(|(entry_index, _)| *entry_index <= index));
         self.last_index = index;
         self.memberships.len() < old_membership_count
     }
@@ -201,7 +210,8 @@ impl<C> Log<C> {
         if index == self.last_index {
             self.terms.clear();
         }
-        self.memberships.drain(..self.memberships.partition_point(|(entry_index, _)| *entry_index <= index));
+        self.memberships
+            .drain(..self.memberships.partition_point(|(entry_index, _)| *entry_index <= index));
         self.base_index = index;
         self.base_term = term;
     }
@@ -219,7 +229,10 @@ impl<C> Log<C> {
     fn search(&self, index: Index) -> usize {
         let scan_start = self.runs.len().saturating_sub(LINEAR_SCAN_MAX);
         let offset = self.runs[scan_start..].iter().rposition(|(first, _)| *first <= index);
-        offset.map_or_else(|| self.runs.partition_point(|(first, _)| *first <= index) - 1, |offset| scan_start + offset)
+        offset.map_or_else(
+            || self.runs.partition_point(|(first, _)| *first <= index) - 1,
+            |offset| scan_start + offset,
+        )
     }
 }
 
@@ -250,13 +263,16 @@ impl<C: Clone> Log<C> {
         let slice = &entries[..];
         let commands_term = entries.commands_term();
         // Scanning the entries costs less than calling `track_entry` for each.
-        let are_commands_of_term =
-            |term: &Term| slice.iter().all(|entry| entry.term == *term && entry.command().is_some());
+        let are_commands_of_term = |term: &Term| {
+            slice.iter().all(|entry| entry.term == *term && entry.command().is_some())
+        };
         membership_changed |= match commands_term
             .or_else(|| self.terms.last().map(|(_, term)| *term).filter(are_commands_of_term))
         {
             Some(term) => self.track_commands(term, slice.len()),
-            None => slice.iter().fold(false, |membership_changed, entry| self.track_entry(entry) | membership_changed),
+            None => slice.iter().fold(false, |membership_changed, entry| {
+                self.track_entry(entry) | membership_changed
+            }),
         };
         if slice.len() < commands_term.map_or(OWNED_RUN_MAX, |_| SHARED_RUN_MIN) {
             self.copy_entries(first, slice)
@@ -271,10 +287,15 @@ impl<C: Clone> Log<C> {
     fn copy_entries(&mut self, first: Index, entries: &[Entry<C>]) {
         match self.runs.last_mut() {
             _ if entries.is_empty() => {}
-            Some((_, Run::Owned(run))) if run.len() + entries.len() <= OWNED_RUN_MAX => run.extend_from_slice(entries),
+            Some((_, Run::Owned(run))) if run.len() + entries.len() <= OWNED_RUN_MAX => {
+                run.extend_from_slice(entries)
+            }
             last => {
-                let capacity =
-                    if matches!(last, Some((_, Run::Shared(_)))) { SHORT_RUN_CAPACITY } else { OWNED_RUN_MAX };
+                let capacity = if matches!(last, Some((_, Run::Shared(_)))) {
+                    SHORT_RUN_CAPACITY
+                } else {
+                    OWNED_RUN_MAX
+                };
                 let mut run = Vec::with_capacity(capacity);
                 run.extend_from_slice(entries);
                 self.runs.push((first, Run::Owned(run)));
@@ -312,7 +333,8 @@ impl<C: Clone> Log<C> {
             return run.slice(from, count);
         }
         let count = count.min(self.last_index.next().since(index) as usize);
-        let mut entries = self.runs[run_index..].iter().flat_map(|(_, run)| run.entries()).skip(from);
+        let mut entries =
+            self.runs[run_index..].iter().flat_map(|(_, run)| run.entries()).skip(from);
         // A range has a known length, so each entry is copied once.
         (0..count).map(|_| entries.next().expect("the runs reach the last index").clone()).collect()
     }
@@ -328,7 +350,8 @@ impl<C: Clone> Log<C> {
 impl<C: PartialEq> PartialEq for Log<C> {
     /// Compares the contents, regardless of how they are split into runs.
     fn eq(&self, other: &Self) -> bool {
-        (self.base_index, self.base_term, self.last_index) == (other.base_index, other.base_term, other.last_index)
+        (self.base_index, self.base_term, self.last_index)
+            == (other.base_index, other.base_term, other.last_index)
             && self.iter().eq(other.iter())
     }
 }

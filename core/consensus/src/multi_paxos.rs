@@ -28,8 +28,8 @@ pub use table::{ENTRY, Params};
 use super::group::Group;
 use super::serve::{CommitWaiters, Serve as _};
 use super::{
-    Ballot, Boot, Details, Entry, Index, Invariant, LOG_SHOWN, Outbox, Protocol, ReplicaSet, ReplicaView, Request,
-    Role, Status, Stored, Term, Value,
+    Ballot, Boot, Details, Entry, Index, Invariant, LOG_SHOWN, Outbox, Protocol, ReplicaSet,
+    ReplicaView, Request, Role, Status, Stored, Term, Value,
 };
 use switchyard_base::ids::ReplicaId;
 
@@ -101,7 +101,9 @@ impl<C: Value, S: Value> Protocol for MultiPaxos<C, S> {
             Message::Accept { ballot, first, entries, commit } => {
                 self.on_accept(from, ballot, first, entries, commit, out)
             }
-            Message::Accepted { ballot, first, last } => self.on_accepted(from, ballot, first, last, out),
+            Message::Accepted { ballot, first, last } => {
+                self.on_accepted(from, ballot, first, last, out)
+            }
             Message::Commit { ballot, commit } => self.on_commit(from, ballot, commit, out),
             Message::Learn { first } => self.on_learn(from, first, out),
             Message::Values(values) => self.on_values(from, *values, out),
@@ -128,7 +130,8 @@ impl<C: Value, S: Value> Protocol for MultiPaxos<C, S> {
     }
 
     fn term_at(&self, index: Index) -> Option<Term> {
-        let checkpoint = self.state.checkpoint.as_ref().filter(|checkpoint| checkpoint.index == index);
+        let checkpoint =
+            self.state.checkpoint.as_ref().filter(|checkpoint| checkpoint.index == index);
         self.entry(index).map(|entry| entry.term).or(checkpoint.map(|checkpoint| checkpoint.term))
     }
 
@@ -141,30 +144,38 @@ impl<C: Value, S: Value> Protocol for MultiPaxos<C, S> {
     }
 
     fn broken(&self) -> Option<Invariant> {
-        let exceeds_promise =
-            |index| self.state.get(index).is_some_and(|instance| instance.ballot > self.state.promised);
-        (exceeds_promise(self.commit.next()) || exceeds_promise(self.state.last())).then_some(Invariant::PeriodOrder)
+        let exceeds_promise = |index| {
+            self.state.get(index).is_some_and(|instance| instance.ballot > self.state.promised)
+        };
+        (exceeds_promise(self.commit.next()) || exceeds_promise(self.state.last()))
+            .then_some(Invariant::PeriodOrder)
     }
 
     fn view(&self) -> ReplicaView {
         let mut view = ReplicaView::from_replica(self, self.group, self.promises);
         // An entry keeps the term of its first proposal, but the view shows the ballot in which it was last accepted.
         for (term, index) in view.log_terms.iter_mut().rev().zip((1..=view.last_index.0).rev()) {
-            *term = self.state.get(Index(index)).map_or(*term, |instance| instance.ballot.0.max(*term));
+            *term =
+                self.state.get(Index(index)).map_or(*term, |instance| instance.ballot.0.max(*term));
         }
         view
     }
 
     fn details(&self) -> Option<Details> {
-        let shown_after = Index(self.state.last().0.saturating_sub(LOG_SHOWN as u64)).max(self.commit);
-        let chosen = self.state.instances_from(shown_after.next()).filter(|(_, instance)| instance.chosen);
+        let shown_after =
+            Index(self.state.last().0.saturating_sub(LOG_SHOWN as u64)).max(self.commit);
+        let chosen =
+            self.state.instances_from(shown_after.next()).filter(|(_, instance)| instance.chosen);
         Some(Details {
             part: match self.role {
                 Role::Leader => "proposer",
                 Role::Follower => "acceptor",
                 _ => "preparing",
             },
-            durable: vec![("promised", self.state.promised.into()), ("lastAccepted", self.state.last().into())],
+            durable: vec![
+                ("promised", self.state.promised.into()),
+                ("lastAccepted", self.state.last().into()),
+            ],
             volatile: vec![("chosenUpTo", self.commit.into())],
             chosen: chosen.map(|(index, _)| index).collect(),
         })

@@ -25,8 +25,8 @@ use super::group::Group;
 use super::journal::Executor;
 use super::serve::{CommitWaiters, Serve as _};
 use super::{
-    Ballot, Boot, Details, Edit, Entries, Entry, Index, Invariant, Journal, Outbox, Protocol, ReplicaSet, ReplicaView,
-    Request, Role, Status, Stored, Term, Value,
+    Ballot, Boot, Details, Edit, Entries, Entry, Index, Invariant, Journal, Outbox, Protocol,
+    ReplicaSet, ReplicaView, Request, Role, Status, Stored, Term, Value,
 };
 use backoff::Backoff;
 use decree::Decree;
@@ -130,7 +130,9 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
         match message {
             Message::Synod(decree, message) => self.on_synod(from, decree, message, out),
             Message::Alive { lock, last } => self.on_alive(from, lock, last, out),
-            Message::Learn { last } => out.send(from, Message::Values(self.chosen.suffix_after(last))),
+            Message::Learn { last } => {
+                out.send(from, Message::Values(self.chosen.suffix_after(last)))
+            }
             Message::Values(values) => self.on_values(from, values, out),
         }
     }
@@ -138,7 +140,9 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
     fn on_timer(&mut self, timer: Timer, out: &mut Outbox<Self>) {
         match (timer, self.role) {
             (Timer::Failure, Role::Follower | Role::Candidate) => self.campaign(out),
-            (Timer::Retry, Role::Leader) => self.in_decree(self.first_unchosen(), out, Decree::retry),
+            (Timer::Retry, Role::Leader) => {
+                self.in_decree(self.first_unchosen(), out, Decree::retry)
+            }
             (Timer::Heartbeat, Role::Leader | Role::Candidate) => self.on_heartbeat(out),
             _ => {}
         }
@@ -190,8 +194,11 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
     }
 
     fn details(&self) -> Option<Details> {
-        let acceptor =
-            self.decrees.get(&self.first_unchosen()).map(|decree| decree.acceptor.clone()).unwrap_or_default();
+        let acceptor = self
+            .decrees
+            .get(&self.first_unchosen())
+            .map(|decree| decree.acceptor.clone())
+            .unwrap_or_default();
         let accepted = acceptor.accepted.map_or(Ballot::NONE, |(ballot, _)| ballot);
         Some(Details {
             part: match self.role {
@@ -200,7 +207,10 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
                 _ => "proposer",
             },
             durable: vec![("promised", acceptor.promised.into()), ("accepted", accepted.into())],
-            volatile: vec![("decree", self.first_unchosen().into()), ("lock", self.lock_ballot().into())],
+            volatile: vec![
+                ("decree", self.first_unchosen().into()),
+                ("lock", self.lock_ballot().into()),
+            ],
             chosen: Vec::new(),
         })
     }

@@ -28,8 +28,8 @@ use super::group::{Acks, Group};
 use super::journal::Executor;
 use super::serve::{CommitWaiters, Serve as _};
 use super::{
-    Boot, Details, Edit, Entry, Index, Invariant, Journal, Outbox, Protocol, Reads, ReplicaSet, ReplicaView, Request,
-    Role, Status, Stored, Term, Value, Votes,
+    Boot, Details, Edit, Entry, Index, Invariant, Journal, Outbox, Protocol, Reads, ReplicaSet,
+    ReplicaView, Request, Role, Status, Stored, Term, Value, Votes,
 };
 use lease::Lease;
 use resync::Silence;
@@ -129,28 +129,41 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
     fn on_message(&mut self, from: ReplicaId, message: Message<C, S>, out: &mut Outbox<Self>) {
         let current_view = self.durable.view.number;
         match message {
-            Message::Ping { view, ping } if self.is_service() => self.on_ping(from, view, ping, out),
+            Message::Ping { view, ping } if self.is_service() => {
+                self.on_ping(from, view, ping, out)
+            }
             _ if self.is_service() => {}
-            Message::Sync { view: View { number: view, .. }, .. } | Message::Replicate { view, .. }
+            Message::Sync { view: View { number: view, .. }, .. }
+            | Message::Replicate { view, .. }
                 if view < current_view =>
             {
                 out.note(Why::Refused { primary: from, view, current: current_view });
                 out.send(from, Message::Stale { view: current_view });
             }
-            Message::View { view, lease, ping } if view.number >= current_view => self.on_view(view, lease, ping, out),
+            Message::View { view, lease, ping } if view.number >= current_view => {
+                self.on_view(view, lease, ping, out)
+            }
             Message::Sync { view, log, commit } => self.on_sync(view, log, commit, out),
-            Message::Synced { view } if view == current_view && self.is_primary() => self.on_synced(from, out),
-            Message::Replicate { view, first, entries, commit } if view == current_view && self.is_view_acked() => {
+            Message::Synced { view } if view == current_view && self.is_primary() => {
+                self.on_synced(from, out)
+            }
+            Message::Replicate { view, first, entries, commit }
+                if view == current_view && self.is_view_acked() =>
+            {
                 self.on_replicate(from, first, entries, commit, out);
             }
             Message::Replicate { view, .. } if view == current_view => self.ask_for_state(out),
             Message::Replicated { view, index } if view == current_view && self.is_primary() => {
                 self.on_replicated(from, index, out)
             }
-            Message::Stale { view } if view == current_view && self.is_primary() && self.is_view_acked() => {
+            Message::Stale { view }
+                if view == current_view && self.is_primary() && self.is_view_acked() =>
+            {
                 self.send_state(ReplicaSet::EMPTY.with(from), out);
             }
-            Message::Stale { view } if view > current_view => self.on_lapsed(self.lease.granted_ping, out),
+            Message::Stale { view } if view > current_view => {
+                self.on_lapsed(self.lease.granted_ping, out)
+            }
             _ => {}
         }
     }
@@ -161,7 +174,9 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
             (Timer::Hold(ping), false) => self.on_lapsed(ping, out),
             (Timer::Tick, true) => self.on_tick(out),
             (Timer::Lease, true) => self.on_lease_over(out),
-            (Timer::Silent(server), true) => self.service.alive = self.service.alive.without(server),
+            (Timer::Silent(server), true) => {
+                self.service.alive = self.service.alive.without(server)
+            }
             _ => {}
         }
     }
@@ -218,7 +233,8 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
     fn details(&self) -> Option<Details> {
         let View { number, primary, backups } = self.durable.view;
         let primary: ReplicaSet = primary.into_iter().collect();
-        let mut durable = vec![("view", number.into()), ("primary", primary.into()), ("backups", backups.into())];
+        let mut durable =
+            vec![("view", number.into()), ("primary", primary.into()), ("backups", backups.into())];
         let mut volatile = vec![("lease", self.lease().is_some().into())];
         if self.is_service() {
             durable.push(("acked", self.is_view_acked().into()));

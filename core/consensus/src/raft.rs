@@ -40,8 +40,8 @@ pub use storage::{Snapshot, Storage, Write};
 pub use table::ENTRY;
 
 use super::{
-    Boot, Entries, Entry, Index, Membership, Outbox, Payload, Protocol, ReplicaSet, ReplicaView, Request, RequestId,
-    Role, Status, Stored, Term, Value,
+    Boot, Entries, Entry, Index, Membership, Outbox, Payload, Protocol, ReplicaSet, ReplicaView,
+    Request, RequestId, Role, Status, Stored, Term, Value,
 };
 use read::ReadQueue;
 use replication::Peer;
@@ -115,7 +115,8 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
     fn start(boot: Boot<Self>, out: &mut Outbox<Self>) -> Self {
         let Boot { id, params, membership: initial_membership, storage } = boot;
         let (membership_index, membership) = storage.membership(initial_membership);
-        let applied = storage.snapshot.as_ref().map_or(Index::ZERO, |snapshot| snapshot.last_included_index);
+        let applied =
+            storage.snapshot.as_ref().map_or(Index::ZERO, |snapshot| snapshot.last_included_index);
         let mut raft = Self {
             id,
             params,
@@ -150,7 +151,14 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
             return self.on_stale_message(from, message, out);
         }
         match message {
-            Message::AppendEntries { prev_log_index, prev_log_term, entries, leader_commit, round, .. } => {
+            Message::AppendEntries {
+                prev_log_index,
+                prev_log_term,
+                entries,
+                leader_commit,
+                round,
+                ..
+            } => {
                 let previous = LastEntry { term: prev_log_term, index: prev_log_index };
                 self.on_append_entries(from, previous, entries, leader_commit, round, out);
             }
@@ -169,9 +177,22 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
                 self.on_request_vote_reply(from, granted, pre_vote, out);
             }
             Message::InstallSnapshot { .. } => self.on_install_snapshot(from, message, out),
-            Message::InstallSnapshotReply { last_included_index, received, installed, round, .. } => {
+            Message::InstallSnapshotReply {
+                last_included_index,
+                received,
+                installed,
+                round,
+                ..
+            } => {
                 self.on_peer_heard(from, round, out);
-                self.on_install_snapshot_reply(from, last_included_index, received, installed, round, out);
+                self.on_install_snapshot_reply(
+                    from,
+                    last_included_index,
+                    received,
+                    installed,
+                    round,
+                    out,
+                );
             }
             Message::TimeoutNow { term } => self.on_timeout_now(from, term, out),
             Message::ReadIndex { id, reads, .. } => self.on_read_index(from, id, reads, out),
@@ -188,7 +209,11 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
             Timer::CheckQuorum if is_leader => self.on_check_quorum(out),
             Timer::Lease(round) if is_leader => self.on_lease_lapsed(round, out),
             Timer::Transfer if is_leader => self.on_transfer_timeout(out),
-            _ => out.note(Why::Ignored { from: None, term: self.storage.current_term, timer: Some(timer) }),
+            _ => out.note(Why::Ignored {
+                from: None,
+                term: self.storage.current_term,
+                timer: Some(timer),
+            }),
         }
     }
 
@@ -201,7 +226,9 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
             Request::ReadAs(id, reads) => self.on_read(id, reads, out),
             Request::Change(id, change) => self.on_change(id, change, out),
             Request::Transfer { id, to } => self.on_transfer(id, to, out),
-            Request::Snapshot { index, state, bytes } => self.on_snapshot_taken(index, state, bytes, out),
+            Request::Snapshot { index, state, bytes } => {
+                self.on_snapshot_taken(index, state, bytes, out)
+            }
             Request::Campaign if self.role != Role::Leader => self.on_election_timeout(out),
             Request::Campaign => {}
         }
@@ -234,18 +261,23 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
     fn release_early(message: &mut Message<C, S>, durable: &Storage<C, S>, applied: Index) -> bool {
         let is_term_durable = message.term() == durable.current_term;
         match message {
-            Message::AppendEntries { prev_log_index, entries, leader_commit, .. } if is_term_durable => {
+            Message::AppendEntries { prev_log_index, entries, leader_commit, .. }
+                if is_term_durable =>
+            {
                 // A membership change relies on the commit of the previous one, which may have counted a pending write.
                 let last_durable = durable.log.last_index();
                 let mut pending = entries.iter().skip(last_durable.since(*prev_log_index) as usize);
-                if *leader_commit > last_durable && pending.any(|entry| matches!(entry.payload, Payload::Membership(_)))
+                if *leader_commit > last_durable
+                    && pending.any(|entry| matches!(entry.payload, Payload::Membership(_)))
                 {
                     return false;
                 }
                 *leader_commit = applied.min(*leader_commit);
                 true
             }
-            Message::InstallSnapshot { last_included_index, .. } => is_term_durable && *last_included_index <= applied,
+            Message::InstallSnapshot { last_included_index, .. } => {
+                is_term_durable && *last_included_index <= applied
+            }
             _ => false,
         }
     }
@@ -255,7 +287,11 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
     }
 
     fn stored(storage: &Storage<C, S>) -> Stored {
-        Stored { term: storage.current_term, base: storage.log.base_index(), last: storage.log.last_index() }
+        Stored {
+            term: storage.current_term,
+            base: storage.log.base_index(),
+            last: storage.log.last_index(),
+        }
     }
 
     fn with_log(_: &Params, latest: Term, entries: Entries<C>) -> Option<Storage<C, S>> {
@@ -302,7 +338,12 @@ impl<C: Value, S: Value> Raft<C, S> {
     }
 
     /// Persists the current term and vote.
-    fn persist_vote(&mut self, current_term: Term, voted_for: Option<ReplicaId>, out: &mut RaftOutbox<C, S>) {
+    fn persist_vote(
+        &mut self,
+        current_term: Term,
+        voted_for: Option<ReplicaId>,
+        out: &mut RaftOutbox<C, S>,
+    ) {
         self.storage.current_term = current_term;
         self.storage.voted_for = voted_for;
         let voted_for = voted_for.filter(|_| self.params.rules.vote_persisted);
@@ -311,7 +352,12 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     /// Persists `entries` after `previous`, and refreshes the membership if that changes it.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    fn persist_entries(&mut self, previous: Index, entries: Entries<C>, out: &mut RaftOutbox<C, S>) {
+    fn persist_entries(
+        &mut self,
+        previous: Index,
+        entries: Entries<C>,
+        out: &mut RaftOutbox<C, S>,
+    ) {
         out.persist_with(|| Write::Append { previous, entries: entries.clone() });
         if self.storage.log.append(previous, entries) {
             self.refresh_membership(out);
@@ -331,21 +377,40 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     /// Handles a message whose term differs from the current one. Steps down for a later term, and returns `false` for an earlier one. Vote requests and granted pre-votes always pass, because their handlers check the term.
     #[cold]
-    fn check_term(&mut self, from: ReplicaId, message: &Message<C, S>, out: &mut RaftOutbox<C, S>) -> bool {
+    fn check_term(
+        &mut self,
+        from: ReplicaId,
+        message: &Message<C, S>,
+        out: &mut RaftOutbox<C, S>,
+    ) -> bool {
         let term = message.term();
         match message {
-            Message::RequestVote { .. } | Message::RequestVoteReply { granted: true, pre_vote: true, .. } => true,
+            Message::RequestVote { .. }
+            | Message::RequestVoteReply { granted: true, pre_vote: true, .. } => true,
             _ if term < self.storage.current_term => false,
             _ => {
-                let is_from_leader = matches!(message, Message::AppendEntries { .. } | Message::InstallSnapshot { .. });
-                self.become_follower(term, is_from_leader.then_some(from), FollowReason::HigherTerm, out);
+                let is_from_leader = matches!(
+                    message,
+                    Message::AppendEntries { .. } | Message::InstallSnapshot { .. }
+                );
+                self.become_follower(
+                    term,
+                    is_from_leader.then_some(from),
+                    FollowReason::HigherTerm,
+                    out,
+                );
                 true
             }
         }
     }
 
     /// Handles a message from an earlier term. Replies with the current term to a stale leader or a forwarded read, and drops other messages.
-    fn on_stale_message(&mut self, from: ReplicaId, message: Message<C, S>, out: &mut RaftOutbox<C, S>) {
+    fn on_stale_message(
+        &mut self,
+        from: ReplicaId,
+        message: Message<C, S>,
+        out: &mut RaftOutbox<C, S>,
+    ) {
         let term = self.storage.current_term;
         match message {
             other if !self.params.rules.stale_answered => {
@@ -361,12 +426,20 @@ impl<C: Value, S: Value> Raft<C, S> {
                     own_term: self.storage.log.term_at(prev_log_index),
                     hint: None,
                 });
-                out.send(from, Message::AppendEntriesReply { term, round: 0, outcome: Appended::Stale });
+                out.send(
+                    from,
+                    Message::AppendEntriesReply { term, round: 0, outcome: Appended::Stale },
+                );
             }
             Message::InstallSnapshot { .. } => {
-                out.send(from, Message::AppendEntriesReply { term, round: 0, outcome: Appended::Stale });
+                out.send(
+                    from,
+                    Message::AppendEntriesReply { term, round: 0, outcome: Appended::Stale },
+                );
             }
-            Message::ReadIndex { id, .. } => out.send(from, Message::ReadIndexReply { term, id, index: None }),
+            Message::ReadIndex { id, .. } => {
+                out.send(from, Message::ReadIndexReply { term, id, index: None })
+            }
             other => out.note(Why::Ignored { from: Some(from), term: other.term(), timer: None }),
         }
     }

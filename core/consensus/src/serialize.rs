@@ -28,13 +28,15 @@ impl<C: Serialize> Serialize for Log<C> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let base_index = self.base_index();
         let base_term = self.term_at(base_index).expect("a log knows the term of its base");
-        LogFields { base_index, base_term, entries: Vec::from_iter(self.iter()) }.serialize(serializer)
+        LogFields { base_index, base_term, entries: Vec::from_iter(self.iter()) }
+            .serialize(serializer)
     }
 }
 
 impl<'de, C: Clone + Deserialize<'de>> Deserialize<'de> for Log<C> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        let LogFields { base_index, base_term, entries } = LogFields::<Entries<C>>::deserialize(deserializer)?;
+        let LogFields { base_index, base_term, entries } =
+            LogFields::<Entries<C>>::deserialize(deserializer)?;
         if base_index.0.checked_add(entries.len() as u64 + 1).is_none() {
             return Err(D::Error::custom("the log ends beyond the largest index"));
         }
@@ -49,7 +51,8 @@ impl<'de, C: Clone + Deserialize<'de>> Deserialize<'de> for Log<C> {
 impl<'de> Deserialize<'de> for Ballot {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let text = String::deserialize(deserializer)?;
-        parse_ballot(&text).ok_or_else(|| D::Error::invalid_value(Unexpected::Str(&text), &"a ballot such as 2.3"))
+        parse_ballot(&text)
+            .ok_or_else(|| D::Error::invalid_value(Unexpected::Str(&text), &"a ballot such as 2.3"))
     }
 }
 
@@ -59,6 +62,7 @@ fn parse_ballot(text: &str) -> Option<Ballot> {
     }
     let (round, owner) = text.split_once('.')?;
     let first_of_round = round.parse::<u64>().ok()?.checked_mul(REPLICAS_MAX as u64)?;
-    let owner = owner.parse::<u64>().ok()?.checked_sub(1).filter(|owner| *owner < REPLICAS_MAX as u64)?;
+    let owner =
+        owner.parse::<u64>().ok()?.checked_sub(1).filter(|owner| *owner < REPLICAS_MAX as u64)?;
     Some(Ballot(Term(first_of_round + owner)))
 }

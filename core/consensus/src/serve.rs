@@ -3,8 +3,8 @@
 //! A linearizable read appends a no-op to the log and is answered when that entry is committed.
 
 use super::{
-    Batch, Entries, Entry, Index, Outbox, Payload, Protocol, Reads, Refusal, Request, RequestId, Response, Role,
-    Status, Term,
+    Batch, Entries, Entry, Index, Outbox, Payload, Protocol, Reads, Refusal, Request, RequestId,
+    Response, Role, Status, Term,
 };
 use std::collections::VecDeque;
 
@@ -67,12 +67,21 @@ pub(super) trait Serve: Protocol {
     }
 
     #[inline]
-    fn serve(&mut self, request: Request<Self::Command, Self::Snapshot>, reads: Reads, out: &mut Outbox<Self>) {
+    fn serve(
+        &mut self,
+        request: Request<Self::Command, Self::Snapshot>,
+        reads: Reads,
+        out: &mut Outbox<Self>,
+    ) {
         let Status { role, term, leader, .. } = self.status();
         let is_leader = role == Role::Leader;
         let index = self.next_index();
         let answer = |id, index| {
-            if is_leader { Response::Proposed { id, term, index } } else { Response::NotLeader { id, leader } }
+            if is_leader {
+                Response::Proposed { id, term, index }
+            } else {
+                Response::NotLeader { id, leader }
+            }
         };
         let entries = match request {
             Request::Propose(proposal) => {
@@ -83,10 +92,9 @@ pub(super) trait Serve: Protocol {
                 })
             }
             Request::ProposeAll(proposals) => {
-                proposals
-                    .iter()
-                    .enumerate()
-                    .for_each(|(offset, proposal)| out.respond(answer(proposal.id, index.plus(offset))));
+                proposals.iter().enumerate().for_each(|(offset, proposal)| {
+                    out.respond(answer(proposal.id, index.plus(offset)))
+                });
                 proposals
                     .into_iter()
                     .map(|proposal| (proposal.stamp, proposal.command))
@@ -113,7 +121,8 @@ pub(super) trait Serve: Protocol {
 
     fn read(&mut self, id: RequestId, reads: Reads, out: &mut Outbox<Self>) {
         let Status { role, term, leader, commit, .. } = self.status();
-        let leased = role == Role::Leader && self.lease().is_some() && !self.waiting().is_recovering();
+        let leased =
+            role == Role::Leader && self.lease().is_some() && !self.waiting().is_recovering();
         if reads == Reads::Local || reads == Reads::Lease && leased {
             out.respond(Response::ReadAt { id, index: commit });
         } else if role != Role::Leader {

@@ -13,7 +13,9 @@ pub const REPLIES: usize = 4_096;
 pub const SESSIONS: usize = 1_000;
 
 /// A client's session.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(
+    Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
+)]
 #[serde(transparent)]
 pub struct SessionId(pub u32);
 
@@ -44,7 +46,8 @@ struct Session<R> {
 impl<R> Session<R> {
     fn is_full(&self, unanswered: u32) -> bool {
         // Count the answered replies rather than the rest, since they are few: the next `record` discards them.
-        let answered = || self.replies.iter().take_while(|(serial, _)| *serial < unanswered).count();
+        let answered =
+            || self.replies.iter().take_while(|(serial, _)| *serial < unanswered).count();
         self.replies.len() >= REPLIES && self.replies.len() - answered() >= REPLIES
     }
 }
@@ -97,11 +100,19 @@ impl<R> Sessions<R> {
             return None;
         }
         let full = self.open.len() >= self.capacity;
-        let evicted = self.open.iter().min_by_key(|(_, session)| session.last_used).map(|(id, _)| id).filter(|_| full);
+        let evicted = self
+            .open
+            .iter()
+            .min_by_key(|(_, session)| session.last_used)
+            .map(|(id, _)| id)
+            .filter(|_| full);
         if let Some(evicted) = evicted {
             self.open.remove(evicted);
         }
-        self.open.insert(id, Session { unanswered: 0, replies: AscendingMap::default(), last_used: self.uses });
+        self.open.insert(
+            id,
+            Session { unanswered: 0, replies: AscendingMap::default(), last_used: self.uses },
+        );
         evicted
     }
 
@@ -193,7 +204,11 @@ mod tests {
         let mut sessions = opened(2, &[1, 2]);
         sessions.record(stamp(1, 1, 1), "busy");
         assert_eq!(sessions.open(SessionId(3)), Some(SessionId(2)));
-        assert_eq!(sessions.admit(stamp(2, 1, 1)), Admission::Unknown, "it may have been applied, or not");
+        assert_eq!(
+            sessions.admit(stamp(2, 1, 1)),
+            Admission::Unknown,
+            "it may have been applied, or not"
+        );
         assert_eq!(sessions.admit(stamp(1, 1, 1)), Admission::Duplicate(&"busy"));
         assert_eq!(sessions.open(SessionId(3)), None);
         assert_eq!(sessions.len(), 2);
@@ -215,6 +230,10 @@ mod tests {
         }
         let next = REPLIES as u32 + 1;
         assert_eq!(sessions.admit(stamp(7, next, 1)), Admission::Full);
-        assert_eq!(sessions.admit(stamp(7, next, 2)), Admission::Fresh, "one was answered meanwhile");
+        assert_eq!(
+            sessions.admit(stamp(7, next, 2)),
+            Admission::Fresh,
+            "one was answered meanwhile"
+        );
     }
 }

@@ -1,6 +1,9 @@
 //! The table of selectable control planes: a single unreplicated node, or replicas that run a consensus protocol.
 
-use super::{Abilities, AnyParams, ENTRIES, MESSAGES, NUMBERINGS, Numbering, PROFILES, Profile, Reads, Settings};
+use super::{
+    Abilities, AnyParams, ENTRIES, MESSAGES, NUMBERINGS, Numbering, PROFILES, Profile, Reads,
+    Settings,
+};
 use switchyard_base::clock::Duration;
 use switchyard_base::policy::{Entry, Family, Measure, Param, ParamKind, Policy, Protocols, Value};
 
@@ -83,22 +86,31 @@ impl Protocols for Consensus {
     }
 
     fn with_settings_of(mut policy: ControlPolicy, other: &ControlPolicy) -> ControlPolicy {
-        let values = other.entry().params.iter().map(|param| param.key).zip(other.values().0.iter().cloned());
-        let is_shared = |key| ["nodes", "heartbeat", "snapshot_entries", "sync", "sessions"].contains(&key);
-        let mut shared: Vec<_> =
-            values.filter(|(key, _)| is_shared(key) || policy.key() == other.key() && *key != MISTAKE).collect();
-        if let Some([min, max]) = other.build().params().map(|params| params.patience().map(Value::Duration)) {
-            let has_elections = policy.entry().params.iter().any(|param| param.key == "election_timeout_min");
+        let values = other
+            .entry()
+            .params
+            .iter()
+            .map(|param| param.key)
+            .zip(other.values().0.iter().cloned());
+        let is_shared =
+            |key| ["nodes", "heartbeat", "snapshot_entries", "sync", "sessions"].contains(&key);
+        let mut shared: Vec<_> = values
+            .filter(|(key, _)| is_shared(key) || policy.key() == other.key() && *key != MISTAKE)
+            .collect();
+        if let Some([min, max]) =
+            other.build().params().map(|params| params.patience().map(Value::Duration))
+        {
+            let has_elections =
+                policy.entry().params.iter().any(|param| param.key == "election_timeout_min");
             shared.extend([
                 (if has_elections { "election_timeout_min" } else { "lease" }, min),
                 ("election_timeout_max", max),
             ]);
         }
         for (key, value) in shared {
-            if policy
-                .params()
-                .any(|(param, current)| param.key == key && param.is_default(current) && param.kind.allows(&value))
-            {
+            if policy.params().any(|(param, current)| {
+                param.key == key && param.is_default(current) && param.kind.allows(&value)
+            }) {
                 policy = policy.with(key, value);
             }
         }
@@ -133,7 +145,12 @@ pub(super) const fn flag_param(key: &'static str, help: &'static str, default: b
 }
 
 /// Defines an integer parameter.
-pub(super) const fn count_param(key: &'static str, help: &'static str, min: i64, default: i64) -> Param {
+pub(super) const fn count_param(
+    key: &'static str,
+    help: &'static str,
+    min: i64,
+    default: i64,
+) -> Param {
     Param { key, help, kind: ParamKind::Integer { min, max: 1_000_000_000, default } }
 }
 
@@ -146,7 +163,11 @@ pub(super) const fn nodes(help: &'static str, default: i64) -> Param {
 pub(super) const SYNC: Param = Param {
     key: "sync",
     help: "How long a disk takes to make a write durable; nothing is sent before.",
-    kind: ParamKind::Duration { min: Duration::ZERO, max: Duration::from_secs(60), default: Duration::ZERO },
+    kind: ParamKind::Duration {
+        min: Duration::ZERO,
+        max: Duration::from_secs(60),
+        default: Duration::ZERO,
+    },
 };
 
 /// The parameter for the maximum number of open client sessions.

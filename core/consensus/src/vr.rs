@@ -22,8 +22,8 @@ use super::group::{Acks, Group};
 use super::journal::Executor;
 use super::serve::{CommitWaiters, Serve as _};
 use super::{
-    Boot, Details, Edit, Entry, Index, Invariant, Journal, Outbox, Protocol, ReplicaView, Request, Role, Status,
-    Stored, Term, Value,
+    Boot, Details, Edit, Entry, Index, Invariant, Journal, Outbox, Protocol, ReplicaView, Request,
+    Role, Status, Stored, Term, Value,
 };
 use switchyard_base::ids::ReplicaId;
 use view_change::Responses;
@@ -96,7 +96,8 @@ impl<C: Value, S: Value> Protocol for Vr<C, S> {
         let acks = Acks::default();
         let responses = Responses::default();
         let waiting = CommitWaiters::default();
-        let mut replica = Self { group, params, numbers, mode: Mode::Normal, log, acks, responses, waiting };
+        let mut replica =
+            Self { group, params, numbers, mode: Mode::Normal, log, acks, responses, waiting };
         replica.resume(out);
         replica
     }
@@ -125,8 +126,12 @@ impl<C: Value, S: Value> Protocol for Vr<C, S> {
 
     fn on_timer(&mut self, timer: Timer, out: &mut Outbox<Self>) {
         match (timer, self.mode) {
-            (Timer::Start, Mode::Normal) if self.numbers.view == 0 => self.begin_view(self.group.all, out),
-            (Timer::Failure, Mode::Normal | Mode::ViewChange) => self.change_view(self.numbers.view + 1, out),
+            (Timer::Start, Mode::Normal) if self.numbers.view == 0 => {
+                self.begin_view(self.group.all, out)
+            }
+            (Timer::Failure, Mode::Normal | Mode::ViewChange) => {
+                self.change_view(self.numbers.view + 1, out)
+            }
             (Timer::Heartbeat, Mode::Normal) if self.is_primary() => self.on_heartbeat(out),
             (Timer::Heartbeat, Mode::ViewChange) => self.ask_for_view(out),
             (Timer::Heartbeat, Mode::Recovering) => self.ask_for_recovery(out),
@@ -146,7 +151,11 @@ impl<C: Value, S: Value> Protocol for Vr<C, S> {
             (Mode::ViewChange, false) => Role::PreCandidate,
             _ => Role::Follower,
         };
-        self.log.status(role, term(self.numbers.view), (self.mode == Mode::Normal).then_some(primary))
+        self.log.status(
+            role,
+            term(self.numbers.view),
+            (self.mode == Mode::Normal).then_some(primary),
+        )
     }
 
     fn term_at(&self, index: Index) -> Option<Term> {
@@ -162,7 +171,11 @@ impl<C: Value, S: Value> Protocol for Vr<C, S> {
     }
 
     fn view(&self) -> ReplicaView {
-        let support = if self.is_primary() { self.responses.answered } else { self.responses.start_change_senders };
+        let support = if self.is_primary() {
+            self.responses.answered
+        } else {
+            self.responses.start_change_senders
+        };
         let mut view = ReplicaView::from_replica(self, self.group, support);
         if view.role == Role::Leader {
             view.peers = self.acks.views(self.group.others(), self.log.last());
@@ -179,7 +192,10 @@ impl<C: Value, S: Value> Protocol for Vr<C, S> {
         let mut durable = vec![("view-number", view.into()), ("nonce", starts.into())];
         let mut volatile = vec![("commit-number", self.log.commit().into())];
         let log_fields = if self.params.disk { &mut durable } else { &mut volatile };
-        log_fields.extend([("op-number", self.log.last().into()), ("last-normal-view", last_normal_view.into())]);
+        log_fields.extend([
+            ("op-number", self.log.last().into()),
+            ("last-normal-view", last_normal_view.into()),
+        ]);
         let part = match self.mode {
             Mode::Normal if self.is_primary() => "primary",
             Mode::Normal if self.primary_of(view + 1) == self.group.id => "next in turn",
@@ -192,7 +208,11 @@ impl<C: Value, S: Value> Protocol for Vr<C, S> {
     }
 
     /// Releases a primary's messages early. This is safe because a primary that restarts leaves its view, so it never reuses the number of an operation that did not reach its disk.
-    fn release_early(message: &mut Message<C, S>, (durable, _): &Storage<C, S>, applied: Index) -> bool {
+    fn release_early(
+        message: &mut Message<C, S>,
+        (durable, _): &Storage<C, S>,
+        applied: Index,
+    ) -> bool {
         match message {
             Message::Prepare { view, commit, .. }
             | Message::Commit { view, commit }

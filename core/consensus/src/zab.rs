@@ -28,8 +28,8 @@ use super::group::{Acks, Group};
 use super::journal::Executor;
 use super::serve::{CommitWaiters, Serve as _};
 use super::{
-    Boot, Details, Entry, Index, Invariant, Outbox, Protocol, ReplicaSet, ReplicaView, Request, Role, Status, Stored,
-    Term, Value,
+    Boot, Details, Entry, Index, Invariant, Outbox, Protocol, ReplicaSet, ReplicaView, Request,
+    Role, Status, Stored, Term, Value,
 };
 use election::Election;
 use switchyard_base::clock::Duration;
@@ -117,7 +117,10 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
             last_zxid,
             phase: Phase::Election,
             leader: None,
-            election: Election::new(0, Vote { epoch: current_epoch, zxid: last_zxid, id: group.id }),
+            election: Election::new(
+                0,
+                Vote { epoch: current_epoch, zxid: last_zxid, id: group.id },
+            ),
             unresponsive: ReplicaSet::EMPTY,
             was_interrupted: false,
             followers: Followers::default(),
@@ -130,24 +133,40 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
 
     fn on_message(&mut self, from: ReplicaId, message: Message<C, S>, out: &mut Outbox<Self>) {
         let follows = self.leader == Some(from);
-        let leads_in = |epoch| self.is_leading() && self.followers.has_epoch && epoch == self.accepted_epoch;
-        let follows_in = |epoch| follows && self.phase == Phase::Broadcast && epoch == self.current_epoch;
+        let leads_in =
+            |epoch| self.is_leading() && self.followers.has_epoch && epoch == self.accepted_epoch;
+        let follows_in =
+            |epoch| follows && self.phase == Phase::Broadcast && epoch == self.current_epoch;
         match message {
             Message::Vote { round, vote } => self.on_vote(from, round, vote, out),
             Message::Leading if self.phase == Phase::Election => self.follow(from, out),
             Message::Nominate => self.follow(from, out),
-            Message::FollowerInfo { accepted_epoch } => self.on_follower_info(from, accepted_epoch, out),
+            Message::FollowerInfo { accepted_epoch } => {
+                self.on_follower_info(from, accepted_epoch, out)
+            }
             Message::NewEpoch { epoch } if follows => self.on_new_epoch(from, epoch, out),
             Message::AckEpoch { epoch, current_epoch, history } if leads_in(epoch) => {
                 self.on_ack_epoch(from, current_epoch, history, out);
             }
-            Message::NewLeader { epoch, history } if follows => self.on_new_leader(from, epoch, history, out),
-            Message::AckNewLeader { epoch, last } if leads_in(epoch) => self.on_ack_new_leader(from, last, out),
-            Message::CommitLeader { epoch, commit } if follows => self.on_commit_leader(epoch, commit, out),
+            Message::NewLeader { epoch, history } if follows => {
+                self.on_new_leader(from, epoch, history, out)
+            }
+            Message::AckNewLeader { epoch, last } if leads_in(epoch) => {
+                self.on_ack_new_leader(from, last, out)
+            }
+            Message::CommitLeader { epoch, commit } if follows => {
+                self.on_commit_leader(epoch, commit, out)
+            }
             Message::Propose { zxid, entries } => self.on_propose(from, zxid, entries, out),
-            Message::Ack { zxid } if leads_in(zxid.epoch) => self.on_ack(from, self.index_of(zxid), out),
-            Message::Commit { zxid } if follows_in(zxid.epoch) => drop(self.history.execute(self.index_of(zxid), out)),
-            Message::Ping { epoch, last, commit } if follows_in(epoch) => self.on_ping(from, last, commit, out),
+            Message::Ack { zxid } if leads_in(zxid.epoch) => {
+                self.on_ack(from, self.index_of(zxid), out)
+            }
+            Message::Commit { zxid } if follows_in(zxid.epoch) => {
+                drop(self.history.execute(self.index_of(zxid), out))
+            }
+            Message::Ping { epoch, last, commit } if follows_in(epoch) => {
+                self.on_ping(from, last, commit, out)
+            }
             Message::Pong { epoch, last } if leads_in(epoch) => self.on_ack(from, last, out),
             _ => {}
         }
@@ -187,7 +206,8 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
     }
 
     fn broken(&self) -> Option<Invariant> {
-        (![self.last_zxid.epoch, self.current_epoch, self.accepted_epoch].is_sorted()).then_some(Invariant::PeriodOrder)
+        (![self.last_zxid.epoch, self.current_epoch, self.accepted_epoch].is_sorted())
+            .then_some(Invariant::PeriodOrder)
     }
 
     fn view(&self) -> ReplicaView {
@@ -197,7 +217,10 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
             _ => self.followers.synchronized,
         };
         let peers = self.followers.acks.views(self.followers.synchronized, self.history.last());
-        ReplicaView { peers, ..ReplicaView::from_replica(self, self.group, support.with(self.group.id)) }
+        ReplicaView {
+            peers,
+            ..ReplicaView::from_replica(self, self.group, support.with(self.group.id))
+        }
     }
 
     fn details(&self) -> Option<Details> {
@@ -215,7 +238,10 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
                 ("currentEpoch", self.current_epoch.into()),
                 ("lastZxid", self.last_zxid.into()),
             ],
-            volatile: [("delivered", self.history.commit().into())].into_iter().chain(vote).collect(),
+            volatile: [("delivered", self.history.commit().into())]
+                .into_iter()
+                .chain(vote)
+                .collect(),
             chosen: Vec::new(),
         })
     }
@@ -253,13 +279,20 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
 impl<C: Value, S: Value> Zab<C, S> {
     /// Sets the leader, phase, commit index and followers, to set up the initial state of an exercise.
     #[doc(hidden)]
-    pub fn assume_state(&mut self, leader: Option<ReplicaId>, phase: Phase, commit: Index, followers: ReplicaSet) {
+    pub fn assume_state(
+        &mut self,
+        leader: Option<ReplicaId>,
+        phase: Phase,
+        commit: Index,
+        followers: ReplicaSet,
+    ) {
         self.leader = leader;
         self.phase = phase;
         self.history.execute(commit, &mut Outbox::<Self>::messages_only());
         let synchronized = followers.without(self.group.id);
         let has_epoch = phase > Phase::Discovery;
-        self.followers = Followers { has_epoch, connected: synchronized, synchronized, ..Followers::default() };
+        self.followers =
+            Followers { has_epoch, connected: synchronized, synchronized, ..Followers::default() };
     }
 
     fn is_leading(&self) -> bool {

@@ -11,7 +11,8 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     let [width, theme, language, names @ ..] = &arguments[..] else {
         return Err("expected a width, a theme and a language, such as: 390 dark zh".into());
     };
-    let options = serde_json::json!({ "width": width.parse::<u32>()?, "theme": theme, "language": language });
+    let options =
+        serde_json::json!({ "width": width.parse::<u32>()?, "theme": theme, "language": language });
     let options: Options = serde_json::from_value(options)?;
     let is_wanted = |name: &str| names.is_empty() || names.iter().any(|wanted| wanted == name);
     for (_, judged) in samples::all().into_iter().filter(|(name, _)| is_wanted(name)) {
@@ -22,7 +23,12 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     if is_wanted("chances") {
         println!(
             "{}",
-            chances(&samples::curve(&[2, 3, 2, 9, 11, 10, 24, 40, 40, 40]), Scale::Microseconds, &options).svg
+            chances(
+                &samples::curve(&[2, 3, 2, 9, 11, 10, 24, 40, 40, 40]),
+                Scale::Microseconds,
+                &options
+            )
+            .svg
         );
     }
     Ok(())

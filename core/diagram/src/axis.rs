@@ -23,8 +23,13 @@ impl Axis {
     }
 
     /// Creates an axis on which consecutive endpoints of `intervals` are evenly spaced. Gaps that no interval covers are narrower.
-    pub fn evenly_spaced(intervals: &[[i64; 2]], window: (i64, i64), (left, right): (f64, f64)) -> Self {
-        let inside = intervals.iter().flatten().copied().filter(|time| (window.0..=window.1).contains(time));
+    pub fn evenly_spaced(
+        intervals: &[[i64; 2]],
+        window: (i64, i64),
+        (left, right): (f64, f64),
+    ) -> Self {
+        let inside =
+            intervals.iter().flatten().copied().filter(|time| (window.0..=window.1).contains(time));
         let mut knots: Vec<_> = inside.chain([window.0, window.1]).collect();
         knots.sort_unstable();
         knots.dedup();
@@ -52,7 +57,8 @@ impl Axis {
         let (Some(before), Some(next)) = (after.checked_sub(1), self.knots.get(after)) else {
             return if after == 0 { self.left } else { self.right };
         };
-        let fraction = time.abs_diff(self.knots[before]) as f64 / next.abs_diff(self.knots[before]) as f64;
+        let fraction =
+            time.abs_diff(self.knots[before]) as f64 / next.abs_diff(self.knots[before]) as f64;
         self.pixels[before] + (self.pixels[after] - self.pixels[before]) * fraction
     }
 
@@ -62,7 +68,11 @@ impl Axis {
         let first = self.knots[0];
         let last = self.knots[self.knots.len() - 1];
         let max_intervals = (((self.right - self.left) / 56.0) as usize).max(2);
-        let ticks = if self.is_to_scale() { tick_times(first, last, max_intervals) } else { self.knots.clone() };
+        let ticks = if self.is_to_scale() {
+            tick_times(first, last, max_intervals)
+        } else {
+            self.knots.clone()
+        };
         let mut next_free_x = f64::MIN;
         let mut previous_label = String::new();
         for tick in ticks {
@@ -74,7 +84,8 @@ impl Axis {
                 && canvas.label(&[(x, y + 13.0)], font, Colour::Soft, &label)
             {
                 previous_label = label;
-                next_free_x = x.max(half_width) + half_width + if self.is_to_scale() { 8.0 } else { 28.0 };
+                next_free_x =
+                    x.max(half_width) + half_width + if self.is_to_scale() { 8.0 } else { 28.0 };
                 canvas.polyline(&[(x, y), (x, y + 4.0)], Style::line(Colour::Strong, 1.0));
             }
         }
@@ -86,7 +97,10 @@ fn tick_times(first: i64, last: i64, max_intervals: usize) -> Vec<i64> {
     let first = i128::from(first);
     let last = i128::from(last);
     let mut steps = (0..20).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_i128.pow(power)));
-    let step = steps.find(|step| step * max_intervals as i128 >= last - first).unwrap_or(i128::from(i64::MAX));
-    let multiples = ((first + step - 1).div_euclid(step)..=last.div_euclid(step)).map(|factor| factor * step);
+    let step = steps
+        .find(|step| step * max_intervals as i128 >= last - first)
+        .unwrap_or(i128::from(i64::MAX));
+    let multiples =
+        ((first + step - 1).div_euclid(step)..=last.div_euclid(step)).map(|factor| factor * step);
     multiples.filter_map(|time| i64::try_from(time).ok()).collect()
 }

@@ -7,7 +7,8 @@ use std::ops::{Deref, DerefMut};
 impl Colour {
     /// Returns the colour for the `number`th distinct value or message kind. `Class2` is skipped, because it is too close to the red of a violation.
     pub(crate) fn categorical(number: usize) -> Self {
-        [Self::Class0, Self::Class1, Self::Class3, Self::Class5, Self::Class4, Self::Class6][number % 6]
+        [Self::Class0, Self::Class1, Self::Class3, Self::Class5, Self::Class4, Self::Class6]
+            [number % 6]
     }
 
     pub(crate) fn for_severity(severity: Severity) -> Self {
@@ -37,7 +38,9 @@ impl Canvas {
             Theme::Dark => ColourScheme::Dark.paint(),
             // Colours distinguish the values, so they are kept in print too.
             Theme::Print => |colour| match colour {
-                Colour::Ground | Colour::Text | Colour::Soft | Colour::Line => colour.hex(ColourScheme::Print),
+                Colour::Ground | Colour::Text | Colour::Soft | Colour::Line => {
+                    colour.hex(ColourScheme::Print)
+                }
                 _ => colour.hex(ColourScheme::Light),
             },
         };
@@ -69,14 +72,26 @@ impl Canvas {
     }
 
     /// Draws `text` at the first free position of `candidates`, shifted sideways to fit the picture. Returns `false` and draws nothing if none is free.
-    pub fn label(&mut self, candidates: &[(f64, f64)], font: Font, colour: Colour, text: &str) -> bool {
+    pub fn label(
+        &mut self,
+        candidates: &[(f64, f64)],
+        font: Font,
+        colour: Colour,
+        text: &str,
+    ) -> bool {
         let Some(area) = self.find_free_area(candidates, font, text) else { return false };
         self.centred_text(area.middle(), font, colour, text);
         true
     }
 
     /// Draws a label like [`Self::label`], on a background box that covers the lines beneath it.
-    pub fn boxed_label(&mut self, candidates: &[(f64, f64)], font: Font, colour: Colour, text: &str) -> bool {
+    pub fn boxed_label(
+        &mut self,
+        candidates: &[(f64, f64)],
+        font: Font,
+        colour: Colour,
+        text: &str,
+    ) -> bool {
         let Some(area) = self.find_free_area(candidates, font, text) else { return false };
         self.svg.rect(area, 3.0, Style::fill(self.background).opacity(0.9));
         self.centred_text(area.middle(), font, colour, text);
@@ -85,10 +100,21 @@ impl Canvas {
     }
 
     /// Draws a label like [`Self::label`], with a halo that hides lines only close to the glyphs.
-    pub fn haloed_label(&mut self, candidates: &[(f64, f64)], font: Font, colour: Colour, text: &str) -> bool {
+    pub fn haloed_label(
+        &mut self,
+        candidates: &[(f64, f64)],
+        font: Font,
+        colour: Colour,
+        text: &str,
+    ) -> bool {
         let Some(area) = self.find_free_area(candidates, font, text) else { return false };
         let (x, y) = area.middle();
-        self.svg.haloed_text((x, baseline(y, font)), text_style(font, colour).middle(), self.background, text);
+        self.svg.haloed_text(
+            (x, baseline(y, font)),
+            text_style(font, colour).middle(),
+            self.background,
+            text,
+        );
         self.reserve(area);
         true
     }
@@ -107,7 +133,10 @@ impl Canvas {
         let first = self.count();
         let children = vec![Element::with_text("title", &stop.sentence)];
         draw(self);
-        self.group_from(first, Element { children, ..Element::new("g").with("data-stop", stop.id.to_string()) });
+        self.group_from(
+            first,
+            Element { children, ..Element::new("g").with("data-stop", stop.id.to_string()) },
+        );
     }
 
     /// Wraps the output of `draw` in an SVG group with `data-part` set to `name`, by which a page or a test finds it.
@@ -120,9 +149,16 @@ impl Canvas {
     fn find_free_area(&self, candidates: &[(f64, f64)], font: Font, text: &str) -> Option<Area> {
         let width = font.width(text) + 4.0;
         let clamped_area = |&(x, y): &(f64, f64)| {
-            Area::around((x.min(self.width - width / 2.0).max(width / 2.0), y), width, font.size * 1.2)
+            Area::around(
+                (x.min(self.width - width / 2.0).max(width / 2.0), y),
+                width,
+                font.size * 1.2,
+            )
         };
-        candidates.iter().map(clamped_area).find(|area| !text.is_empty() && width <= self.width && self.is_free(*area))
+        candidates
+            .iter()
+            .map(clamped_area)
+            .find(|area| !text.is_empty() && width <= self.width && self.is_free(*area))
     }
 }
 

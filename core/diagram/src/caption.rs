@@ -29,19 +29,33 @@ pub struct Caption {
 }
 
 /// Builds the caption of a recording. A violation that the recording itself reports becomes the headline, and the headline of `history_caption` then becomes one of the facts.
-pub(crate) fn from_recording(recording: &Recording, history_caption: Option<Caption>, language: Language) -> Caption {
+pub(crate) fn from_recording(
+    recording: &Recording,
+    history_caption: Option<Caption>,
+    language: Language,
+) -> Caption {
     let mut caption = match (&recording.broken, history_caption) {
         (Some(violation), history_caption) => {
             let time = TimeFormat::for_recording(recording, language).timestamp(violation.at);
-            let summary = translate!(language, "The violation occurs at {time}.", "性质在 {time} 被违反。");
+            let summary =
+                translate!(language, "The violation occurs at {time}.", "性质在 {time} 被违反。");
             let (reasons, facts) = history_caption.map_or_else(Default::default, |caption| {
-                (caption.reasons, [caption.headline].into_iter().chain(caption.facts).collect::<Vec<_>>())
+                (
+                    caption.reasons,
+                    [caption.headline].into_iter().chain(caption.facts).collect::<Vec<_>>(),
+                )
             });
             let facts = facts
                 .into_iter()
                 .chain((!recording.lanes.is_empty()).then(|| message_summary(recording, language)))
                 .collect();
-            Caption { holds: Some(false), headline: violation.text.get(language).to_owned(), summary, reasons, facts }
+            Caption {
+                holds: Some(false),
+                headline: violation.text.get(language).to_owned(),
+                summary,
+                reasons,
+                facts,
+            }
         }
         (None, Some(caption)) => caption,
         (None, None) if recording.lanes.is_empty() => Caption {
@@ -50,14 +64,22 @@ pub(crate) fn from_recording(recording: &Recording, history_caption: Option<Capt
         },
         (None, None) => {
             let summary = match recording.question {
-                Some(_) => translate!(language, "No property is violated in this run.", "这次运行没有违反任何性质。"),
+                Some(_) => translate!(
+                    language,
+                    "No property is violated in this run.",
+                    "这次运行没有违反任何性质。"
+                ),
                 None => translate!(
                     language,
                     "Nothing was checked: a trace specifies no property.",
                     "未做任何检查：追踪记录本身不含待检查的性质。"
                 ),
             };
-            Caption { headline: message_summary(recording, language), summary, ..Caption::default() }
+            Caption {
+                headline: message_summary(recording, language),
+                summary,
+                ..Caption::default()
+            }
         }
     };
     caption.facts.splice(0..0, recording.facts.iter().map(|fact| fact.get(language).to_owned()));
@@ -72,14 +94,18 @@ pub(crate) fn from_verdict(labels: &Labels, criterion: Criterion, verdict: &Verd
     let name = name.get(language);
     let adjective = criterion.name_and_adjective().1;
     // Most models have an adjective in English; the others are satisfied or violated.
-    let has_adjective = !matches!(consistency, Consistency::Session([_, ..])) && !adjective.ends_with("memory");
+    let has_adjective =
+        !matches!(consistency, Consistency::Session([_, ..])) && !adjective.ends_with("memory");
     let negation = if has_adjective {
         translate!(language, "Not {adjective}", "不满足{name}")
     } else {
         translate!(language, "{name} is violated", "不满足{name}")
     };
-    let negation =
-        if consistency == Consistency::Fencing { translate!(language, "Not fenced", "防护失效") } else { negation };
+    let negation = if consistency == Consistency::Fencing {
+        translate!(language, "Not fenced", "防护失效")
+    } else {
+        negation
+    };
     let mut caption = Caption { summary: sentence.get(language).to_owned(), ..Caption::default() };
     let mut cause = None;
     if let Some(mismatch) = &verdict.misfit {
@@ -92,11 +118,19 @@ pub(crate) fn from_verdict(labels: &Labels, criterion: Criterion, verdict: &Verd
         caption.reasons.extend(findings::reasons(labels, finding));
     }
     caption.headline = match (verdict.holds, cause) {
-        (Holds::Yes, _) if consistency == Consistency::Fencing => translate!(language, "Fenced.", "防护有效。"),
-        (Holds::Yes, _) if has_adjective => capitalised(&translate!(language, "{adjective}.", "满足{name}。")),
+        (Holds::Yes, _) if consistency == Consistency::Fencing => {
+            translate!(language, "Fenced.", "防护有效。")
+        }
+        (Holds::Yes, _) if has_adjective => {
+            capitalised(&translate!(language, "{adjective}.", "满足{name}。"))
+        }
         (Holds::Yes, _) => translate!(language, "{name} is satisfied.", "满足{name}。"),
-        (Holds::Unknown, _) => translate!(language, "{name}: the checker cannot tell.", "{name}：检查器无法判定。"),
-        (Holds::No, Some(cause)) => translate!(language, "{negation}: {cause}.", "{negation}：{cause}。"),
+        (Holds::Unknown, _) => {
+            translate!(language, "{name}: the checker cannot tell.", "{name}：检查器无法判定。")
+        }
+        (Holds::No, Some(cause)) => {
+            translate!(language, "{negation}: {cause}.", "{negation}：{cause}。")
+        }
         (Holds::No, None) => translate!(language, "{negation}.", "{negation}。"),
     };
     caption.holds = (verdict.holds != Holds::Unknown).then_some(verdict.holds == Holds::Yes);
@@ -113,7 +147,8 @@ pub(crate) fn from_verdict(labels: &Labels, criterion: Criterion, verdict: &Verd
 
 fn facts(labels: &Labels, consistency: Consistency, verdict: &Verdict) -> Vec<String> {
     let language = labels.language;
-    let ignores_real_time = matches!(consistency, Consistency::Isolation(_)) && verdict.holds == Holds::Yes;
+    let ignores_real_time =
+        matches!(consistency, Consistency::Isolation(_)) && verdict.holds == Holds::Yes;
     let real_time_note = ignores_real_time.then(|| {
         translate!(
             language,
@@ -121,15 +156,21 @@ fn facts(labels: &Labels, consistency: Consistency, verdict: &Verdict) -> Vec<St
             "这里不考虑真实时间，因此读到的值可能已经过期；严格可串行化则会考虑。"
         )
     });
-    let convergence_note = (consistency == Consistency::EVENTUAL && verdict.holds == Holds::Unknown).then(|| {
-        translate!(
-            language,
-            "A history does not show whether the replicas converge.",
-            "仅凭历史看不出副本是否最终一致。"
-        )
-    });
+    let convergence_note =
+        (consistency == Consistency::EVENTUAL && verdict.holds == Holds::Unknown).then(|| {
+            translate!(
+                language,
+                "A history does not show whether the replicas converge.",
+                "仅凭历史看不出副本是否最终一致。"
+            )
+        });
     let caveat = verdict.caveat.map(|kind| caveat(kind, language));
-    [operation_summary(labels)].into_iter().chain(caveat).chain(real_time_note).chain(convergence_note).collect()
+    [operation_summary(labels)]
+        .into_iter()
+        .chain(caveat)
+        .chain(real_time_note)
+        .chain(convergence_note)
+        .collect()
 }
 
 fn message_summary(recording: &Recording, language: Language) -> String {
@@ -139,7 +180,11 @@ fn message_summary(recording: &Recording, language: Language) -> String {
     let messages_text = count(messages, "message");
     let nodes_text = count(lanes, "node");
     match recording.messages.iter().filter(|message| message.arrived.is_none()).count() {
-        0 => translate!(language, "{nodes_text}, {messages_text}.", "{lanes} 个节点，{messages} 条消息。"),
+        0 => translate!(
+            language,
+            "{nodes_text}, {messages_text}.",
+            "{lanes} 个节点，{messages} 条消息。"
+        ),
         undelivered => translate!(
             language,
             "{nodes_text}, {messages_text}, {undelivered} not delivered.",
@@ -155,15 +200,20 @@ fn operation_summary(labels: &Labels) -> String {
     let clients = history.clients.len();
     let operations_text = count(operations, "operation");
     let clients_text = count(clients, "client");
-    let mut sentence =
-        translate!(language, "{operations_text} of {clients_text}", "{clients} 个客户端，{operations} 个操作");
-    let count_with_outcome =
-        |outcome| history.operations.iter().filter(|operation| operation.outcome == outcome).count();
+    let mut sentence = translate!(
+        language,
+        "{operations_text} of {clients_text}",
+        "{clients} 个客户端，{operations} 个操作"
+    );
+    let count_with_outcome = |outcome| {
+        history.operations.iter().filter(|operation| operation.outcome == outcome).count()
+    };
     if let failed @ 1.. = count_with_outcome(Outcome::Failed) {
         sentence += &translate!(language, ", {failed} failed", "，{failed} 个失败");
     }
     if let unanswered @ 1.. = count_with_outcome(Outcome::Unknown) {
-        sentence += &translate!(language, ", {unanswered} without an answer", "，{unanswered} 个没有应答");
+        sentence +=
+            &translate!(language, ", {unanswered} without an answer", "，{unanswered} 个没有应答");
     }
     translate!(language, "{sentence}.", "{sentence}。")
 }

@@ -22,12 +22,16 @@ pub fn point_of_no_return(curve: &[Chance]) -> Option<usize> {
         return Some(curve.len() - certain_count);
     }
     let rise = |index: usize| hit_rate(&curve[index]) - hit_rate(&curve[index - 1]);
-    (1..curve.len()).rev().filter(|&index| rise(index) > 0.0).max_by(|&a, &b| rise(a).total_cmp(&rise(b)))
+    (1..curve.len())
+        .rev()
+        .filter(|&index| rise(index) > 0.0)
+        .max_by(|&a, &b| rise(a).total_cmp(&rise(b)))
 }
 
 /// Draws the failure probability over time, with the point of no return marked. Each point is a keyboard-focusable [`Stop`] that lists its causes.
 pub fn chances(curve: &[Chance], scale: Scale, options: &Options) -> Drawing {
-    let (language, time_format) = (options.language, TimeFormat { scale, decimals: 0, language: options.language });
+    let (language, time_format) =
+        (options.language, TimeFormat { scale, decimals: 0, language: options.language });
     let mut curve: Vec<_> = curve.iter().filter(|estimate| estimate.samples > 0).cloned().collect();
     curve.sort_by_key(|estimate| estimate.at);
     let turning_point = point_of_no_return(&curve);
@@ -38,21 +42,25 @@ pub fn chances(curve: &[Chance], scale: Scale, options: &Options) -> Drawing {
     let mut canvas = frame::new_canvas(options);
     let full_range = (first.at, last.at);
     let axis = Axis::to_scale(full_range, (44.0, canvas.width - 10.0));
-    let point = |estimate: &Chance| (axis.x(estimate.at), BOTTOM - (BOTTOM - TOP) * hit_rate(estimate));
+    let point =
+        |estimate: &Chance| (axis.x(estimate.at), BOTTOM - (BOTTOM - TOP) * hit_rate(estimate));
     for (y, label) in [(TOP, "100%"), (f64::midpoint(TOP, BOTTOM), "50%"), (BOTTOM, "0%")] {
         let font = Font::plain(11.5);
         canvas.polyline(&[(axis.left, y), (axis.right, y)], Style::line(Colour::Line, 1.0));
         canvas.text((axis.left - 8.0 - font.width(label), y), font, Colour::Soft, label);
     }
     let stride = curve.len().div_ceil(POINTS_MAX);
-    let is_shown =
-        |index: usize| index.is_multiple_of(stride) || index + 1 == curve.len() || Some(index) == turning_point;
+    let is_shown = |index: usize| {
+        index.is_multiple_of(stride) || index + 1 == curve.len() || Some(index) == turning_point
+    };
     let shown: Vec<_> = (0..curve.len()).filter(|&index| is_shown(index)).collect();
     let points: Vec<_> = shown.iter().map(|&index| point(&curve[index])).collect();
     let outline = [&points[..], &[(axis.right, BOTTOM), (points[0].0, BOTTOM)]].concat();
     canvas.polyline(&outline, Style::fill(Colour::Accent).opacity(0.12));
     if let Some(turning_point) = turning_point {
-        canvas.named_group("line", |canvas| draw_turning_point(canvas, &curve[turning_point], &axis, time_format));
+        canvas.named_group("line", |canvas| {
+            draw_turning_point(canvas, &curve[turning_point], &axis, time_format)
+        });
     }
     canvas.polyline(&points, Style::line(Colour::Accent, 2.0));
     let radius = ((axis.right - axis.left) / shown.len() as f64 / 3.0).clamp(1.5, 4.0);
@@ -66,9 +74,15 @@ pub fn chances(curve: &[Chance], scale: Scale, options: &Options) -> Drawing {
             note.unwrap_or_default(),
         ]);
         let stop = Stop { id, row: 0, at: estimate.at, sentence };
-        let (colour, radius) = if Some(index) == turning_point { (Colour::Bad, 5.0) } else { (Colour::Accent, radius) };
+        let (colour, radius) = if Some(index) == turning_point {
+            (Colour::Bad, 5.0)
+        } else {
+            (Colour::Accent, radius)
+        };
         let fill = if estimate.causes.is_empty() { Colour::Panel } else { colour };
-        canvas.focus_group(&stop, |canvas| canvas.circle(point(estimate), radius, Style::fill(fill).edge(colour, 1.5)));
+        canvas.focus_group(&stop, |canvas| {
+            canvas.circle(point(estimate), radius, Style::fill(fill).edge(colour, 1.5))
+        });
         stop
     };
     let stops = shown.iter().enumerate().map(stop).collect();
@@ -85,15 +99,29 @@ pub fn chances(curve: &[Chance], scale: Scale, options: &Options) -> Drawing {
     )
 }
 
-fn draw_turning_point(canvas: &mut Canvas, estimate: &Chance, axis: &Axis, time_format: TimeFormat) {
+fn draw_turning_point(
+    canvas: &mut Canvas,
+    estimate: &Chance,
+    axis: &Axis,
+    time_format: TimeFormat,
+) {
     let x = axis.x(estimate.at);
     let label = turning_point_name(estimate, time_format.language);
     if is_certain(estimate) {
-        canvas.rect(Area::new(x, TOP, axis.right - x, BOTTOM - TOP), 0.0, Style::fill(Colour::BadWash));
+        canvas.rect(
+            Area::new(x, TOP, axis.right - x, BOTTOM - TOP),
+            0.0,
+            Style::fill(Colour::BadWash),
+        );
     }
     canvas.polyline(&[(x, TOP - 10.0), (x, BOTTOM + 8.0)], Style::line(Colour::Bad, 2.5));
     canvas.label(&[(x, TOP - 19.0)], Font::bold(12.5), Colour::Bad, &label);
-    canvas.label(&[(x, BOTTOM + 17.0)], Font::bold(11.5), Colour::Bad, &time_format.tick(estimate.at));
+    canvas.label(
+        &[(x, BOTTOM + 17.0)],
+        Font::bold(11.5),
+        Colour::Bad,
+        &time_format.tick(estimate.at),
+    );
 }
 
 fn turning_point_name(estimate: &Chance, language: Language) -> String {
@@ -104,7 +132,11 @@ fn turning_point_name(estimate: &Chance, language: Language) -> String {
     }
 }
 
-fn build_caption(curve: &[Chance], turning_point: Option<usize>, time_format: TimeFormat) -> Caption {
+fn build_caption(
+    curve: &[Chance],
+    turning_point: Option<usize>,
+    time_format: TimeFormat,
+) -> Caption {
     let language = time_format.language;
     let Some(turning_point) = turning_point else {
         let headline = if curve.is_empty() {
@@ -123,12 +155,20 @@ fn build_caption(curve: &[Chance], turning_point: Option<usize>, time_format: Ti
             "从 {time} 起，抽样的后续运行全部出错。"
         )
     } else {
-        translate!(language, "The probability rises most just before {time}.", "出错的概率在 {time} 之前升幅最大。")
+        translate!(
+            language,
+            "The probability rises most just before {time}.",
+            "出错的概率在 {time} 之前升幅最大。"
+        )
     };
-    let before = turning_point.checked_sub(1).map(|before| odds_sentence(&curve[before], time_format));
-    let summary = language.paragraph(before.into_iter().chain([odds_sentence(estimate, time_format)]));
+    let before =
+        turning_point.checked_sub(1).map(|before| odds_sentence(&curve[before], time_format));
+    let summary =
+        language.paragraph(before.into_iter().chain([odds_sentence(estimate, time_format)]));
     let question = translate!(language, "What happened in between?", "其间发生了什么？");
-    let reasons = Vec::from_iter((!estimate.causes.is_empty()).then(|| (question, causes(estimate, language))));
+    let reasons = Vec::from_iter(
+        (!estimate.causes.is_empty()).then(|| (question, causes(estimate, language))),
+    );
     Caption { headline, summary, reasons, ..Caption::default() }
 }
 
@@ -159,8 +199,11 @@ fn causes(estimate: &Chance, language: Language) -> String {
         .take(CAUSES_MAX)
         .map(|cause| shortened(cause.get(language).trim_end_matches(['.', '。']), 200));
     let omitted = estimate.causes.len().saturating_sub(CAUSES_MAX);
-    let listed: Vec<_> =
-        listed.chain((omitted > 0).then(|| translate!(language, "and {omitted} more", "另有 {omitted} 件"))).collect();
+    let listed: Vec<_> = listed
+        .chain(
+            (omitted > 0).then(|| translate!(language, "and {omitted} more", "另有 {omitted} 件")),
+        )
+        .collect();
     listed.join(&translate!(language, "; ", "；")) + &translate!(language, ".", "。")
 }
 

@@ -49,7 +49,14 @@ pub struct Options {
 
 impl Default for Options {
     fn default() -> Self {
-        Self { view: View::Operations, width: 700, language: Language::En, theme: Theme::Page, key: None, window: None }
+        Self {
+            view: View::Operations,
+            width: 700,
+            language: Language::En,
+            theme: Theme::Page,
+            key: None,
+            window: None,
+        }
     }
 }
 

@@ -25,8 +25,16 @@ impl Picture {
     /// Creates a placeholder picture that shows only `sentence`.
     pub fn empty(options: &Options, sentence: &str) -> Self {
         let mut canvas = new_canvas(options);
-        let height = paragraph(&mut canvas, (0.0, 12.0), Font::plain(13.0), Colour::Soft, sentence) + 12.0;
-        Self { canvas, height, stops: Vec::new(), window: (0, 0), full_range: (0, 0), legend: Vec::new() }
+        let height =
+            paragraph(&mut canvas, (0.0, 12.0), Font::plain(13.0), Colour::Soft, sentence) + 12.0;
+        Self {
+            canvas,
+            height,
+            stops: Vec::new(),
+            window: (0, 0),
+            full_range: (0, 0),
+            legend: Vec::new(),
+        }
     }
 }
 
@@ -51,12 +59,29 @@ pub(crate) fn finish(picture: Picture, caption: &Caption, options: &Options) -> 
             Colour::Text,
             &caption.headline,
         );
-        let top = paragraph(&mut canvas, (0.0, y + 2.0), Font::plain(13.5), Colour::Soft, &caption.summary) + 12.0;
-        let height = footer(&mut canvas, top + picture.height + 10.0, caption, &legend, options.language) + MARGIN;
+        let top = paragraph(
+            &mut canvas,
+            (0.0, y + 2.0),
+            Font::plain(13.5),
+            Colour::Soft,
+            &caption.summary,
+        ) + 12.0;
+        let height =
+            footer(&mut canvas, top + picture.height + 10.0, caption, &legend, options.language)
+                + MARGIN;
         let mut background = Canvas::new(options.theme, width);
-        background.rect(Area::new(0.0, 0.0, width, height.ceil()), 0.0, Style::fill(Colour::Ground));
-        let reasons = caption.reasons.iter().flat_map(|(question, answer)| [question.clone(), answer.clone()]);
-        let description = escaped(&options.language.paragraph([caption.summary.clone()].into_iter().chain(reasons)));
+        background.rect(
+            Area::new(0.0, 0.0, width, height.ceil()),
+            0.0,
+            Style::fill(Colour::Ground),
+        );
+        let reasons = caption
+            .reasons
+            .iter()
+            .flat_map(|(question, answer)| [question.clone(), answer.clone()]);
+        let description = escaped(
+            &options.language.paragraph([caption.summary.clone()].into_iter().chain(reasons)),
+        );
         let background = background.into_xml();
         let caption_xml = canvas.into_xml();
         let picture_xml = picture.canvas.into_xml();
@@ -82,14 +107,24 @@ fn width(options: &Options) -> f64 {
 }
 
 /// Draws the caption's reasons and facts and the legend, and returns the y coordinate below them. Questions go beside their answers if there is enough width, and above them otherwise.
-fn footer(canvas: &mut Canvas, mut y: f64, caption: &Caption, legend: &str, language: Language) -> f64 {
+fn footer(
+    canvas: &mut Canvas,
+    mut y: f64,
+    caption: &Caption,
+    legend: &str,
+    language: Language,
+) -> f64 {
     let question_font = Font::bold(13.5);
     let answer_font = Font::plain(13.5);
     let reasons = &caption.reasons[..caption.reasons.len().min(ITEMS_MAX)];
-    let column = reasons.iter().map(|(question, _)| question_font.width(question) + 16.0).fold(0.0, f64::max);
+    let column = reasons
+        .iter()
+        .map(|(question, _)| question_font.width(question) + 16.0)
+        .fold(0.0, f64::max);
     let width = canvas.width;
-    let draw_rule =
-        |canvas: &mut Canvas, y: f64| canvas.polyline(&[(0.0, y), (width, y)], Style::line(Colour::Line, 1.0));
+    let draw_rule = |canvas: &mut Canvas, y: f64| {
+        canvas.polyline(&[(0.0, y), (width, y)], Style::line(Colour::Line, 1.0))
+    };
     for (question, answer) in reasons {
         draw_rule(canvas, y);
         let below = paragraph(canvas, (0.0, y + 9.0), question_font, Colour::Text, question);
@@ -103,7 +138,13 @@ fn footer(canvas: &mut Canvas, mut y: f64, caption: &Caption, legend: &str, lang
 }
 
 /// Draws wrapped text from the top-left corner `(x, y)` to the right edge, and returns the y coordinate below it.
-fn paragraph(canvas: &mut Canvas, (x, mut y): (f64, f64), font: Font, colour: Colour, text: &str) -> f64 {
+fn paragraph(
+    canvas: &mut Canvas,
+    (x, mut y): (f64, f64),
+    font: Font,
+    colour: Colour,
+    text: &str,
+) -> f64 {
     for line in font.wrap(text, canvas.width - x, LINES_MAX) {
         canvas.text((x, y + font.size * 0.7), font, colour, &line);
         y += font.size * 1.4;

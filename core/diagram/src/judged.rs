@@ -36,24 +36,35 @@ impl Judged {
     ///
     /// # Errors
     /// Returns an error if the model is not defined for some operation, like [`Self::new`].
-    pub fn with_criterion(recording: Recording, criterion: Option<Criterion>) -> Result<Self, Error> {
+    pub fn with_criterion(
+        recording: Recording,
+        criterion: Option<Criterion>,
+    ) -> Result<Self, Error> {
         let Some(history) = &recording.history else {
             let index = HistoryIndex::default();
-            return Ok(Self { recording, verdict: None, consistency: None, criterion: None, index, explained: None });
+            return Ok(Self {
+                recording,
+                verdict: None,
+                consistency: None,
+                criterion: None,
+                index,
+                explained: None,
+            });
         };
         let question = recording.question.unwrap_or_else(|| Question::about(history));
         let criterion = criterion.unwrap_or(Criterion::Plain(question.consistency));
         let consistency = criterion.consistency();
         // Replicas have been compared only if the recording itself asks for eventual consistency. The question's `work`, otherwise a search budget, then encodes the result of the comparison.
-        let work = match [question.consistency, consistency].map(|model| model == Consistency::EVENTUAL) {
-            [false, true] => Work(0),
-            [true, false] => Work::DEFAULT,
-            _ => question.work,
-        };
+        let work =
+            match [question.consistency, consistency].map(|model| model == Consistency::EVENTUAL) {
+                [false, true] => Work(0),
+                [true, false] => Work::DEFAULT,
+                _ => question.work,
+            };
         let verdict = criterion.judge(history, &Question { work, ..question })?;
         let index = HistoryIndex::new(history, consistency, &verdict);
-        let explained =
-            (consistency == Consistency::Linearizable).then(|| operations::up_to_mismatch(history, &verdict));
+        let explained = (consistency == Consistency::Linearizable)
+            .then(|| operations::up_to_mismatch(history, &verdict));
         let explained = explained.or_else(|| Some(verdict.clone()));
         Ok(Self {
             recording,
@@ -78,12 +89,15 @@ impl Judged {
     /// Returns the explanation of the verdict in `language`.
     pub fn caption(&self, language: Language) -> Caption {
         // Diverged replicas alone decide eventual consistency, so the history's verdict is then omitted.
-        let has_diverged = self.recording.broken.is_some() && self.consistency == Some(Consistency::EVENTUAL);
+        let has_diverged =
+            self.recording.broken.is_some() && self.consistency == Some(Consistency::EVENTUAL);
         let history_caption =
-            self.judged_history(language).zip(self.criterion).filter(|_| !has_diverged).map(|(judged, criterion)| {
-                let labels = Labels { shows_keys: self.index.keys.len() > 1, ..judged.labels };
-                caption::from_verdict(&labels, criterion, judged.verdict)
-            });
+            self.judged_history(language).zip(self.criterion).filter(|_| !has_diverged).map(
+                |(judged, criterion)| {
+                    let labels = Labels { shows_keys: self.index.keys.len() > 1, ..judged.labels };
+                    caption::from_verdict(&labels, criterion, judged.verdict)
+                },
+            );
         caption::from_recording(&self.recording, history_caption, language)
     }
 
@@ -97,9 +111,13 @@ impl Judged {
         let Recording { marks, messages, spans, broken: violation, .. } = &self.recording;
         let has_lanes = !(marks.is_empty() && messages.is_empty() && spans.is_empty());
         let views = [(View::Operations, !self.index.keys.is_empty()), (View::Messages, has_lanes)];
-        let mut views: Vec<_> =
-            views.into_iter().filter_map(|(view, has_content)| has_content.then_some(view)).collect();
-        if violation.is_some() && self.verdict.as_ref().is_none_or(|verdict| verdict.holds != Holds::No) {
+        let mut views: Vec<_> = views
+            .into_iter()
+            .filter_map(|(view, has_content)| has_content.then_some(view))
+            .collect();
+        if violation.is_some()
+            && self.verdict.as_ref().is_none_or(|verdict| verdict.holds != Holds::No)
+        {
             views.reverse();
         }
         views
@@ -123,11 +141,13 @@ impl Judged {
             (View::Operations, Some(judged)) if !self.index.keys.is_empty() => {
                 operations::draw(&self.recording, &judged, options)
             }
-            (View::Operations, _) => {
-                Picture::empty(options, &translate!(language, "There are no operations.", "没有操作。"))
-            }
+            (View::Operations, _) => Picture::empty(
+                options,
+                &translate!(language, "There are no operations.", "没有操作。"),
+            ),
             (View::Messages, judged) => {
-                let cited = judged.map(|judged| judged.cited(&self.recording.lanes)).unwrap_or_default();
+                let cited =
+                    judged.map(|judged| judged.cited(&self.recording.lanes)).unwrap_or_default();
                 messages::draw(
                     &self.recording,
                     &cited,
@@ -144,13 +164,20 @@ impl Judged {
         let Recording { marks, messages, spans, history, .. } = &self.recording;
         let (starts, size): (Vec<_>, _) = match options.view {
             View::Operations => {
-                let key = self.judged_history(options.language).and_then(|judged| judged.key(options));
+                let key =
+                    self.judged_history(options.language).and_then(|judged| judged.key(options));
                 let all = history.iter().flat_map(|history| &history.operations);
                 let shown = all.filter(|operation| key.is_none_or(|key| operation.key == *key));
-                (shown.map(|operation| operation.called).collect(), operations::page_size(f64::from(options.width)))
+                (
+                    shown.map(|operation| operation.called).collect(),
+                    operations::page_size(f64::from(options.width)),
+                )
             }
             View::Messages => {
-                let starts = messages.iter().map(|message| message.sent).chain(marks.iter().map(|mark| mark.at));
+                let starts = messages
+                    .iter()
+                    .map(|message| message.sent)
+                    .chain(marks.iter().map(|mark| mark.at));
                 (starts.chain(spans.iter().map(|span| span.from)).collect(), messages::PAGE_SIZE)
             }
         };
@@ -162,8 +189,12 @@ impl Judged {
         let verdict = self.explained.as_ref()?;
         let consistency = self.consistency?;
         let shows_keys = self.index.keys.len() > 1 && labels::spans_keys(consistency);
-        let labels =
-            Labels { history, time_format: TimeFormat::for_recording(&self.recording, language), language, shows_keys };
+        let labels = Labels {
+            history,
+            time_format: TimeFormat::for_recording(&self.recording, language),
+            language,
+            shows_keys,
+        };
         Some(JudgedHistory { labels, consistency, verdict, index: &self.index })
     }
 }

@@ -60,7 +60,9 @@ impl<'h> Labels<'h> {
         let client = self.client(index);
         let label = self.label(index);
         match self.operation(index).action {
-            Action::Transaction(_) => translate!(self.language, "{client}'s [{label}]", "{client} 的事务“{label}”"),
+            Action::Transaction(_) => {
+                translate!(self.language, "{client}'s [{label}]", "{client} 的事务“{label}”")
+            }
             _ => translate!(self.language, "{client}'s {label}", "{client} 的“{label}”"),
         }
     }
@@ -73,8 +75,8 @@ impl<'h> Labels<'h> {
         }
         let verb = self.verb(operation);
         let operand = self.operand(index);
-        let has_only_an_answer =
-            matches!(operation.action, Action::Acquire | Action::Release) && operand == self.value(index);
+        let has_only_an_answer = matches!(operation.action, Action::Acquire | Action::Release)
+            && operand == self.value(index);
         if operand.is_empty() {
             verb.to_owned()
         } else if has_only_an_answer {
@@ -105,19 +107,24 @@ impl<'h> Labels<'h> {
         let operation = self.operation(index);
         let answer = operation.answer();
         let argument = match &operation.action {
-            Action::Read | Action::Take | Action::Len => return answer.map_or("…".to_owned(), Value::to_string),
+            Action::Read | Action::Take | Action::Len => {
+                return answer.map_or("…".to_owned(), Value::to_string);
+            }
             Action::Contains(member) => {
                 return format!("{member}: {}", answer.map_or("…".to_owned(), Value::to_string));
             }
-            Action::Write(value) | Action::Append(value) | Action::Add(value) | Action::Remove(value) => {
-                value.to_string()
-            }
+            Action::Write(value)
+            | Action::Append(value)
+            | Action::Add(value)
+            | Action::Remove(value) => value.to_string(),
             Action::Cas(from, to) => format!("{from}→{to}"),
             Action::Acquire | Action::Release | Action::Transaction(_) => String::new(),
         };
         match answer {
             Some(Value::Flag(false)) => {
-                translate!(self.language, "{argument} refused", "{argument} 被拒").trim_start().to_owned()
+                translate!(self.language, "{argument} refused", "{argument} 被拒")
+                    .trim_start()
+                    .to_owned()
             }
             Some(Value::Int(token)) if operation.action == Action::Acquire => {
                 translate!(self.language, "token {token}", "令牌 {token}")
@@ -169,14 +176,23 @@ impl<'h> Labels<'h> {
         let shown = accesses.iter().take(ACCESSES_MAX).map(|access| {
             let key = key_name(access.key());
             match access {
-                Access::Read(..) if operation.answer().is_none() => translate!(self.language, "read {key}", "读 {key}"),
-                Access::Read(_, value) => translate!(self.language, "read {key} = {value}", "读 {key} = {value}"),
-                Access::Write(_, value) => translate!(self.language, "write {key} = {value}", "写 {key} = {value}"),
+                Access::Read(..) if operation.answer().is_none() => {
+                    translate!(self.language, "read {key}", "读 {key}")
+                }
+                Access::Read(_, value) => {
+                    translate!(self.language, "read {key} = {value}", "读 {key} = {value}")
+                }
+                Access::Write(_, value) => {
+                    translate!(self.language, "write {key} = {value}", "写 {key} = {value}")
+                }
                 Access::Append(_, value) => {
                     translate!(self.language, "append {value} to {key}", "向 {key} 追加 {value}")
                 }
             }
         });
-        shown.chain((accesses.len() > ACCESSES_MAX).then(|| "…".to_owned())).collect::<Vec<_>>().join(", ")
+        shown
+            .chain((accesses.len() > ACCESSES_MAX).then(|| "…".to_owned()))
+            .collect::<Vec<_>>()
+            .join(", ")
     }
 }

@@ -34,22 +34,43 @@ struct Diagram<'r> {
 }
 
 /// Draws the diagram. `cited` holds the operations that the caption mentions, as marks, and `focus` holds their times.
-pub(crate) fn draw(recording: &Recording, cited: &[Mark], focus: Vec<i64>, options: &Options) -> Picture {
+pub(crate) fn draw(
+    recording: &Recording,
+    cited: &[Mark],
+    focus: Vec<i64>,
+    options: &Options,
+) -> Picture {
     let mut canvas = frame::new_canvas(options);
     let language = options.language;
-    let Some(scene) = Scene::new(recording, cited, focus, options).filter(|scene| !scene.lanes.is_empty()) else {
-        return Picture::empty(options, &translate!(language, "There are no messages.", "没有消息。"));
+    let Some(scene) =
+        Scene::new(recording, cited, focus, options).filter(|scene| !scene.lanes.is_empty())
+    else {
+        return Picture::empty(
+            options,
+            &translate!(language, "There are no messages.", "没有消息。"),
+        );
     };
     let time_format = TimeFormat::for_recording(recording, language);
-    let times = scene.messages.iter().map(|message| message.sent).chain(scene.marks.iter().map(|mark| mark.at));
-    let times = times.chain(scene.spans.iter().flat_map(|span| [span.from, span.to])).chain([scene.window.1]);
+    let times = scene
+        .messages
+        .iter()
+        .map(|message| message.sent)
+        .chain(scene.marks.iter().map(|mark| mark.at));
+    let times = times
+        .chain(scene.spans.iter().flat_map(|span| [span.from, span.to]))
+        .chain([scene.window.1]);
     let left = times
         .map(|time| TIME_FONT.width(&time_format.rounded_tick(time, scene.window)))
         .fold(12.0, f64::max)
         .min(canvas.width * 0.22)
         + 4.0;
-    let columns = Columns { left, width: (canvas.width - left) / scene.lanes.len() as f64, count: scene.lanes.len() };
-    let names: Vec<_> = scene.lanes.iter().map(|&lane| shortened(&recording.lanes[lane], 60)).collect();
+    let columns = Columns {
+        left,
+        width: (canvas.width - left) / scene.lanes.len() as f64,
+        count: scene.lanes.len(),
+    };
+    let names: Vec<_> =
+        scene.lanes.iter().map(|&lane| shortened(&recording.lanes[lane], 60)).collect();
     let top = draw_names(&mut canvas, columns, &names, 0.0);
     let layout = layout::lay_out(&scene, columns, top + 4.0, time_format);
     let arrows = arrows::arrows(&scene, &layout, columns);
@@ -59,7 +80,11 @@ pub(crate) fn draw(recording: &Recording, cited: &[Mark], focus: Vec<i64>, optio
     diagram.draw_grid(&mut canvas, top);
     let stops = diagram.draw_stops(&mut canvas);
     diagram.draw_labels(&mut canvas);
-    let height = if bottom > SCREEN_HEIGHT { draw_names(&mut canvas, columns, &names, bottom) } else { bottom };
+    let height = if bottom > SCREEN_HEIGHT {
+        draw_names(&mut canvas, columns, &names, bottom)
+    } else {
+        bottom
+    };
     let window = diagram.scene.window;
     let full_range = diagram.scene.full_range;
     Picture { canvas, height, stops, window, full_range, legend: diagram.legend() }
@@ -72,7 +97,8 @@ fn draw_names(canvas: &mut Canvas, columns: Columns, names: &[String], y: f64) -
     let lines = if fit(font) { 1 } else { 2 };
     for (column, name) in names.iter().enumerate() {
         let x = columns.x(column);
-        let max_width = (columns.width * lines as f64).min(2.0 * x).min(2.0 * (canvas.width - x)) - 1.0;
+        let max_width =
+            (columns.width * lines as f64).min(2.0 * x).min(2.0 * (canvas.width - x)) - 1.0;
         canvas.centred_text(
             (x, y + 11.0 + 16.0 * (column % lines) as f64),
             font,
@@ -87,10 +113,14 @@ impl Diagram<'_> {
     fn draw_grid(&self, canvas: &mut Canvas, top: f64) {
         let mut next_free_y = 0.0;
         let mut previous_tick = String::new();
-        let has_grid_lines = self.time_format.scale == Scale::Steps && self.layout.instants.len() <= 60;
+        let has_grid_lines =
+            self.time_format.scale == Scale::Steps && self.layout.instants.len() <= 60;
         for &(time, y) in &self.layout.instants {
             let tick = self.time_format.rounded_tick(time, self.scene.window);
-            if y >= next_free_y && tick != previous_tick && TIME_FONT.width(&tick) < self.columns.left {
+            if y >= next_free_y
+                && tick != previous_tick
+                && TIME_FONT.width(&tick) < self.columns.left
+            {
                 let end = if has_grid_lines { canvas.width } else { self.columns.left };
                 canvas.polyline(&[(0.0, y), (end, y)], Style::line(Colour::Line, 1.0));
                 canvas.text((0.0, y + 8.0), TIME_FONT, Colour::Soft, &tick);
@@ -116,18 +146,28 @@ impl Diagram<'_> {
             }
         }
         (0..self.scene.spans.len()).for_each(|span| self.draw_span(canvas, span));
-        let (note_events, line_events): (Vec<_>, Vec<_>) =
-            events.into_iter().zip(&stops).partition(|(event, _)| self.layout.notes.contains_key(event));
+        let (note_events, line_events): (Vec<_>, Vec<_>) = events
+            .into_iter()
+            .zip(&stops)
+            .partition(|(event, _)| self.layout.notes.contains_key(event));
         for (event, stop) in line_events.into_iter().chain(note_events) {
             canvas.focus_group(stop, |canvas| match event {
                 Event::Send(index) | Event::Arrive(index) => self.arrows[index].draw(canvas),
-                Event::Mark(index) => {
-                    notes::draw(canvas, &self.layout.notes[&event], self.scene.marks[index].tone, 9.0)
+                Event::Mark(index) => notes::draw(
+                    canvas,
+                    &self.layout.notes[&event],
+                    self.scene.marks[index].tone,
+                    9.0,
+                ),
+                Event::Begin(index) => notes::draw(
+                    canvas,
+                    &self.layout.notes[&event],
+                    self.scene.spans[index].tone,
+                    1.0,
+                ),
+                Event::Violation => {
+                    canvas.named_group("line", |canvas| self.draw_violation(canvas))
                 }
-                Event::Begin(index) => {
-                    notes::draw(canvas, &self.layout.notes[&event], self.scene.spans[index].tone, 1.0)
-                }
-                Event::Violation => canvas.named_group("line", |canvas| self.draw_violation(canvas)),
                 Event::End(_) => {}
             });
         }
@@ -140,20 +180,27 @@ impl Diagram<'_> {
         let time_format = self.time_format;
         let language = self.time_format.language;
         let name = |lane: usize| shortened(&self.recording.lanes[lane], 60);
-        let short_text = |text: &Text| shortened(text.get(language).trim_end_matches(['.', '。']), 300);
+        let short_text =
+            |text: &Text| shortened(text.get(language).trim_end_matches(['.', '。']), 300);
         match event {
             Event::Arrive(index) if scene.messages[index].sent >= scene.window.0 => None,
             Event::Send(index) | Event::Arrive(index) => {
                 let message = scene.messages[index];
                 let lane = if event == Event::Send(index) { message.from } else { message.to };
-                Some((Some(lane), arrows::sentence(message, [message.from, message.to].map(name), time_format)))
+                Some((
+                    Some(lane),
+                    arrows::sentence(message, [message.from, message.to].map(name), time_format),
+                ))
             }
             Event::Mark(index) => {
                 let mark = scene.marks[index];
                 let at = time_format.timestamp(mark.at);
                 let name = name(mark.lane);
                 let text = short_text(&mark.text);
-                Some((Some(mark.lane), translate!(language, "At {at}, {name}: {text}.", "{at}，{name}：{text}。")))
+                Some((
+                    Some(mark.lane),
+                    translate!(language, "At {at}, {name}: {text}.", "{at}，{name}：{text}。"),
+                ))
             }
             Event::Begin(index) => {
                 let span = scene.spans[index];
@@ -167,20 +214,28 @@ impl Diagram<'_> {
                 let text = text + &duration.unwrap_or_default();
                 Some((
                     Some(span.lane),
-                    translate!(language, "From {from} to {to}, {name}: {text}.", "{from} 至 {to}，{name}：{text}。"),
+                    translate!(
+                        language,
+                        "From {from} to {to}, {name}: {text}.",
+                        "{from} 至 {to}，{name}：{text}。"
+                    ),
                 ))
             }
             Event::End(_) => None,
-            Event::Violation => Some((None, self.recording.broken.as_ref()?.text.get(language).to_owned())),
+            Event::Violation => {
+                Some((None, self.recording.broken.as_ref()?.text.get(language).to_owned()))
+            }
         }
     }
 
     /// Draws the bar of a span, shifted slightly to the right if it begins within other spans on its lane.
     fn draw_span(&self, canvas: &mut Canvas, index: usize) {
         let span = self.scene.spans[index];
-        let enclosing =
-            self.scene.spans[..index].iter().filter(|other| other.lane == span.lane && other.to > span.from);
-        let x = self.columns.x(self.scene.column(span.lane)) + 4.0 * enclosing.count().min(3) as f64;
+        let enclosing = self.scene.spans[..index]
+            .iter()
+            .filter(|other| other.lane == span.lane && other.to > span.from);
+        let x =
+            self.columns.x(self.scene.column(span.lane)) + 4.0 * enclosing.count().min(3) as f64;
         let from = self.layout.event_y[&Event::Begin(index)];
         let to = self.layout.event_y.get(&Event::End(index)).copied().unwrap_or(self.layout.bottom);
         let area = Area::new(x - 4.0, from, 8.0, to - from);
@@ -192,7 +247,8 @@ impl Diagram<'_> {
 
     fn draw_violation(&self, canvas: &mut Canvas) {
         let y = self.layout.event_y[&Event::Violation];
-        let label = translate!(self.time_format.language, "property violated here", "性质在此被违反");
+        let label =
+            translate!(self.time_format.language, "property violated here", "性质在此被违反");
         let width = canvas.width;
         canvas.polyline(&[(self.columns.left, y), (width, y)], Style::line(Colour::Bad, 2.5));
         canvas.boxed_label(
@@ -223,21 +279,37 @@ impl Diagram<'_> {
         let others = scene.others_left_out;
         let time = match self.time_format.scale {
             Scale::Steps => translate!(language, "Steps run downwards.", "步骤自上而下。"),
-            _ => translate!(language, "Time runs downwards, not to scale.", "时间自上而下，不按比例。"),
+            _ => translate!(
+                language,
+                "Time runs downwards, not to scale.",
+                "时间自上而下，不按比例。"
+            ),
         };
         let has_stubs = scene.messages.iter().any(|message| message.arrived.is_none());
         let mut legend = vec![time];
-        legend.extend((!scene.messages.is_empty()).then(|| translate!(language, "Arrow: a message.", "箭头：消息。")));
-        let is_cut_off = |message: &&Message| message.sent < scene.window.0 || message.arrived > Some(scene.window.1);
-        let cut_off = translate!(language, "Stub: its other end is outside the picture.", "短线：另一端在图外。");
+        legend.extend(
+            (!scene.messages.is_empty())
+                .then(|| translate!(language, "Arrow: a message.", "箭头：消息。")),
+        );
+        let is_cut_off = |message: &&Message| {
+            message.sent < scene.window.0 || message.arrived > Some(scene.window.1)
+        };
+        let cut_off = translate!(
+            language,
+            "Stub: its other end is outside the picture.",
+            "短线：另一端在图外。"
+        );
         legend.extend(scene.messages.iter().any(is_cut_off).then_some(cut_off));
+        legend.extend(has_stubs.then(|| {
+            translate!(language, "Stub with a ring: not delivered.", "带圆圈的短线：未送达。")
+        }));
         legend.extend(
-            has_stubs.then(|| translate!(language, "Stub with a ring: not delivered.", "带圆圈的短线：未送达。")),
+            (!scene.spans.is_empty())
+                .then(|| translate!(language, "Bar: a span of time.", "竖条：一段时间。")),
         );
-        legend.extend(
-            (!scene.spans.is_empty()).then(|| translate!(language, "Bar: a span of time.", "竖条：一段时间。")),
-        );
-        let severities = || scene.marks.iter().map(|mark| mark.tone).chain(scene.spans.iter().map(|span| span.tone));
+        let severities = || {
+            scene.marks.iter().map(|mark| mark.tone).chain(scene.spans.iter().map(|span| span.tone))
+        };
         let used = [Severity::Good, Severity::Fault, Severity::Bad]
             .into_iter()
             .filter(|severity| severities().any(|shown| shown == *severity));

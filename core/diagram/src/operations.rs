@@ -48,15 +48,21 @@ impl<'h> JudgedHistory<'h> {
     /// Returns the key to show, or `None` if all keys are shown together.
     pub fn key(&self, options: &Options) -> Option<&'h Value> {
         let keys = &self.index.keys;
-        let requested = options.key.as_ref().and_then(|name| keys.iter().find(|key| key_name(key) == *name));
+        let requested =
+            options.key.as_ref().and_then(|name| keys.iter().find(|key| key_name(key) == *name));
         requested.or(keys.first()).filter(|_| keys.len() == 1 || !spans_keys(self.consistency))
     }
 
     /// Returns the times that should be visible: the calls of the operations that the caption mentions, followed by the response that violates the model.
     pub fn focus(&self) -> Vec<i64> {
         let Some(&culprit) = self.index.culprits.first() else { return Vec::new() };
-        let mentioned =
-            || self.index.witnesses.iter().chain(&self.index.culprits).map(|&index| self.labels.operation(index));
+        let mentioned = || {
+            self.index
+                .witnesses
+                .iter()
+                .chain(&self.index.culprits)
+                .map(|&index| self.labels.operation(index))
+        };
         let is_cycle = self.index.links.len() > 1 && self.consistency != Consistency::Fencing;
         let last = mentioned()
             .map(scene::end_time)
@@ -71,12 +77,22 @@ impl<'h> JudgedHistory<'h> {
         let labels = Labels { shows_keys: self.index.keys.len() > 1, ..self.labels };
         let mark = |&operation: &usize| {
             let client = labels.row_heading(labels.operation(operation).client);
-            let severity = if self.index.culprits.contains(&operation) { Severity::Bad } else { Severity::Plain };
+            let severity = if self.index.culprits.contains(&operation) {
+                Severity::Bad
+            } else {
+                Severity::Plain
+            };
             let at = scene::end_time(labels.operation(operation));
             let text = Text::untranslated(labels.label(operation));
-            Some(Mark { lane: lanes.iter().position(|lane| *lane == client)?, at, text, tone: severity })
+            Some(Mark {
+                lane: lanes.iter().position(|lane| *lane == client)?,
+                at,
+                text,
+                tone: severity,
+            })
         };
-        let mentioned: BTreeSet<_> = self.index.witnesses.iter().chain(&self.index.culprits).collect();
+        let mentioned: BTreeSet<_> =
+            self.index.witnesses.iter().chain(&self.index.culprits).collect();
         mentioned.into_iter().filter_map(mark).collect()
     }
 
@@ -93,12 +109,14 @@ pub(crate) fn draw(recording: &Recording, judged: &JudgedHistory, options: &Opti
     let mut canvas = frame::new_canvas(options);
     let mut scene = Scene::new(judged, options, canvas.width);
     let layout = RowLayout::new(judged, &mut scene);
-    let mut colours: Vec<_> = scene.bars.iter().map(|bar| judged.index.colours[bar.operation]).collect();
+    let mut colours: Vec<_> =
+        scene.bars.iter().map(|bar| judged.index.colours[bar.operation]).collect();
     let band = order::band(judged, &scene, &layout.points, &mut colours);
     let left = scene.axis.left;
     let right = scene.axis.right;
     let bottom = layout.bottom + if band.is_empty() { 0.0 } else { 32.0 };
-    let violation_time = scene.violation_time.filter(|violation_time| *violation_time <= scene.window.1);
+    let violation_time =
+        scene.violation_time.filter(|violation_time| *violation_time <= scene.window.1);
     let end = violation_time.map_or(right, |violation_time| scene.axis.x(violation_time));
 
     canvas.rect(
@@ -118,18 +136,27 @@ pub(crate) fn draw(recording: &Recording, judged: &JudgedHistory, options: &Opti
     if !band.is_empty() {
         draw_guide_lines(&mut canvas, judged, &scene, &layout);
         let area = Area::new(left, layout.bottom + 2.0, end - left, 28.0);
-        canvas.named_group("band", |canvas| order::draw_band(canvas, &band, &judged.band_name(scene.key), area));
+        canvas.named_group("band", |canvas| {
+            order::draw_band(canvas, &band, &judged.band_name(scene.key), area)
+        });
     }
     let faults = faults::faults(recording, judged, &scene);
-    let fault_stops: Vec<_> =
-        faults.iter().zip(scene.bars.len()..).map(|(fault, id)| fault.stop(judged, &scene, id)).collect();
+    let fault_stops: Vec<_> = faults
+        .iter()
+        .zip(scene.bars.len()..)
+        .map(|(fault, id)| fault.stop(judged, &scene, id))
+        .collect();
     for (fault, stop) in faults.iter().zip(&fault_stops) {
         canvas.focus_group(stop, |canvas| fault.draw_line(canvas, &scene, layout.rows[fault.row]));
     }
     let stops = [draw_bars(&mut canvas, judged, &scene, &layout, &colours), fault_stops].concat();
     let arrows = arrows::arrows(judged, &scene);
-    arrows.iter().for_each(|(curve, _)| canvas.named_group("arrow", |canvas| arrows::draw_line(canvas, *curve)));
-    if let Some(violation_time) = violation_time.filter(|violation_time| *violation_time >= scene.window.0) {
+    arrows.iter().for_each(|(curve, _)| {
+        canvas.named_group("arrow", |canvas| arrows::draw_line(canvas, *curve))
+    });
+    if let Some(violation_time) =
+        violation_time.filter(|violation_time| *violation_time >= scene.window.0)
+    {
         canvas.named_group("line", |canvas| {
             draw_violation_line(canvas, judged, (violation_time, end), (layout.top, bottom))
         });
@@ -137,19 +164,34 @@ pub(crate) fn draw(recording: &Recording, judged: &JudgedHistory, options: &Opti
     canvas.named_group("order", |canvas| draw_points(canvas, &scene, &layout));
     arrows.iter().for_each(|(curve, label)| arrows::draw_label(&mut canvas, *curve, label));
     draw_callouts(&mut canvas, judged, &scene, &layout);
-    faults.iter().for_each(|fault| fault.draw_label(&mut canvas, judged, &scene, layout.rows[fault.row]));
+    faults
+        .iter()
+        .for_each(|fault| fault.draw_label(&mut canvas, judged, &scene, layout.rows[fault.row]));
     canvas.polyline(&[(left, bottom + 2.0), (right, bottom + 2.0)], Style::line(Colour::Line, 1.0));
     scene.axis.draw(&mut canvas, judged.labels.time_format, bottom + 2.0);
 
     let mut legend = legend::shapes(judged, &scene, &layout);
     let language = options.language;
+    legend.extend((!band.is_empty()).then(|| {
+        translate!(language, "Band: the value in that order.", "色带：按此顺序得到的值。")
+    }));
     legend.extend(
-        (!band.is_empty()).then(|| translate!(language, "Band: the value in that order.", "色带：按此顺序得到的值。")),
+        (!arrows.is_empty())
+            .then(|| translate!(language, "Arrow: has to come before.", "箭头：必须先于。")),
     );
-    legend.extend((!arrows.is_empty()).then(|| translate!(language, "Arrow: has to come before.", "箭头：必须先于。")));
-    legend.extend((!faults.is_empty()).then(|| translate!(language, "Hatched line: a fault.", "竖纹线：故障。")));
+    legend.extend(
+        (!faults.is_empty())
+            .then(|| translate!(language, "Hatched line: a fault.", "竖纹线：故障。")),
+    );
     legend.extend(legend::omissions(judged, &scene));
-    Picture { canvas, height: bottom + 26.0, stops, window: scene.window, full_range: scene.full_range, legend }
+    Picture {
+        canvas,
+        height: bottom + 26.0,
+        stops,
+        window: scene.window,
+        full_range: scene.full_range,
+        legend,
+    }
 }
 
 fn draw_bars(
@@ -179,8 +221,9 @@ fn draw_bars(
             sentence: bars::sentence(judged, bar),
         };
         let kind = bars::kind(judged, scene, bar);
-        let draw =
-            |canvas: &mut Canvas| bars::draw(canvas, scene, bar, (kind, colours[bar_index]), &layout.labels[bar_index]);
+        let draw = |canvas: &mut Canvas| {
+            bars::draw(canvas, scene, bar, (kind, colours[bar_index]), &layout.labels[bar_index])
+        };
         canvas.focus_group(&stop, |canvas| {
             if kind == Kind::Culprit { canvas.named_group("culprit", draw) } else { draw(canvas) }
         });
@@ -190,15 +233,20 @@ fn draw_bars(
 }
 
 /// Draws a line from each point down to the value band. In a crowded picture, only points that change the value get one.
-fn draw_guide_lines(canvas: &mut Canvas, judged: &JudgedHistory, scene: &Scene, layout: &RowLayout) {
+fn draw_guide_lines(
+    canvas: &mut Canvas,
+    judged: &JudgedHistory,
+    scene: &Scene,
+    layout: &RowLayout,
+) {
     for point in &layout.points {
         let bar = &scene.bars[point.bar];
-        if layout.points.len() <= FEW_POINTS || bars::changes_state(judged.labels.operation(bar.operation)) {
-            let style = Style::line(Colour::Strong, 1.0).dash("2 3").opacity(if layout.points.len() <= FEW_POINTS {
-                1.0
-            } else {
-                0.5
-            });
+        if layout.points.len() <= FEW_POINTS
+            || bars::changes_state(judged.labels.operation(bar.operation))
+        {
+            let style = Style::line(Colour::Strong, 1.0)
+                .dash("2 3")
+                .opacity(if layout.points.len() <= FEW_POINTS { 1.0 } else { 0.5 });
             canvas.polyline(&[(point.x, bar.area.bottom()), (point.x, layout.bottom + 2.0)], style);
         }
     }
@@ -210,7 +258,10 @@ fn draw_points(canvas: &mut Canvas, scene: &Scene, layout: &RowLayout) {
         if point.x > area.right() + 1.0 {
             let x = area.middle().0;
             let y = area.bottom() + if layout.has_numbers { 10.5 } else { 4.0 };
-            canvas.polyline(&[(x, area.bottom()), (x, y), (point.x, y)], Style::line(Colour::Text, 1.0).dash("4 3"));
+            canvas.polyline(
+                &[(x, area.bottom()), (x, y), (point.x, y)],
+                Style::line(Colour::Text, 1.0).dash("4 3"),
+            );
         }
     }
     for point in &layout.points {
@@ -218,22 +269,38 @@ fn draw_points(canvas: &mut Canvas, scene: &Scene, layout: &RowLayout) {
         if layout.has_numbers && point.number_fits {
             order::draw_number(canvas, (point.x, y + 2.0 + NUMBER_HEIGHT / 2.0), point.number)
         } else {
-            canvas.circle((point.x, y + 1.0), 2.6, Style::fill(Colour::Text).edge(Colour::Panel, 0.8))
+            canvas.circle(
+                (point.x, y + 1.0),
+                2.6,
+                Style::fill(Colour::Text).edge(Colour::Panel, 0.8),
+            )
         }
     }
 }
 
-fn draw_violation_line(canvas: &mut Canvas, judged: &JudgedHistory, (time, x): (i64, f64), (top, bottom): (f64, f64)) {
+fn draw_violation_line(
+    canvas: &mut Canvas,
+    judged: &JudgedHistory,
+    (time, x): (i64, f64),
+    (top, bottom): (f64, f64),
+) {
     let font = Font::bold(12.5);
-    let label = translate!(judged.labels.language, "from here no order is left", "此后再无可行的顺序");
+    let label =
+        translate!(judged.labels.language, "from here no order is left", "此后再无可行的顺序");
     canvas.polyline(&[(x, top - 4.0), (x, bottom + 6.0)], Style::line(Colour::Bad, 2.5));
     canvas.label(&[(x, top - 13.0)], font, Colour::Bad, &label);
-    canvas.label(&[(x, bottom + 15.0)], Font::bold(11.5), Colour::Bad, &judged.labels.time_format.tick(time));
+    canvas.label(
+        &[(x, bottom + 15.0)],
+        Font::bold(11.5),
+        Colour::Bad,
+        &judged.labels.time_format.tick(time),
+    );
 }
 
 fn draw_callouts(canvas: &mut Canvas, judged: &JudgedHistory, scene: &Scene, layout: &RowLayout) {
     for bar in layout.callouts.iter().map(|&bar| &scene.bars[bar]) {
-        let label = bars::FONT.truncate(&bars::label(judged, bar.operation), (canvas.width * 0.7).min(320.0));
+        let label = bars::FONT
+            .truncate(&bars::label(judged, bar.operation), (canvas.width * 0.7).min(320.0));
         let half_width = bars::FONT.width(&label) / 2.0;
         let y = bar.area.y - 11.0;
         let middle = bar.area.middle().0;
@@ -253,7 +320,9 @@ fn draw_callouts(canvas: &mut Canvas, judged: &JudgedHistory, scene: &Scene, lay
         };
         // Fall back to a shorter label if the full one would overlap another.
         let short = bars::FONT.truncate(&label, bar.area.width.max(half_width));
-        if [label, short].iter().any(|label| canvas.boxed_label(&candidates.map(|x| (x, y)), bars::FONT, colour, label))
+        if [label, short]
+            .iter()
+            .any(|label| canvas.boxed_label(&candidates.map(|x| (x, y)), bars::FONT, colour, label))
         {
             canvas.polyline(&[(middle, y + 6.0), (middle, bar.area.y)], Style::line(colour, 1.5));
         }

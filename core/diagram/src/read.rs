@@ -49,21 +49,25 @@ pub fn read(text: &str) -> Result<Recording, Error> {
 pub fn read_with(text: &str, selection: &Selection) -> Result<Recording, Error> {
     let text = text.trim_start_matches('\u{feff}');
     let is_default = *selection == Selection::default();
-    let reader: &dyn Fn(&str) -> Result<Recording, Error> = if is_default && recorded::is_recording(text) {
-        &recorded::read
-    } else if is_default && otlp::is_trace(text) {
-        &otlp::read
-    } else if is_default && jaeger::is_trace(text) {
-        &jaeger::read
-    } else if !is_default || shiviz::is_log(text) {
-        &|text| shiviz::read(text, selection)
-    } else {
-        let reading = switchyard_history::read_all(text)?;
-        let facts = skipped_lines_note(&reading.left_out).into_iter().collect();
-        return Ok(Recording { history: Some(reading.history), facts, ..Recording::default() });
-    };
+    let reader: &dyn Fn(&str) -> Result<Recording, Error> =
+        if is_default && recorded::is_recording(text) {
+            &recorded::read
+        } else if is_default && otlp::is_trace(text) {
+            &otlp::read
+        } else if is_default && jaeger::is_trace(text) {
+            &jaeger::read
+        } else if !is_default || shiviz::is_log(text) {
+            &|text| shiviz::read(text, selection)
+        } else {
+            let reading = switchyard_history::read_all(text)?;
+            let facts = skipped_lines_note(&reading.left_out).into_iter().collect();
+            return Ok(Recording { history: Some(reading.history), facts, ..Recording::default() });
+        };
     if text.len() > BYTES_MAX {
-        return Err(error(START, format!("the text is too long: expected at most {} MB", BYTES_MAX / 1_000_000)));
+        return Err(error(
+            START,
+            format!("the text is too long: expected at most {} MB", BYTES_MAX / 1_000_000),
+        ));
     }
     reader(text)
 }
@@ -86,17 +90,24 @@ fn error(position: Place, message: impl Into<String>) -> Error {
 fn position_at(text: &str, start: Place, offset: usize) -> Place {
     let before = &text[..text.floor_char_boundary(offset)];
     match before.rsplit_once('\n') {
-        Some((_, last)) => Place { line: start.line + before.matches('\n').count(), column: last.chars().count() + 1 },
+        Some((_, last)) => Place {
+            line: start.line + before.matches('\n').count(),
+            column: last.chars().count() + 1,
+        },
         None => Place { line: start.line, column: start.column + before.chars().count() },
     }
 }
 
 /// Converts a parse error in `json`, which begins at `start`. `serde_json` counts columns in bytes and repeats the position in its message, so both are adjusted.
 fn json_error(json: &str, start: Place, cause: &serde_json::Error) -> Error {
-    let line_offset: usize = json.split_inclusive('\n').take(cause.line().saturating_sub(1)).map(str::len).sum();
+    let line_offset: usize =
+        json.split_inclusive('\n').take(cause.line().saturating_sub(1)).map(str::len).sum();
     let message = cause.to_string();
     let message = message.rsplit_once(" at line ").map_or(&*message, |(message, _)| message);
-    error(position_at(json, start, line_offset + cause.column().saturating_sub(1)), sanitised(message))
+    error(
+        position_at(json, start, line_offset + cause.column().saturating_sub(1)),
+        sanitised(message),
+    )
 }
 
 /// Trims and shortens text from an input file, and replaces its control characters by spaces.

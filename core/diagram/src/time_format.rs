@@ -39,8 +39,13 @@ impl TimeFormat {
     /// Formats `time` for an axis whose ticks are not round numbers, rounded to about a hundredth of `window` or finer.
     pub fn rounded_tick(self, time: i64, window: (i64, i64)) -> String {
         let unit = 10_i64.pow((window.1.abs_diff(window.0) / 100).max(1).ilog10());
-        let is_integral = matches!(self.scale, Scale::Steps) || (self.scale == Scale::Plain && self.decimals == 0);
-        self.tick(if is_integral { time } else { time.saturating_add(unit / 2).div_euclid(unit).saturating_mul(unit) })
+        let is_integral = matches!(self.scale, Scale::Steps)
+            || (self.scale == Scale::Plain && self.decimals == 0);
+        self.tick(if is_integral {
+            time
+        } else {
+            time.saturating_add(unit / 2).div_euclid(unit).saturating_mul(unit)
+        })
     }
 
     /// Formats `time` for a sentence, such as `83 ms`, `step 3` or `time 7`. Chinese sentences put spaces around it.
@@ -57,9 +62,15 @@ impl TimeFormat {
     pub fn duration(self, length: i64) -> String {
         let tick = self.tick(length);
         match (self.scale, self.language) {
-            (Scale::Plain, _) if tick == "1" => translate!(self.language, "1 unit of time", "1 个时间单位"),
-            (Scale::Plain, _) => translate!(self.language, "{tick} units of time", "{tick} 个时间单位"),
-            (Scale::Steps, Language::En) => count(usize::try_from(length).unwrap_or(usize::MAX), "step"),
+            (Scale::Plain, _) if tick == "1" => {
+                translate!(self.language, "1 unit of time", "1 个时间单位")
+            }
+            (Scale::Plain, _) => {
+                translate!(self.language, "{tick} units of time", "{tick} 个时间单位")
+            }
+            (Scale::Steps, Language::En) => {
+                count(usize::try_from(length).unwrap_or(usize::MAX), "step")
+            }
             (Scale::Steps, Language::Zh) => format!("{tick} 步"),
             _ => tick,
         }

@@ -29,7 +29,10 @@ impl WindowBudget {
         let count_before = |time: i64| starts.partition_point(|start| *start < time);
         let count_up_to = |time: i64| starts.partition_point(|start| *start <= time);
         let time_range = |first: usize, end: usize| {
-            (if first == 0 { full_range.0 } else { starts[first] }, starts.get(end).copied().unwrap_or(full_range.1))
+            (
+                if first == 0 { full_range.0 } else { starts[first] },
+                starts.get(end).copied().unwrap_or(full_range.1),
+            )
         };
         if let Some((a, b)) = requested {
             let from = a.min(b).clamp(full_range.0, full_range.1);
@@ -44,7 +47,11 @@ impl WindowBudget {
             };
         }
         let Some(&last) = focus.last() else {
-            return if starts.len() <= self.show_all_max { full_range } else { time_range(0, self.page_size) };
+            return if starts.len() <= self.show_all_max {
+                full_range
+            } else {
+                time_range(0, self.page_size)
+            };
         };
         // Events after a violation do not explain it, so they must not fill most of the picture.
         let count_after = starts.len() - count_up_to(last);
@@ -52,8 +59,10 @@ impl WindowBudget {
             return full_range;
         }
         let end = (count_up_to(last) + self.page_size / 8).min(starts.len());
-        let within_reach =
-            focus.iter().map(|&time| count_before(time)).filter(|first| first + self.show_all_max >= end);
+        let within_reach = focus
+            .iter()
+            .map(|&time| count_before(time))
+            .filter(|first| first + self.show_all_max >= end);
         time_range(within_reach.fold(end.saturating_sub(self.page_size), usize::min), end)
     }
 }
@@ -61,14 +70,19 @@ impl WindowBudget {
 /// Splits `full_range` into windows that each hold `size` of `starts`. Events that start at the same instant stay together.
 pub(crate) fn pages(mut starts: Vec<i64>, size: usize, full_range: (i64, i64)) -> Vec<(i64, i64)> {
     starts.sort_unstable();
-    let mut bounds: Vec<_> = [full_range.0].into_iter().chain(starts.into_iter().step_by(size).skip(1)).collect();
+    let mut bounds: Vec<_> =
+        [full_range.0].into_iter().chain(starts.into_iter().step_by(size).skip(1)).collect();
     bounds.dedup();
     bounds.retain(|bound| *bound == full_range.0 || *bound < full_range.1);
     bounds.iter().copied().zip(bounds.iter().copied().skip(1).chain([full_range.1])).collect()
 }
 
 /// Returns a legend sentence about the visible time range, or an empty string if everything is shown.
-pub(crate) fn describe(time_format: TimeFormat, window: (i64, i64), full_range: (i64, i64)) -> String {
+pub(crate) fn describe(
+    time_format: TimeFormat,
+    window: (i64, i64),
+    full_range: (i64, i64),
+) -> String {
     let from = time_format.timestamp(window.0);
     let to = time_format.timestamp(window.1);
     let end = time_format.timestamp(full_range.1);

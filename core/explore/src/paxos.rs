@@ -122,7 +122,8 @@ impl Model for Paxos {
     type Step = Envelope;
 
     fn start(&self) -> State {
-        let put = |client| Envelope { from: SERVERS + client, to: client, message: Message::Put(client) };
+        let put =
+            |client| Envelope { from: SERVERS + client, to: client, message: Message::Put(client) };
         State { network: (0..self.client_count()).map(put).collect(), ..State::default() }
     }
 

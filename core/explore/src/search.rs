@@ -28,13 +28,23 @@ const BATCH_MAX: u64 = 8192;
 /// # Panics
 ///
 /// Panics if the model has more than [`PROPERTIES_MAX`] properties or is not deterministic.
-pub fn explore<M: Model>(model: &M, limits: &Limits, progress: &mut dyn FnMut(Progress) -> bool) -> Report<M::Step> {
+pub fn explore<M: Model>(
+    model: &M,
+    limits: &Limits,
+    progress: &mut dyn FnMut(Progress) -> bool,
+) -> Report<M::Step> {
     let properties = model.properties();
     assert!(properties.len() <= PROPERTIES_MAX, "a model has at most {PROPERTIES_MAX} properties");
     let property_mask = |expect| {
-        (0..properties.len()).filter(|index| properties[*index].expect == expect).map(|index| 1 << index).sum()
+        (0..properties.len())
+            .filter(|index| properties[*index].expect == expect)
+            .map(|index| 1 << index)
+            .sum()
     };
-    let open = OpenProperties { always: property_mask(Expect::Always), sometimes: property_mask(Expect::Sometimes) };
+    let open = OpenProperties {
+        always: property_mask(Expect::Always),
+        sometimes: property_mask(Expect::Sometimes),
+    };
     let start = Node::new(model, model.start(), property_mask(Expect::Eventually));
     let mut search = Search {
         model,
@@ -51,8 +61,15 @@ pub fn explore<M: Model>(model: &M, limits: &Limits, progress: &mut dyn FnMut(Pr
     let complete = search.run(progress).is_ok();
 
     let Progress { states, transitions, depth } = search.counts;
-    let paths = search.found.iter().map(|position| position.map(|position| search.tree.path(model, position)));
-    let findings = properties.into_iter().zip(paths).map(|(property, path)| Finding { property, path }).collect();
+    let paths = search
+        .found
+        .iter()
+        .map(|position| position.map(|position| search.tree.path(model, position)));
+    let findings = properties
+        .into_iter()
+        .zip(paths)
+        .map(|(property, path)| Finding { property, path })
+        .collect();
     Report { states, transitions, depth, complete, findings }
 }
 
@@ -66,7 +83,8 @@ struct OpenProperties {
 impl OpenProperties {
     /// Returns the bitset of the undecided properties that `state` proves or refutes.
     fn settled_by<M: Model>(self, model: &M, state: &M::State) -> u64 {
-        let settles = |index: &usize| model.holds(*index, state) == (self.sometimes >> index & 1 == 1);
+        let settles =
+            |index: &usize| model.holds(*index, state) == (self.sometimes >> index & 1 == 1);
         set_bits(self.always | self.sometimes).filter(settles).map(|index| 1 << index).sum()
     }
 }
@@ -97,11 +115,15 @@ impl<M: Model> Search<'_, M> {
             distinct.insert(fingerprint);
         }
         self.counts.states = 1;
-        self.settle(self.open.settled_by(self.model, &start.state), Position { depth: 0, index: 0 });
+        self.settle(
+            self.open.settled_by(self.model, &start.state),
+            Position { depth: 0, index: 0 },
+        );
     }
 
     fn run(&mut self, progress: &mut dyn FnMut(Progress) -> bool) -> Result<(), Stopped> {
-        let mut workers: Vec<_> = (0..self.limits.threads.clamp(1, THREADS_MAX)).map(|_| Worker::new()).collect();
+        let mut workers: Vec<_> =
+            (0..self.limits.threads.clamp(1, THREADS_MAX)).map(|_| Worker::new()).collect();
         while !self.refuted {
             if self.tree.width() == 0 {
                 return Ok(());
@@ -131,8 +153,11 @@ impl<M: Model> Search<'_, M> {
                 return Err(Stopped);
             }
             parents = self.batch_from(parents.end);
-            let batch = Batch { model: self.model, tree: &self.tree, seen: &self.seen, open: self.open };
-            for Expansion { transitions, ends, candidates } in batch.expand(parents.clone(), workers) {
+            let batch =
+                Batch { model: self.model, tree: &self.tree, seen: &self.seen, open: self.open };
+            for Expansion { transitions, ends, candidates } in
+                batch.expand(parents.clone(), workers)
+            {
                 for (index, unmet) in ends {
                     self.settle(unmet, Position { depth: self.tree.depth(), index });
                 }

@@ -86,12 +86,15 @@ impl Model for TwoPhaseCommit {
 
     #[inline]
     fn steps(&self, state: &State, steps: &mut Vec<Step>) {
-        let members = |set: u16| crate::set_bits(u64::from(set & self.all_managers())).map(|manager| manager as u8);
+        let members = |set: u16| {
+            crate::set_bits(u64::from(set & self.all_managers())).map(|manager| manager as u8)
+        };
         let working = !(state.voted | state.committed | state.aborted);
         steps.extend(members(working).map(Step::Prepare));
         steps.extend(members(working).map(Step::Refuse));
         if let Some(decision) = state.decision {
-            let informed = if decision == Decision::Commit { state.committed } else { state.aborted };
+            let informed =
+                if decision == Decision::Commit { state.committed } else { state.aborted };
             steps.extend(members(!informed).map(|manager| Step::Learn(manager, decision)));
             return;
         }
@@ -109,7 +112,9 @@ impl Model for TwoPhaseCommit {
             Step::Prepare(manager) => next.voted |= 1 << manager,
             Step::Count(manager) => next.counted |= 1 << manager,
             Step::Decide(decision) => next.decision = Some(decision),
-            Step::Refuse(manager) | Step::Learn(manager, Decision::Abort) => next.aborted |= 1 << manager,
+            Step::Refuse(manager) | Step::Learn(manager, Decision::Abort) => {
+                next.aborted |= 1 << manager
+            }
             Step::Learn(manager, Decision::Commit) => {
                 next.committed |= 1 << manager;
                 next.aborted &= !(1 << manager);
@@ -124,7 +129,8 @@ impl Model for TwoPhaseCommit {
         let sets = [state.voted, state.counted, state.committed, state.aborted].map(u64::from);
         let managers = if self.symmetry {
             // To ignore names, count the managers in each of the 12 local states, using 4 bits per count.
-            let kind = |manager: u8| sets.iter().rev().fold(0, |kind, set| kind << 1 | set >> manager & 1);
+            let kind =
+                |manager: u8| sets.iter().rev().fold(0, |kind, set| kind << 1 | set >> manager & 1);
             (0..self.manager_count()).map(|manager| 1 << (4 * kind(manager))).sum()
         } else {
             sets.iter().fold(0, |bits, set| bits << MANAGERS_MAX | set)
@@ -161,16 +167,26 @@ impl Describe for TwoPhaseCommit {
     fn tell(&self, _: &State, step: &Step) -> Description {
         let lane = match *step {
             Step::Count(_) | Step::Decide(_) => 0,
-            Step::Prepare(manager) | Step::Refuse(manager) | Step::Learn(manager, _) => usize::from(manager) + 1,
+            Step::Prepare(manager) | Step::Refuse(manager) | Step::Learn(manager, _) => {
+                usize::from(manager) + 1
+            }
         };
         let (text, change) = match *step {
             Step::Prepare(_) => (format!("prepare RM{lane}"), Some(("prepared", "已准备"))),
             Step::Refuse(_) => (format!("abort RM{lane}"), Some(("aborted", "已中止"))),
             Step::Count(manager) => (format!("deliver Prepared RM{} TM", manager + 1), None),
-            Step::Decide(Decision::Commit) => ("commit TM".to_owned(), Some(("decides to commit", "决定提交"))),
-            Step::Decide(Decision::Abort) => ("abort TM".to_owned(), Some(("decides to abort", "决定中止"))),
-            Step::Learn(_, Decision::Commit) => (format!("deliver Commit TM RM{lane}"), Some(("committed", "已提交"))),
-            Step::Learn(_, Decision::Abort) => (format!("deliver Abort TM RM{lane}"), Some(("aborted", "已中止"))),
+            Step::Decide(Decision::Commit) => {
+                ("commit TM".to_owned(), Some(("decides to commit", "决定提交")))
+            }
+            Step::Decide(Decision::Abort) => {
+                ("abort TM".to_owned(), Some(("decides to abort", "决定中止")))
+            }
+            Step::Learn(_, Decision::Commit) => {
+                (format!("deliver Commit TM RM{lane}"), Some(("committed", "已提交")))
+            }
+            Step::Learn(_, Decision::Abort) => {
+                (format!("deliver Abort TM RM{lane}"), Some(("aborted", "已中止")))
+            }
         };
         let received = match *step {
             Step::Count(manager) => Some((usize::from(manager) + 1, "Prepared".to_owned())),
@@ -179,9 +195,9 @@ impl Describe for TwoPhaseCommit {
         };
         let sent = match *step {
             Step::Prepare(_) => vec![(0, "Prepared".to_owned())],
-            Step::Decide(decision) => {
-                (1..=usize::from(self.manager_count())).map(|to| (to, format!("{decision:?}"))).collect()
-            }
+            Step::Decide(decision) => (1..=usize::from(self.manager_count()))
+                .map(|to| (to, format!("{decision:?}")))
+                .collect(),
             _ => Vec::new(),
         };
         Description {

@@ -56,5 +56,7 @@ type OnLookup<'a> = &'a dyn Fn(&Json, &str);
 pub fn solve_observed(kind: &str, case: &Json, on_lookup: OnLookup) -> Result<Json, Problem> {
     let case = JsonInput::case(case, on_lookup);
     let found = KINDS.iter().find(|(name, _)| *name == kind);
-    found.ok_or_else(|| case.problem(format!("there is no kind {}", crate::Value::from(kind))))?.1(&case)
+    found.ok_or_else(|| case.problem(format!("there is no kind {}", crate::Value::from(kind))))?.1(
+        &case,
+    )
 }

@@ -92,13 +92,20 @@ impl<'t> Checker<'t> {
         match variant {
             Causal::Weak => Ok(()),
             Causal::Convergent => check_acyclic(&arbitration, work),
-            Causal::Memory => {
-                self.traced.sessions.iter().try_for_each(|session| self.check_memory(session, &clocks, work))
-            }
+            Causal::Memory => self
+                .traced
+                .sessions
+                .iter()
+                .try_for_each(|session| self.check_memory(session, &clocks, work)),
         }
     }
 
-    fn check_memory(&self, session: &[usize], causal: &Clocks, work: &mut Work) -> Result<(), Stop> {
+    fn check_memory(
+        &self,
+        session: &[usize],
+        causal: &Clocks,
+        work: &mut Work,
+    ) -> Result<(), Stop> {
         work.spend(16 * causal.len())?;
         let mut session_order = self.causal_order.clone();
         let mut widened = None;
@@ -121,7 +128,9 @@ impl<'t> Checker<'t> {
         graph: &mut Graph,
         work: &mut Work,
     ) -> Result<bool, Stop> {
-        let is_after = |later: usize, earlier: usize| clocks[later][self.session_of[earlier]] as usize > earlier;
+        let is_after = |later: usize, earlier: usize| {
+            clocks[later][self.session_of[earlier]] as usize > earlier
+        };
         let mut has_new_edge = false;
         for (read, &(key, source)) in
             reads.flat_map(|read| self.traced.reads[read].iter().map(move |access| (read, access)))
@@ -129,7 +138,10 @@ impl<'t> Checker<'t> {
             work.spend(8 * self.writes[key].len())?;
             for writes in self.writes[key].values() {
                 let past = &writes[..writes.partition_point(|&write| is_after(read, write))];
-                let Some(&competing) = past.last().filter(|&&competing| Some(competing) != source) else { continue };
+                let Some(&competing) = past.last().filter(|&&competing| Some(competing) != source)
+                else {
+                    continue;
+                };
                 match source.filter(|&source| !is_after(competing, source)) {
                     None => return Err(Stop::Found(Finding::Missed { read, missed: competing })),
                     Some(source) if is_after(source, competing) => {}
@@ -154,10 +166,9 @@ impl<'t> Checker<'t> {
             clock[self.session_of[operation]] = operation as u32 + 1;
             for next in graph.successors(operation) {
                 work.spend(width / 4)?;
-                clocks[next]
-                    .iter_mut()
-                    .zip(&clock)
-                    .for_each(|(successor_entry, entry)| *successor_entry = (*successor_entry).max(*entry));
+                clocks[next].iter_mut().zip(&clock).for_each(|(successor_entry, entry)| {
+                    *successor_entry = (*successor_entry).max(*entry)
+                });
             }
             clocks[operation] = clock;
         }

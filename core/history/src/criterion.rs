@@ -20,7 +20,8 @@ impl Criterion {
     pub fn all() -> impl Iterator<Item = Self> {
         let plain = |isolation: bool| {
             let all = Consistency::ALL.into_iter().map(|(_, consistency, _)| consistency);
-            all.filter(move |model| matches!(model, Consistency::Isolation(_)) == isolation).map(Self::Plain)
+            all.filter(move |model| matches!(model, Consistency::Isolation(_)) == isolation)
+                .map(Self::Plain)
         };
         let between = [Self::Plain(Consistency::EVENTUAL), Self::ReadUncommitted];
         plain(false).chain(between).chain(plain(true)).chain([Self::StrictSerializable])
@@ -28,7 +29,11 @@ impl Criterion {
 
     /// Looks up a model by its name, or by its name in the Elle checker.
     pub fn named(name: &str) -> Option<Self> {
-        let name = if name == "strong-serializable" { Self::StrictSerializable.name_and_adjective().0 } else { name };
+        let name = if name == "strong-serializable" {
+            Self::StrictSerializable.name_and_adjective().0
+        } else {
+            name
+        };
         Self::all()
             .find(|model| model.name_and_adjective().0 == name)
             .or_else(|| Consistency::named(name).map(Self::Plain))

@@ -20,12 +20,23 @@ pub fn describe(history: &History, consistency: Consistency, verdict: &Verdict) 
 }
 
 /// Describes `verdict` like [`describe`], with a custom `adjective` for a history that satisfies the model, such as "strictly serializable".
-pub fn describe_as(history: &History, consistency: Consistency, adjective: &str, verdict: &Verdict) -> Vec<String> {
+pub fn describe_as(
+    history: &History,
+    consistency: Consistency,
+    adjective: &str,
+    verdict: &Verdict,
+) -> Vec<String> {
     let mut pairs = history.operations.windows(2).map(|pair| (pair[0].place, pair[1].place));
-    let describer =
-        Describer { history, shares_lines: pairs.any(|(current, next)| current.line == next.line && current != next) };
-    let capitalized: String =
-        adjective.chars().take(1).flat_map(char::to_uppercase).chain(adjective.chars().skip(1)).collect();
+    let describer = Describer {
+        history,
+        shares_lines: pairs.any(|(current, next)| current.line == next.line && current != next),
+    };
+    let capitalized: String = adjective
+        .chars()
+        .take(1)
+        .flat_map(char::to_uppercase)
+        .chain(adjective.chars().skip(1))
+        .collect();
     let mut lines = vec![match (verdict.holds, &verdict.misfit) {
         (Holds::Yes, _) => format!("{capitalized}."),
         (Holds::Unknown, _) => format!("Unknown whether the history is {adjective}."),
@@ -34,13 +45,17 @@ pub fn describe_as(history: &History, consistency: Consistency, adjective: &str,
             format!("Not {adjective}: {} fits nowhere.", describer.name(mismatch.operation))
         }
         (Holds::No, Some(mismatch)) => {
-            format!("Not {adjective}: the longest order ends before {}.", describer.name(mismatch.operation))
+            format!(
+                "Not {adjective}: the longest order ends before {}.",
+                describer.name(mismatch.operation)
+            )
         }
     }];
     lines.push(describer.summary());
     lines.extend(verdict.caveat.map(|caveat| self::caveat(history, caveat).to_owned()));
-    let mut paragraph =
-        |new_lines: Vec<String>| lines.extend((!new_lines.is_empty()).then(String::new).into_iter().chain(new_lines));
+    let mut paragraph = |new_lines: Vec<String>| {
+        lines.extend((!new_lines.is_empty()).then(String::new).into_iter().chain(new_lines))
+    };
     paragraph(describer.order(verdict));
     paragraph(verdict.misfit.iter().flat_map(|mismatch| describer.mismatch(mismatch)).collect());
     verdict.findings.iter().for_each(|finding| paragraph(describer.finding(finding)));
@@ -73,15 +88,21 @@ struct Describer<'h> {
 impl Describer<'_> {
     fn summary(&self) -> String {
         let History { operations, clients, model, initial, .. } = self.history;
-        let mut text =
-            format!("{} of {}", pluralise(operations.len(), "operation"), pluralise(clients.len(), "client"));
-        for (outcome, word) in [(Outcome::Failed, "failed"), (Outcome::Unknown, "without an answer")] {
+        let mut text = format!(
+            "{} of {}",
+            pluralise(operations.len(), "operation"),
+            pluralise(clients.len(), "client")
+        );
+        for (outcome, word) in
+            [(Outcome::Failed, "failed"), (Outcome::Unknown, "without an answer")]
+        {
             match operations.iter().filter(|operation| operation.outcome == outcome).count() {
                 0 => {}
                 number => text += &format!(", {number} {word}"),
             }
         }
-        let start = if *initial == Value::Nil { "empty".to_owned() } else { format!("at {initial}") };
+        let start =
+            if *initial == Value::Nil { "empty".to_owned() } else { format!("at {initial}") };
         format!("{text}. Model: {}, starting {start}.", model.name())
     }
 
@@ -94,16 +115,18 @@ impl Describer<'_> {
                 return vec![format!("One order of {count_text} explains every answer.")];
             }
             Holds::Yes => (0, "This order explains every answer:".to_owned()),
-            _ if length > ORDER_MAX => {
-                (length - TAIL, format!("Up to there {count_text} have a valid order, which ends with:"))
-            }
+            _ if length > ORDER_MAX => (
+                length - TAIL,
+                format!("Up to there {count_text} have a valid order, which ends with:"),
+            ),
             _ => (0, "Up to there this order explains the answers:".to_owned()),
         };
         let mut states = BTreeMap::new();
         let mut rows = Vec::new();
         for (position, &Point { operation: index, .. }) in verdict.order.iter().enumerate() {
             let operation = &self.history.operations[index];
-            let state = states.entry(&operation.key).or_insert_with(|| self.history.start(&operation.key));
+            let state =
+                states.entry(&operation.key).or_insert_with(|| self.history.start(&operation.key));
             self.history.model.apply(state, operation);
             if position >= hidden {
                 rows.push((position + 1, self.name(index), self.state(&operation.key, state)));
@@ -111,16 +134,17 @@ impl Describer<'_> {
         }
         let width = rows.iter().map(|(_, name, _)| name.chars().count()).max().unwrap_or(0);
         let digits = length.to_string().len();
-        let rows =
-            rows.into_iter().map(|(position, name, state)| format!("  {position:>digits$}. {name:width$}  {state}"));
+        let rows = rows.into_iter().map(|(position, name, state)| {
+            format!("  {position:>digits$}. {name:width$}  {state}")
+        });
         [head].into_iter().chain(rows).collect()
     }
 
     fn mismatch(&self, mismatch: &Mismatch) -> Vec<String> {
         let key = &self.history.operations[mismatch.operation].key;
         let states: Vec<_> = mismatch.states.iter().map(|state| self.state(key, state)).collect();
-        let ends =
-            (!states.is_empty()).then(|| format!("Orders that come this far end with {}.", states.join(", or ")));
+        let ends = (!states.is_empty())
+            .then(|| format!("Orders that come this far end with {}.", states.join(", or ")));
         let mut lines = Vec::from_iter(ends);
         let Some(required) = &mismatch.needs else { return lines };
         let required = self.state(key, required);
@@ -133,8 +157,12 @@ impl Describer<'_> {
             let reason = match obstacle {
                 Obstacle::Failed => "that one failed".to_owned(),
                 Obstacle::TooLate => "that one was called only after the answer".to_owned(),
-                Obstacle::Between(other) => format!("{} has to lie between the two", self.name(other)),
-                Obstacle::OtherAnswers => "every such order leaves another answer unexplained".to_owned(),
+                Obstacle::Between(other) => {
+                    format!("{} has to lie between the two", self.name(other))
+                }
+                Obstacle::OtherAnswers => {
+                    "every such order leaves another answer unexplained".to_owned()
+                }
             };
             lines.push(format!(
                 "  From {}? No: {reason}.",
@@ -153,7 +181,9 @@ impl Describer<'_> {
             _ => key_name(key),
         };
         match (model, state) {
-            (Model::Lock, Value::Flag(held)) => format!("{name} {}", if *held { "held" } else { "free" }),
+            (Model::Lock, Value::Flag(held)) => {
+                format!("{name} {}", if *held { "held" } else { "free" })
+            }
             _ => format!("{name} = {state}"),
         }
     }
@@ -170,14 +200,20 @@ impl Describer<'_> {
         }
         text += &match &operation.action {
             Action::Write(value) if operation.key != Value::Nil => format!(" = {value}"),
-            Action::Write(value) | Action::Append(value) | Action::Add(value) => format!(" {value}"),
+            Action::Write(value) | Action::Append(value) | Action::Add(value) => {
+                format!(" {value}")
+            }
             Action::Remove(value) | Action::Contains(value) => format!(" {value}"),
             Action::Cas(from, to) => format!(" from {from} to {to}"),
             Action::Transaction(parts) => format!(" [{}]", accesses(parts)),
-            Action::Read | Action::Take | Action::Len | Action::Acquire | Action::Release => String::new(),
+            Action::Read | Action::Take | Action::Len | Action::Acquire | Action::Release => {
+                String::new()
+            }
         };
         let always_answers = matches!(operation.action, Action::Read | Action::Take);
-        if let Some(answer) = operation.answer().filter(|answer| always_answers || **answer != Value::Nil) {
+        if let Some(answer) =
+            operation.answer().filter(|answer| always_answers || **answer != Value::Nil)
+        {
             text += &format!(" → {answer}");
         }
         let no_response_note = if operation.answered.is_none() { ", no answer" } else { "" };
@@ -186,7 +222,11 @@ impl Describer<'_> {
 
     fn location(&self, index: usize) -> String {
         let Place { line, column } = self.history.operations[index].place;
-        if self.shares_lines { format!("line {line}, column {column}") } else { format!("line {line}") }
+        if self.shares_lines {
+            format!("line {line}, column {column}")
+        } else {
+            format!("line {line}")
+        }
     }
 }
 

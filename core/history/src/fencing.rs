@@ -17,14 +17,18 @@ pub fn check(history: &History) -> Result<Verdict, Error> {
     let mut grants = Tokens::new();
     let mut writes = Tokens::new();
     let mut held = vec![0; history.clients.len()];
-    for (index, operation) in history.operations.iter().enumerate().filter(|(_, operation)| !operation.was_refused()) {
+    for (index, operation) in
+        history.operations.iter().enumerate().filter(|(_, operation)| !operation.was_refused())
+    {
         match (&operation.action, operation.answer()) {
             (Action::Acquire, Some(&Value::Int(token))) => {
                 held[operation.client] = token;
                 grants.entry(&operation.key).or_default().push((index, token));
             }
             (Action::Acquire, Some(other)) => {
-                return Err(operation.place.error(format!("expected a whole number as the token, not {other}")));
+                return Err(operation
+                    .place
+                    .error(format!("expected a whole number as the token, not {other}")));
             }
             (Action::Write(_) | Action::Append(_) | Action::Cas(..), Some(_)) => {
                 writes.entry(&operation.key).or_default().push((index, held[operation.client]));
@@ -32,11 +36,18 @@ pub fn check(history: &History) -> Result<Verdict, Error> {
             _ => {}
         }
     }
-    let grant = grants.values().find_map(|grants| find_duplicate(grants).or_else(|| find_decrease(history, grants)));
+    let grant = grants
+        .values()
+        .find_map(|grants| find_duplicate(grants).or_else(|| find_decrease(history, grants)));
     let write = writes.values().find_map(|writes| find_decrease(history, writes));
     let findings = [
         grant.map(|[(earlier, _), (later, _)]| Finding::TokenNotHigher { earlier, later }),
-        write.map(|[(newer, highest), (write, token)]| Finding::NotFenced { write, token, newer, highest }),
+        write.map(|[(newer, highest), (write, token)]| Finding::NotFenced {
+            write,
+            token,
+            newer,
+            highest,
+        }),
     ];
     Ok(Verdict::from_findings(Ok(findings.into_iter().flatten())))
 }
@@ -54,7 +65,9 @@ fn find_decrease(history: &History, tokens: &[(usize, i64)]) -> Option<[(usize, 
     let mut answered = by_answer.into_iter().peekable();
     let mut highest = None;
     tokens.iter().find_map(|&(index, token)| {
-        while let Some(earlier) = answered.next_if(|(earlier, _)| operations[*earlier].precedes(&operations[index])) {
+        while let Some(earlier) =
+            answered.next_if(|(earlier, _)| operations[*earlier].precedes(&operations[index]))
+        {
             highest = highest.into_iter().chain([earlier]).max_by_key(|(_, token)| *token);
         }
         highest.filter(|(_, highest)| *highest > token).map(|highest| [highest, (index, token)])

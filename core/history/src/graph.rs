@@ -73,10 +73,14 @@ impl Graph {
     pub(crate) fn cycle(&self, work: &mut Work) -> Result<Option<Vec<usize>>, Exhausted> {
         work.spend(8 * (self.outgoing.len() + self.edges().count()))?;
         let components = self.components();
-        let Some((from, to, label)) = self.edges().find(|(from, to, _)| components[*from] == components[*to]) else {
+        let Some((from, to, label)) =
+            self.edges().find(|(from, to, _)| components[*from] == components[*to])
+        else {
             return Ok(None);
         };
-        Ok(self.path((to, from), &components, work)?.map(|return_path| [vec![label], return_path].concat()))
+        Ok(self
+            .path((to, from), &components, work)?
+            .map(|return_path| [vec![label], return_path].concat()))
     }
 
     /// Returns the edge labels of a shortest path from `start` to `goal`. `components` must be this graph's; components after the goal's are skipped.
@@ -100,7 +104,8 @@ impl Graph {
             }
             work.spend(8 + 4 * self.outgoing[node].len())?;
             for &(to, label) in &self.outgoing[node] {
-                if to != start && components[to] <= components[goal] && !came_from.contains_key(&to) {
+                if to != start && components[to] <= components[goal] && !came_from.contains_key(&to)
+                {
                     came_from.insert(to, (node, label));
                     queue.push_back(to);
                 }

@@ -119,9 +119,10 @@ impl History {
     /// Returns the value of `key` before the first write.
     pub fn initial_of(&self, key: &Value) -> &Value {
         match &self.initial {
-            Value::Map(keys) => {
-                keys.iter().find(|(candidate, _)| candidate == key).map_or(&Value::Nil, |(_, value)| value)
-            }
+            Value::Map(keys) => keys
+                .iter()
+                .find(|(candidate, _)| candidate == key)
+                .map_or(&Value::Nil, |(_, value)| value),
             shared => shared,
         }
     }
@@ -169,7 +170,9 @@ impl Operation {
             Action::Read | Action::Contains(_) | Action::Len => true,
             Action::Cas(from, to) => from == to || self.was_refused(),
             Action::Acquire | Action::Release => self.was_refused(),
-            Action::Transaction(accesses) => accesses.iter().all(|access| matches!(access, Access::Read(..))),
+            Action::Transaction(accesses) => {
+                accesses.iter().all(|access| matches!(access, Access::Read(..)))
+            }
             _ => false,
         }
     }

@@ -5,7 +5,9 @@ use crate::session::{self, Guarantee};
 use crate::staleness::{self, Bound};
 use crate::transactions::{self, Isolation};
 use crate::verdict::Caveat;
-use crate::{Access, Action, Error, History, Holds, Model, Operation, Value, Verdict, Work, fencing, order};
+use crate::{
+    Access, Action, Error, History, Holds, Model, Operation, Value, Verdict, Work, fencing, order,
+};
 
 /// Maximum number of transactions for which a search supplements cycle detection, by adding an order or a mismatch, or by deciding a case that cycles leave open.
 const SEARCHED_MAX: usize = 200;
@@ -38,10 +40,26 @@ impl Consistency {
         ("causal", Self::Causal(Causal::Weak), "causally consistent"),
         ("causal-convergence", Self::Causal(Causal::Convergent), "causally convergent"),
         ("causal-memory", Self::Causal(Causal::Memory), "causal memory"),
-        ("read-your-writes", Self::Session(&[Guarantee::ReadYourWrites]), "read-your-writes consistent"),
-        ("monotonic-reads", Self::Session(&[Guarantee::MonotonicReads]), "monotonic-read consistent"),
-        ("monotonic-writes", Self::Session(&[Guarantee::MonotonicWrites]), "monotonic-write consistent"),
-        ("writes-follow-reads", Self::Session(&[Guarantee::WritesFollowReads]), "writes-follow-reads consistent"),
+        (
+            "read-your-writes",
+            Self::Session(&[Guarantee::ReadYourWrites]),
+            "read-your-writes consistent",
+        ),
+        (
+            "monotonic-reads",
+            Self::Session(&[Guarantee::MonotonicReads]),
+            "monotonic-read consistent",
+        ),
+        (
+            "monotonic-writes",
+            Self::Session(&[Guarantee::MonotonicWrites]),
+            "monotonic-write consistent",
+        ),
+        (
+            "writes-follow-reads",
+            Self::Session(&[Guarantee::WritesFollowReads]),
+            "writes-follow-reads consistent",
+        ),
         ("session", Self::Session(&Guarantee::ALL), "session consistent"),
         ("bounded-staleness", Self::BoundedStaleness, "within the bound on staleness"),
         ("fencing", Self::Fencing, "fenced"),
@@ -60,7 +78,10 @@ impl Consistency {
             "repeatable-read" => "serializable",
             name => name,
         };
-        Self::ALL.iter().find(|(candidate, ..)| *candidate == name).map(|(_, consistency, _)| *consistency)
+        Self::ALL
+            .iter()
+            .find(|(candidate, ..)| *candidate == name)
+            .map(|(_, consistency, _)| *consistency)
     }
 
     /// Returns the model's name, and the adjective for a history that satisfies it.
@@ -69,7 +90,10 @@ impl Consistency {
             return ("eventual", "eventually consistent");
         }
         let found = Self::ALL.iter().find(|(_, candidate, _)| *candidate == self);
-        found.map_or(("session", "consistent with these session guarantees"), |(name, _, adjective)| (name, adjective))
+        found.map_or(
+            ("session", "consistent with these session guarantees"),
+            |(name, _, adjective)| (name, adjective),
+        )
     }
 
     /// The older name of [`Self::name_and_adjective`].
@@ -141,25 +165,37 @@ pub fn judge(history: &History, question: &Question) -> Result<Verdict, Error> {
         && is_undecided
         && history.operations.len() <= SEARCHED_MAX
         && let Ok(serial) = search_serializable(history, work)
-        && (serial.holds == Holds::Yes || (serial.holds == Holds::No && level == Isolation::Serializable))
+        && (serial.holds == Holds::Yes
+            || (serial.holds == Holds::No && level == Isolation::Serializable))
     {
         return Ok(serial);
     }
     // A sequential order satisfies every weaker model, and needs neither values that are written once nor the store's order.
-    order::sequential(history, work).ok().filter(|stronger| stronger.holds == Holds::Yes).map_or(verdict, Ok)
+    order::sequential(history, work)
+        .ok()
+        .filter(|stronger| stronger.holds == Holds::Yes)
+        .map_or(verdict, Ok)
 }
 
 pub(crate) fn has_lists(history: &History) -> bool {
-    history.operations.iter().flat_map(Operation::accesses).any(|access| matches!(access, Access::Append(..)))
+    history
+        .operations
+        .iter()
+        .flat_map(Operation::accesses)
+        .any(|access| matches!(access, Access::Append(..)))
 }
 
 /// Checks strict serializability. Cycle detection decides list-append histories of any length. The search places no restrictions on the written values, and explains a short history better.
 fn check_strict_serializable(history: &History, work: Work) -> Result<Verdict, Error> {
     let is_short = history.operations.len() <= SEARCHED_MAX;
-    let by_cycles =
-        || transactions::strictly_serializable(history, work).ok().filter(|verdict| verdict.holds != Holds::Unknown);
+    let by_cycles = || {
+        transactions::strictly_serializable(history, work)
+            .ok()
+            .filter(|verdict| verdict.holds != Holds::Unknown)
+    };
     let can_use_cycles = has_distinct_initial_versions(history);
-    let cycles = if can_use_cycles && (!is_short || has_lists(history)) { by_cycles() } else { None };
+    let cycles =
+        if can_use_cycles && (!is_short || has_lists(history)) { by_cycles() } else { None };
     let searched = match cycles {
         Some(cycles) if !is_short => return Ok(cycles),
         Some(_) => order::linearizable(history, Work(work.0 / 10))?,
@@ -190,7 +226,11 @@ fn has_distinct_initial_versions(history: &History) -> bool {
 fn search_serializable(history: &History, work: Work) -> Result<Verdict, Error> {
     let mut independent = history.clone();
     independent.clients = vec![Value::Nil; independent.operations.len()];
-    independent.operations.iter_mut().enumerate().for_each(|(client, operation)| operation.client = client);
+    independent
+        .operations
+        .iter_mut()
+        .enumerate()
+        .for_each(|(client, operation)| operation.client = client);
     let mut verdict = order::sequential(&independent, Work(work.0 / 4))?;
     // The alternatives in a mismatch are based on client order, which does not apply here.
     verdict.misfit.iter_mut().for_each(|mismatch| {

@@ -48,7 +48,9 @@ impl Model {
             "fifo-queue" => Some(Self::Queue),
             "mutex" => Some(Self::Lock),
             "multi-register" | "rw-register" | "list-append" => Some(Self::Transactions),
-            name => Self::ALL.iter().find(|(candidate, _)| *candidate == name).map(|(_, model)| *model),
+            name => {
+                Self::ALL.iter().find(|(candidate, _)| *candidate == name).map(|(_, model)| *model)
+            }
         }
     }
 
@@ -59,7 +61,10 @@ impl Model {
 
     /// Returns whether this kind of object supports `action`.
     pub fn supports(self, action: &Action) -> bool {
-        use Action::{Acquire, Add, Append, Cas, Contains, Len, Read, Release, Remove, Take, Transaction, Write};
+        use Action::{
+            Acquire, Add, Append, Cas, Contains, Len, Read, Release, Remove, Take, Transaction,
+            Write,
+        };
         match self {
             Self::Register => matches!(action, Read | Write(_) | Cas(..)),
             Self::KeyValue => matches!(action, Read | Write(_) | Cas(..) | Append(_)),
@@ -104,19 +109,26 @@ impl Model {
                 *sum = sum.wrapping_add(*delta);
                 true
             }
-            (Action::Add(member), Value::List(members)) if self == Self::Set => {
-                reports(members.binary_search(member).map_err(|index| members.insert(index, member.clone())).is_err())
-            }
+            (Action::Add(member), Value::List(members)) if self == Self::Set => reports(
+                members
+                    .binary_search(member)
+                    .map_err(|index| members.insert(index, member.clone()))
+                    .is_err(),
+            ),
             (Action::Add(item), Value::List(items)) => {
                 items.push(item.clone());
                 true
             }
-            (Action::Take, Value::List(items)) if self == Self::Queue && !items.is_empty() => returns(&items.remove(0)),
+            (Action::Take, Value::List(items)) if self == Self::Queue && !items.is_empty() => {
+                returns(&items.remove(0))
+            }
             (Action::Take, Value::List(items)) => returns(&items.pop().unwrap_or_default()),
             (Action::Remove(member), Value::List(members)) => {
                 reports(members.binary_search(member).map(|index| members.remove(index)).is_ok())
             }
-            (Action::Contains(member), Value::List(members)) => returns(&Value::Flag(members.contains(member))),
+            (Action::Contains(member), Value::List(members)) => {
+                returns(&Value::Flag(members.contains(member)))
+            }
             (Action::Len, Value::List(items)) => returns(&Value::Int(items.len() as i64)),
             (Action::Acquire, Value::Flag(held)) => succeeds(!std::mem::replace(held, true)),
             (Action::Release, Value::Flag(held)) => succeeds(std::mem::replace(held, false)),

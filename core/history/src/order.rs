@@ -41,7 +41,8 @@ pub fn linearizable(history: &History, mut work: Work) -> Result<Verdict, Error>
         let key = &history.operations[index].key;
         keys.entry((key.sort_prefix(), key)).or_insert_with(|| Vec::with_capacity(16)).push(index);
     }
-    let mut undecided: Vec<_> = keys.values().map(|indices| (&indices[..], None::<KeySearch>)).collect();
+    let mut undecided: Vec<_> =
+        keys.values().map(|indices| (&indices[..], None::<KeySearch>)).collect();
     let mut order = Vec::with_capacity(history.operations.len());
     let mut work_per_operation = FIRST_ROUND_WORK;
     let answered = |dead_end: &DeadEnd| history.operations[dead_end.operation].answered;
@@ -49,7 +50,10 @@ pub fn linearizable(history: &History, mut work: Work) -> Result<Verdict, Error>
         let mut earliest: Option<DeadEnd> = None;
         for (indices, search) in std::mem::take(&mut undecided) {
             let mut search = search.unwrap_or_else(|| {
-                KeySearch::new(history, called_by(history, indices, earliest.as_ref().and_then(answered)))
+                KeySearch::new(
+                    history,
+                    called_by(history, indices, earliest.as_ref().and_then(answered)),
+                )
             });
             match search.take_turn(&mut work, work_per_operation) {
                 Some(SearchOutcome::Found(found)) => order.extend(points(history, &found)),
@@ -92,7 +96,8 @@ pub fn sequential(history: &History, mut work: Work) -> Result<Verdict, Error> {
     if linear.holds == Holds::Yes && keeps_client_order(history, &linear.order) {
         return Ok(linear);
     }
-    let untimed_points = |order: &[usize]| order.iter().map(|&operation| Point { operation, at: None }).collect();
+    let untimed_points =
+        |order: &[usize]| order.iter().map(|&operation| Point { operation, at: None }).collect();
     Ok(
         match Search::new(history, &relevant_operations(history)?, OrderConstraints::ClientOrder)
             .run(&mut work, Work(0))
@@ -101,8 +106,13 @@ pub fn sequential(history: &History, mut work: Work) -> Result<Verdict, Error> {
                 Verdict { order: untimed_points(&order), ..Verdict::from_holds(Holds::Yes) }
             }
             Some(SearchOutcome::Stuck(dead_end)) => {
-                let mismatch = Some(mismatch::explain(history, &dead_end, OrderConstraints::ClientOrder));
-                Verdict { order: untimed_points(&dead_end.prefix), misfit: mismatch, ..Verdict::from_holds(Holds::No) }
+                let mismatch =
+                    Some(mismatch::explain(history, &dead_end, OrderConstraints::ClientOrder));
+                Verdict {
+                    order: untimed_points(&dead_end.prefix),
+                    misfit: mismatch,
+                    ..Verdict::from_holds(Holds::No)
+                }
             }
             None => Verdict::unknown(Caveat::OutOfWork),
         },
@@ -116,7 +126,9 @@ fn relevant_operations(history: &History) -> Result<Vec<usize>, Error> {
         if !history.model.supports(&operation.action) {
             let model = history.model.name();
             let name = operation.name;
-            return Err(operation.place.error(format!("the model {model} cannot take this {name}")));
+            return Err(operation
+                .place
+                .error(format!("the model {model} cannot take this {name}")));
         }
         match operation.outcome {
             Outcome::Failed => {}
@@ -129,7 +141,9 @@ fn relevant_operations(history: &History) -> Result<Vec<usize>, Error> {
 
 /// Returns the prefix of `indices` that was called no later than `time`. Once a violation is known, only an earlier one matters.
 fn called_by<'h>(history: &History, indices: &'h [usize], time: Option<i64>) -> &'h [usize] {
-    time.map_or(indices, |time| &indices[..indices.partition_point(|&index| history.operations[index].called <= time)])
+    time.map_or(indices, |time| {
+        &indices[..indices.partition_point(|&index| history.operations[index].called <= time)]
+    })
 }
 
 /// Assigns each operation a linearization point midway between the earliest and latest times that `order` allows. Both bounds are non-decreasing along the order, so the midpoints are too.

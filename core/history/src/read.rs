@@ -34,13 +34,16 @@ pub struct Reading {
 impl Reading {
     /// Returns a sentence that describes [`Self::left_out`], or `None` if no line was skipped.
     pub fn note(&self) -> Option<String> {
-        let lines: Vec<_> = self.left_out.iter().take(LISTED_LINES_MAX).map(usize::to_string).collect();
+        let lines: Vec<_> =
+            self.left_out.iter().take(LISTED_LINES_MAX).map(usize::to_string).collect();
         let lines = lines.join(", ");
         let ellipsis = if self.left_out.len() > LISTED_LINES_MAX { ", …" } else { "" };
         match self.left_out.len() {
             0 => None,
             1 => Some(format!("Line {lines} is not a client operation, and is left out.")),
-            count => Some(format!("{count} lines are not client operations, and are left out: {lines}{ellipsis}.")),
+            count => Some(format!(
+                "{count} lines are not client operations, and are left out: {lines}{ellipsis}."
+            )),
         }
     }
 }
@@ -59,7 +62,10 @@ pub fn read(text: &str) -> Result<History, Error> {
 /// Returns an error in the same cases as [`read()`].
 pub fn read_all(text: &str) -> Result<Reading, Error> {
     if text.len() > BYTES_MAX {
-        return Err(START.error(format!("the text is too long: expected at most {} MB", BYTES_MAX / 1_000_000)));
+        return Err(START.error(format!(
+            "the text is too long: expected at most {} MB",
+            BYTES_MAX / 1_000_000
+        )));
     }
     let text = text.trim_start_matches('\u{feff}');
     let text = if text.contains('\n') { text } else { &text.replace('\r', "\n") };
@@ -83,13 +89,17 @@ pub fn read_all(text: &str) -> Result<Reading, Error> {
 
 /// Returns the lines of a table that contain text but no operation. Comments and the header (the last such line above the operations) are excluded.
 fn skipped_lines(text: &str, history: &History) -> Vec<usize> {
-    let mut rows: Vec<_> = history.operations.iter().map(|operation| operation.place.line).collect();
+    let mut rows: Vec<_> =
+        history.operations.iter().map(|operation| operation.place.line).collect();
     rows.sort_unstable();
     let has_text = |line: &str| line.contains(char::is_alphanumeric) && !line.starts_with('#');
-    let skipped =
-        (1..).zip(text.lines()).filter(|(number, line)| has_text(line) && rows.binary_search(number).is_err());
+    let skipped = (1..)
+        .zip(text.lines())
+        .filter(|(number, line)| has_text(line) && rows.binary_search(number).is_err());
     let mut skipped: Vec<_> = skipped.map(|(number, _)| number).collect();
-    if let Some(header) = skipped.partition_point(|number| Some(number) < rows.first()).checked_sub(1) {
+    if let Some(header) =
+        skipped.partition_point(|number| Some(number) < rows.first()).checked_sub(1)
+    {
         skipped.remove(header);
     }
     skipped
@@ -114,17 +124,19 @@ fn with_operations(history: History) -> Result<History, Error> {
 
 fn infer_model(operations: &[Operation]) -> Model {
     let has = |test: &dyn Fn(&Operation) -> bool| operations.iter().any(test);
-    let reads_a_number =
-        |operation: &Operation| operation.action == Action::Read && matches!(operation.answer(), Some(Value::Int(_)));
-    let implied = operations.iter().find_map(|operation| match (&operation.action, operation.name) {
-        (Action::Transaction(_), _) => Some(Model::Transactions),
-        (Action::Acquire | Action::Release, _) => Some(Model::Lock),
-        (Action::Append(_), _) | (_, "get" | "put") => Some(Model::KeyValue),
-        (_, "push" | "pop") => Some(Model::Stack),
-        (_, "enqueue" | "dequeue" | "enq" | "deq" | "drain") => Some(Model::Queue),
-        (Action::Add(_) | Action::Remove(_) | Action::Contains(_), _) => Some(Model::Set),
-        _ => None,
-    });
+    let reads_a_number = |operation: &Operation| {
+        operation.action == Action::Read && matches!(operation.answer(), Some(Value::Int(_)))
+    };
+    let implied =
+        operations.iter().find_map(|operation| match (&operation.action, operation.name) {
+            (Action::Transaction(_), _) => Some(Model::Transactions),
+            (Action::Acquire | Action::Release, _) => Some(Model::Lock),
+            (Action::Append(_), _) | (_, "get" | "put") => Some(Model::KeyValue),
+            (_, "push" | "pop") => Some(Model::Stack),
+            (_, "enqueue" | "dequeue" | "enq" | "deq" | "drain") => Some(Model::Queue),
+            (Action::Add(_) | Action::Remove(_) | Action::Contains(_), _) => Some(Model::Set),
+            _ => None,
+        });
     match implied {
         Some(Model::Set) if has(&reads_a_number) => Model::Counter,
         implied => implied.unwrap_or(Model::Register),
@@ -134,19 +146,25 @@ fn infer_model(operations: &[Operation]) -> Model {
 /// Infers a register's initial value, which files do not specify. Jepsen's registers start empty, while those of textbooks and Knossos start at 0. The result is 0 if some operation observes 0 and none observes an empty register.
 fn infer_initial(history: &History) -> Value {
     let observed = || {
-        history.operations.iter().filter(|operation| operation.answer().is_some()).flat_map(|operation| {
-            let single = match &operation.action {
-                Action::Read => operation.answer(),
-                Action::Cas(from, _) => Some(from),
-                _ => None,
-            };
-            single.into_iter().chain(operation.accesses().iter().filter_map(|access| match access {
-                Access::Read(_, value) => Some(value),
-                _ => None,
-            }))
-        })
+        history.operations.iter().filter(|operation| operation.answer().is_some()).flat_map(
+            |operation| {
+                let single = match &operation.action {
+                    Action::Read => operation.answer(),
+                    Action::Cas(from, _) => Some(from),
+                    _ => None,
+                };
+                single.into_iter().chain(operation.accesses().iter().filter_map(|access| {
+                    match access {
+                        Access::Read(_, value) => Some(value),
+                        _ => None,
+                    }
+                }))
+            },
+        )
     };
-    let is_register = matches!(history.model, Model::Register | Model::KeyValue | Model::Transactions);
-    let starts_at_zero = observed().any(|value| *value == Value::Int(0)) && !observed().any(Value::is_empty);
+    let is_register =
+        matches!(history.model, Model::Register | Model::KeyValue | Model::Transactions);
+    let starts_at_zero =
+        observed().any(|value| *value == Value::Int(0)) && !observed().any(Value::is_empty);
     if is_register && starts_at_zero { Value::Int(0) } else { Value::Nil }
 }

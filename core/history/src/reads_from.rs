@@ -26,7 +26,8 @@ impl TracedHistory {
         let mut keys = NameInterner::default();
         let mut reads = vec![Vec::new(); count];
         let mut thin_air = None;
-        let mut happened: Vec<_> = history.operations.iter().map(|operation| operation.answer().is_some()).collect();
+        let mut happened: Vec<_> =
+            history.operations.iter().map(|operation| operation.answer().is_some()).collect();
         for (read, operation) in history.operations.iter().enumerate() {
             let Some(answer) = operation.answer() else { continue };
             let plain_read = (operation.action == Action::Read).then_some((&operation.key, answer));
@@ -47,9 +48,14 @@ impl TracedHistory {
         let mut written_keys = vec![None; count];
         let mut sessions = vec![Vec::new(); history.clients.len()];
         let mut has_later_operation = vec![false; history.clients.len()];
-        for (index, operation) in history.operations.iter().enumerate().rev().filter(|(index, _)| happened[*index]) {
-            written_keys[index] = matches!(operation.action, Action::Write(_)).then(|| keys.intern(&operation.key));
-            if std::mem::replace(&mut has_later_operation[operation.client], true) && operation.answered.is_none() {
+        for (index, operation) in
+            history.operations.iter().enumerate().rev().filter(|(index, _)| happened[*index])
+        {
+            written_keys[index] =
+                matches!(operation.action, Action::Write(_)).then(|| keys.intern(&operation.key));
+            if std::mem::replace(&mut has_later_operation[operation.client], true)
+                && operation.answered.is_none()
+            {
                 sessions.push(vec![index])
             } else {
                 sessions[operation.client].push(index)
@@ -74,15 +80,24 @@ fn writers(history: &History) -> Result<BTreeMap<(&Value, &Value), usize>, Error
             _ if operation.outcome == Outcome::Failed => {}
             Action::Write(value) => {
                 if is_initial(history, &operation.key, value) {
-                    return error(format!("{value} is the initial value too: expected values that tell writes apart"));
+                    return error(format!(
+                        "{value} is the initial value too: expected values that tell writes apart"
+                    ));
                 }
                 if writers.insert((&operation.key, value), index).is_some() {
-                    return error(format!("{value} is written twice: expected values that tell writes apart"));
+                    return error(format!(
+                        "{value} is written twice: expected values that tell writes apart"
+                    ));
                 }
             }
             Action::Read => {}
             Action::Transaction(_) if operation.is_read_only() => {}
-            _ => return error(format!("this consistency is defined for reads and writes, not for {}", operation.name)),
+            _ => {
+                return error(format!(
+                    "this consistency is defined for reads and writes, not for {}",
+                    operation.name
+                ));
+            }
         }
     }
     Ok(writers)

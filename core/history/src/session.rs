@@ -31,7 +31,12 @@ impl Guarantee {
 ///
 /// # Errors
 /// Returns an error if a value is written twice, an operation is neither a read nor a write, or a write is missing from `order`.
-pub fn check(history: &History, order: &[usize], guarantees: &[Guarantee], mut work: Work) -> Result<Verdict, Error> {
+pub fn check(
+    history: &History,
+    order: &[usize],
+    guarantees: &[Guarantee],
+    mut work: Work,
+) -> Result<Verdict, Error> {
     let traced = TracedHistory::new(history)?;
     let mut rank = vec![None; history.operations.len()];
     for (position, &write) in order.iter().enumerate() {
@@ -39,12 +44,19 @@ pub fn check(history: &History, order: &[usize], guarantees: &[Guarantee], mut w
             *rank = Some(position);
         }
     }
-    if let Some(write) = (0..rank.len()).find(|&write| traced.written_keys[write].is_some() && rank[write].is_none()) {
-        return Err(history.operations[write].place.error("the store's order lacks a write: expected all of them"));
+    if let Some(write) =
+        (0..rank.len()).find(|&write| traced.written_keys[write].is_some() && rank[write].is_none())
+    {
+        return Err(history.operations[write]
+            .place
+            .error("the store's order lacks a write: expected all of them"));
     }
     let mut positions = vec![(0, 0); rank.len()];
     for (session_index, session) in traced.sessions.iter().enumerate() {
-        session.iter().enumerate().for_each(|(position, &operation)| positions[operation] = (session_index, position));
+        session
+            .iter()
+            .enumerate()
+            .for_each(|(position, &operation)| positions[operation] = (session_index, position));
     }
     let checker = Checker { traced: &traced, guarantees, rank, positions };
     Ok(Verdict::from_findings(match traced.thin_air.clone().or_else(|| checker.find_reordered()) {
@@ -81,7 +93,11 @@ impl Checker<'_> {
         let written = self.traced.written_keys[operation]
             .filter(|_| self.guarantees.contains(&write_guarantee))
             .map(|_| operation);
-        let reads = if self.guarantees.contains(&read_guarantee) { &self.traced.reads[operation][..] } else { &[] };
+        let reads = if self.guarantees.contains(&read_guarantee) {
+            &self.traced.reads[operation][..]
+        } else {
+            &[]
+        };
         written.into_iter().chain(reads.iter().filter_map(|(_, write)| *write))
     }
 
@@ -105,38 +121,60 @@ impl Checker<'_> {
     fn find_missed(&self, work: &mut Work) -> Result<Option<Finding>, Exhausted> {
         for session in &self.traced.sessions {
             // The writes forced by the session's past only accumulate, while those added for one read apply only to that read.
-            let mut past =
-                WriteSet { latest: vec![None; self.traced.key_count], followed: vec![0; self.traced.sessions.len()] };
+            let mut past = WriteSet {
+                latest: vec![None; self.traced.key_count],
+                followed: vec![0; self.traced.sessions.len()],
+            };
             for &read in session {
                 let returned = &self.traced.reads[read];
                 work.spend(4 + (past.latest.len() + past.followed.len()) / 4)?;
-                let mut set = WriteSet { latest: past.latest.clone(), followed: past.followed.clone() };
-                self.add(&mut set, returned.iter().filter_map(|(_, write)| *write).collect(), work)?;
-                let newer = |&(key, write): &(usize, _)| set.latest[key].filter(|&latest| Some(latest) != write);
+                let mut set =
+                    WriteSet { latest: past.latest.clone(), followed: past.followed.clone() };
+                self.add(
+                    &mut set,
+                    returned.iter().filter_map(|(_, write)| *write).collect(),
+                    work,
+                )?;
+                let newer = |&(key, write): &(usize, _)| {
+                    set.latest[key].filter(|&latest| Some(latest) != write)
+                };
                 if let Some(missed) = returned.iter().find_map(newer) {
                     return Ok(Some(Finding::Missed { read, missed }));
                 }
-                self.add(&mut past, self.implied_writes(read, ReadYourWrites, MonotonicReads).collect(), work)?;
+                self.add(
+                    &mut past,
+                    self.implied_writes(read, ReadYourWrites, MonotonicReads).collect(),
+                    work,
+                )?;
             }
         }
         Ok(None)
     }
 
-    fn add(&self, set: &mut WriteSet, mut writes: Vec<usize>, work: &mut Work) -> Result<(), Exhausted> {
-        let follows = self.guarantees.contains(&MonotonicWrites) || self.guarantees.contains(&WritesFollowReads);
+    fn add(
+        &self,
+        set: &mut WriteSet,
+        mut writes: Vec<usize>,
+        work: &mut Work,
+    ) -> Result<(), Exhausted> {
+        let follows = self.guarantees.contains(&MonotonicWrites)
+            || self.guarantees.contains(&WritesFollowReads);
         while let Some(write) = writes.pop() {
             work.spend(2)?;
             if let Some(key) = self.traced.written_keys[write] {
-                set.latest[key] = set.latest[key].into_iter().chain([write]).max_by_key(|&write| self.rank[write]);
+                set.latest[key] = set.latest[key]
+                    .into_iter()
+                    .chain([write])
+                    .max_by_key(|&write| self.rank[write]);
             }
             let (session, position) = self.positions[write];
             if follows && set.followed[session] < position {
-                let earlier =
-                    &self.traced.sessions[session][std::mem::replace(&mut set.followed[session], position)..position];
+                let earlier = &self.traced.sessions[session]
+                    [std::mem::replace(&mut set.followed[session], position)..position];
                 work.spend(earlier.len())?;
-                writes.extend(
-                    earlier.iter().flat_map(|&other| self.implied_writes(other, MonotonicWrites, WritesFollowReads)),
-                );
+                writes.extend(earlier.iter().flat_map(|&other| {
+                    self.implied_writes(other, MonotonicWrites, WritesFollowReads)
+                }));
             }
         }
         Ok(())

@@ -37,7 +37,9 @@ pub struct Lag {
 pub fn lags(history: &History, mut work: Work) -> Result<Option<Vec<Lag>>, Error> {
     let traced = TracedHistory::new(history)?;
     if let Some(Finding::ThinAir { read }) = traced.thin_air {
-        return Err(history.operations[read].place.error("a value is read that no operation wrote"));
+        return Err(history.operations[read]
+            .place
+            .error("a value is read that no operation wrote"));
     }
     Ok(measure(history, &traced, &mut work).ok())
 }
@@ -60,7 +62,8 @@ pub fn check(history: &History, bound: Bound, mut work: Work) -> Result<Verdict,
         return Ok(Verdict::from_findings(Ok([finding])));
     }
     let exceeds_bound = |lag: &Lag| {
-        bound.versions.is_some_and(|max| lag.versions > max) || bound.behind.is_some_and(|max| lag.behind > max)
+        bound.versions.is_some_and(|max| lag.versions > max)
+            || bound.behind.is_some_and(|max| lag.behind > max)
     };
     Ok(Verdict::from_findings(measure(history, &traced, &mut work).map(|lags| {
         let Lag { read, missed, versions, behind } =
@@ -69,27 +72,39 @@ pub fn check(history: &History, bound: Bound, mut work: Work) -> Result<Verdict,
     })))
 }
 
-fn measure(history: &History, traced: &TracedHistory, work: &mut Work) -> Result<Vec<Lag>, Exhausted> {
+fn measure(
+    history: &History,
+    traced: &TracedHistory,
+    work: &mut Work,
+) -> Result<Vec<Lag>, Exhausted> {
     let operations = &history.operations;
     let mut writes = vec![Vec::new(); traced.key_count];
-    for (write, key) in traced.written_keys.iter().enumerate().filter_map(|(write, key)| Some((write, (*key)?))) {
+    for (write, key) in
+        traced.written_keys.iter().enumerate().filter_map(|(write, key)| Some((write, (*key)?)))
+    {
         writes[key].push(write);
     }
     let mut lags = Vec::new();
     for (read, operation) in operations.iter().enumerate() {
         for &(key, source) in &traced.reads[read] {
-            let later_writes = &writes[key][writes[key].partition_point(|&write| Some(write) <= source)..];
+            let later_writes =
+                &writes[key][writes[key].partition_point(|&write| Some(write) <= source)..];
             let later_writes = &later_writes[..later_writes.partition_point(|&write| write < read)];
             work.spend(1 + 2 * later_writes.len())?;
             let is_newer = |write: usize| {
                 let new = &operations[write];
                 let old = source.map(|source| &operations[source]);
-                old.is_none_or(|old| old.precedes(new) || (old.client == new.client && old.answered.is_some()))
+                old.is_none_or(|old| {
+                    old.precedes(new) || (old.client == new.client && old.answered.is_some())
+                })
             };
-            let missed =
-                later_writes.iter().copied().filter(|&write| is_newer(write) && operations[write].precedes(operation));
+            let missed = later_writes
+                .iter()
+                .copied()
+                .filter(|&write| is_newer(write) && operations[write].precedes(operation));
             let first = missed.clone().min_by_key(|&write| operations[write].answered);
-            let answered = first.and_then(|write| operations[write].answered).unwrap_or(operation.called);
+            let answered =
+                first.and_then(|write| operations[write].answered).unwrap_or(operation.called);
             let behind = operation.called.saturating_sub(answered);
             lags.push(Lag { read, missed: first, versions: missed.count(), behind });
         }

@@ -51,10 +51,19 @@ impl Anomaly {
 ///
 /// # Errors
 /// Returns an error if an operation is not a transaction, a value is written twice, or a write is missing from `order`.
-pub fn check(history: &History, order: Option<&VersionOrder>, level: Isolation, work: Work) -> Result<Verdict, Error> {
+pub fn check(
+    history: &History,
+    order: Option<&VersionOrder>,
+    level: Isolation,
+    work: Work,
+) -> Result<Verdict, Error> {
     let versions = Versions::new(history, order)?;
     let (dependencies, searched) = search(history, &versions, level, work);
-    Ok(verdict(dependencies.findings(|anomaly| anomaly.forbidden_from() <= level), searched, versions.is_order_partial))
+    Ok(verdict(
+        dependencies.findings(|anomaly| anomaly.forbidden_from() <= level),
+        searched,
+        versions.is_order_partial,
+    ))
 }
 
 /// Checks read uncommitted (Adya's PL-1): writes do not interleave (G0), and reads return only written values, without duplicates.
@@ -65,8 +74,8 @@ pub fn read_uncommitted(history: &History, work: Work) -> Result<Verdict, Error>
     let versions = Versions::new(history, None)?;
     let (dependencies, searched) = search(history, &versions, Isolation::ReadCommitted, work);
     // Reads of a list that disagree are allowed here, and hide the order of its versions.
-    let is_order_partial =
-        versions.is_order_partial || dependencies.anomalies.contains_key(&Anomaly::IncompatibleOrder);
+    let is_order_partial = versions.is_order_partial
+        || dependencies.anomalies.contains_key(&Anomaly::IncompatibleOrder);
     Ok(verdict(
         dependencies.findings(|anomaly| matches!(anomaly, Anomaly::G0 | Anomaly::Duplicate)),
         searched,
@@ -92,11 +101,16 @@ fn search(
 fn with_pass_budget(history: &History, work: Work) -> Work {
     /// The maximum graph-processing cost of an access that has few edges.
     const ACCESS_COST: u64 = 256;
-    let accesses: usize = history.operations.iter().map(|operation| operation.accesses().len()).sum();
+    let accesses: usize =
+        history.operations.iter().map(|operation| operation.accesses().len()).sum();
     Work(work.0.saturating_add(ACCESS_COST * accesses as u64))
 }
 
-fn verdict(findings: Vec<Finding>, searched: Result<(), Exhausted>, is_order_partial: bool) -> Verdict {
+fn verdict(
+    findings: Vec<Finding>,
+    searched: Result<(), Exhausted>,
+    is_order_partial: bool,
+) -> Verdict {
     let mut verdict = Verdict::from_findings(Ok(findings));
     verdict.caveat = match searched {
         Err(Exhausted) => Some(Caveat::OutOfWork),
@@ -124,8 +138,9 @@ fn cycles(
         graph
     };
     let mut record = |anomaly, cycle: Option<Vec<usize>>| {
-        let cycle =
-            cycle.map(|cycle| (anomaly, cycle.into_iter().map(|edge_index| edges[edge_index].clone()).collect()));
+        let cycle = cycle.map(|cycle| {
+            (anomaly, cycle.into_iter().map(|edge_index| edges[edge_index].clone()).collect())
+        });
         let is_found = cycle.is_some();
         dependencies.anomalies.extend(cycle);
         is_found
@@ -139,11 +154,15 @@ fn cycles(
     }
     let full_graph = graph(&[Ww, Wr, Rw]);
     let components = full_graph.components();
-    let in_cycle = |edge: &Edge| edge.dependency == Rw && components[edge.from] == components[edge.to];
-    let candidates: Vec<_> = (0..edges.len()).filter(|&edge_index| in_cycle(&edges[edge_index])).collect();
+    let in_cycle =
+        |edge: &Edge| edge.dependency == Rw && components[edge.from] == components[edge.to];
+    let candidates: Vec<_> =
+        (0..edges.len()).filter(|&edge_index| in_cycle(&edges[edge_index])).collect();
     record(Anomaly::WriteSkew, write_skew(edges, &candidates));
     record(Anomaly::G2, close_cycle(&full_graph, edges, &candidates, work)?);
-    if !record(Anomaly::GSingle, close_cycle(&flow_graph, edges, &candidates, work)?) && !is_circular {
+    if !record(Anomaly::GSingle, close_cycle(&flow_graph, edges, &candidates, work)?)
+        && !is_circular
+    {
         record(Anomaly::GNonadjacent, doubled_graph(count, edges).cycle(work)?);
     }
     Ok(())
@@ -158,7 +177,9 @@ fn close_cycle(
 ) -> Result<Option<Vec<usize>>, Exhausted> {
     let components = graph.components();
     for &edge_index in candidates {
-        if let Some(return_path) = graph.path((edges[edge_index].to, edges[edge_index].from), &components, work)? {
+        if let Some(return_path) =
+            graph.path((edges[edge_index].to, edges[edge_index].from), &components, work)?
+        {
             return Ok(Some([vec![edge_index], return_path].concat()));
         }
     }
@@ -174,8 +195,10 @@ fn write_skew(edges: &[Edge], candidates: &[usize]) -> Option<Vec<usize>> {
         if recorded.len() < 2 && recorded.iter().all(|&other| edges[other].key != edge.key) {
             recorded.push(edge_index);
         }
-        let reverse_edge =
-            between.get(&(edge.to, edge.from))?.iter().find(|&&reverse_edge| edges[reverse_edge].key != edge.key)?;
+        let reverse_edge = between
+            .get(&(edge.to, edge.from))?
+            .iter()
+            .find(|&&reverse_edge| edges[reverse_edge].key != edge.key)?;
         Some(vec![*reverse_edge, edge_index])
     })
 }

@@ -67,9 +67,11 @@ impl Value {
     pub(crate) fn sort_prefix(&self) -> u64 {
         match self {
             Self::Nil | Self::Flag(_) | Self::Int(_) => 0,
-            Self::Text(text) => {
-                text.bytes().zip((0..8).rev()).map(|(byte, index)| u64::from(byte) << (8 * index)).sum()
-            }
+            Self::Text(text) => text
+                .bytes()
+                .zip((0..8).rev())
+                .map(|(byte, index)| u64::from(byte) << (8 * index))
+                .sum(),
             Self::List(_) | Self::Map(_) => u64::MAX,
         }
     }
@@ -79,7 +81,9 @@ impl Value {
         8 + match self {
             Self::Text(text) => text.len() / 4,
             Self::List(items) => items.iter().map(Self::copy_cost).sum(),
-            Self::Map(fields) => fields.iter().map(|(key, value)| key.copy_cost() + value.copy_cost()).sum(),
+            Self::Map(fields) => {
+                fields.iter().map(|(key, value)| key.copy_cost() + value.copy_cost()).sum()
+            }
             _ => 0,
         }
     }
@@ -92,12 +96,18 @@ impl Value {
             Self::Text(text) if is_word(text) => *out += text,
             Self::Text(text) => *out += &format!("{text:?}"),
             Self::List(items) => write_all(out, ['[', ']'], items.iter()),
-            Self::Map(fields) => write_all(out, ['{', '}'], fields.iter().flat_map(|(key, value)| [key, value])),
+            Self::Map(fields) => {
+                write_all(out, ['{', '}'], fields.iter().flat_map(|(key, value)| [key, value]))
+            }
         }
     }
 }
 
-fn write_all<'a>(out: &mut String, [open, close]: [char; 2], values: impl Iterator<Item = &'a Value>) {
+fn write_all<'a>(
+    out: &mut String,
+    [open, close]: [char; 2],
+    values: impl Iterator<Item = &'a Value>,
+) {
     out.push(open);
     for (index, value) in values.enumerate() {
         if index > 0 {

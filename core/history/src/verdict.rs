@@ -175,10 +175,15 @@ pub enum Dependency {
 impl Finding {
     /// Returns the real-time steps of a cycle. In each pair, the first transaction returned before the second was called.
     pub fn real_time(&self) -> Vec<(usize, usize)> {
-        let Self::Anomaly { anomaly: Anomaly::G0 | Anomaly::G1c | Anomaly::GSingle | Anomaly::G2, edges } = self else {
+        let Self::Anomaly {
+            anomaly: Anomaly::G0 | Anomaly::G1c | Anomaly::GSingle | Anomaly::G2,
+            edges,
+        } = self
+        else {
             return Vec::new();
         };
-        let steps = edges.iter().zip(edges.iter().cycle().skip(1)).map(|(edge, next)| (edge.to, next.from));
+        let steps =
+            edges.iter().zip(edges.iter().cycle().skip(1)).map(|(edge, next)| (edge.to, next.from));
         steps.filter(|(earlier, later)| earlier != later).collect()
     }
 
@@ -211,7 +216,9 @@ impl Verdict {
         Self { caveat: Some(caveat), ..Self::from_holds(Holds::Unknown) }
     }
 
-    pub(crate) fn from_findings(findings: Result<impl IntoIterator<Item = Finding>, Exhausted>) -> Self {
+    pub(crate) fn from_findings(
+        findings: Result<impl IntoIterator<Item = Finding>, Exhausted>,
+    ) -> Self {
         let Ok(findings) = findings else { return Self::unknown(Caveat::OutOfWork) };
         let findings: Vec<_> = findings.into_iter().collect();
         let holds = if findings.is_empty() { Holds::Yes } else { Holds::No };

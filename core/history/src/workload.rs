@@ -123,18 +123,28 @@ pub struct Options {
 
 impl Default for Options {
     fn default() -> Self {
-        Self { consistency_models: vec![Criterion::StrictSerializable], availability: None, work: Work::DEFAULT }
+        Self {
+            consistency_models: vec![Criterion::StrictSerializable],
+            availability: None,
+            work: Work::DEFAULT,
+        }
     }
 }
 
 impl Options {
     /// The names of the supported isolation levels, from weakest to strongest.
-    pub const CONSISTENCY_MODELS: [&str; 5] =
-        ["read-uncommitted", "read-committed", "snapshot-isolation", "serializable", "strict-serializable"];
+    pub const CONSISTENCY_MODELS: [&str; 5] = [
+        "read-uncommitted",
+        "read-committed",
+        "snapshot-isolation",
+        "serializable",
+        "strict-serializable",
+    ];
 
     /// Looks up an isolation level by its name in [`Self::CONSISTENCY_MODELS`], or by an alias that Elle uses.
     pub fn consistency_model(name: &str) -> Option<Criterion> {
-        Criterion::named(name).filter(|model| Self::CONSISTENCY_MODELS.contains(&model.name_and_adjective().0))
+        Criterion::named(name)
+            .filter(|model| Self::CONSISTENCY_MODELS.contains(&model.name_and_adjective().0))
     }
 }
 
@@ -153,5 +163,9 @@ pub fn check(workload: Workload, history: &[Entry], options: &Options) -> Report
         Workload::TxnRwRegister | Workload::TxnListAppend => txn::check(workload, &calls, options),
     };
     let availability = stats::check_availability(&calls, options.availability);
-    Report::from_parts([("workload", result), ("stats", stats::check_counts(&calls)), ("availability", availability)])
+    Report::from_parts([
+        ("workload", result),
+        ("stats", stats::check_counts(&calls)),
+        ("availability", availability),
+    ])
 }

@@ -19,7 +19,9 @@ mod variables;
 
 use super::defaults;
 use super::quantity::parse_memory;
-use super::tree::{entries, field, labels, note_unused_keys, read, read_each, required, text as word, unexpected};
+use super::tree::{
+    entries, field, labels, note_unused_keys, read, read_each, required, text as word, unexpected,
+};
 use super::{FileLoader, Imported};
 use files::Files;
 use project::Project;
@@ -27,7 +29,8 @@ use std::collections::BTreeSet;
 use switchyard_base::clock::Duration;
 use switchyard_base::yaml::{self, Node, Pair, ReadError, Value};
 use switchyard_scenario::{
-    Condition, Expression, Image, Operator, RestartPolicy, Scenario, ScenarioError, ServiceKind, ServiceSpec,
+    Condition, Expression, Image, Operator, RestartPolicy, Scenario, ScenarioError, ServiceKind,
+    ServiceSpec,
 };
 
 /// Top-level keys that are not reported as unused.
@@ -73,7 +76,11 @@ struct Service {
     optional: BTreeSet<String>,
 }
 
-pub(super) fn read_file(name: &str, text: &str, loader: FileLoader) -> Result<Imported, ScenarioError> {
+pub(super) fn read_file(
+    name: &str,
+    text: &str,
+    loader: FileLoader,
+) -> Result<Imported, ScenarioError> {
     let mut files = Files::new(loader);
     read_all(name, text, &mut files).map_err(|error| files.locate_error(error))
 }
@@ -87,8 +94,14 @@ fn read_all(name: &str, text: &str, files: &mut Files) -> Result<Imported, Scena
         _ => required(&root, "services", |node| services(node, files))?,
     };
     if services.is_empty() {
-        let missing = if files.has_missing_file { ", and those that it includes are not beside it" } else { "" };
-        return Err(ScenarioError::without_position(format!("there are no services in this file{missing}")));
+        let missing = if files.has_missing_file {
+            ", and those that it includes are not beside it"
+        } else {
+            ""
+        };
+        return Err(ScenarioError::without_position(format!(
+            "there are no services in this file{missing}"
+        )));
     }
     profiles::apply_profiles(
         &mut services,
@@ -122,14 +135,16 @@ pub(super) fn is_compose(keys: &[String], text: &str) -> bool {
     } else if has("version") {
         false
     } else {
-        yaml::documents(text).is_ok_and(|documents| documents.first().is_some_and(project::is_first_version))
+        yaml::documents(text)
+            .is_ok_and(|documents| documents.first().is_some_and(project::is_first_version))
     }
 }
 
 fn services(node: &Node, files: &mut Files) -> Result<Vec<Service>, ReadError> {
     // An `x-` entry with nothing to run is a fragment that other services reuse.
     let is_service = |pair: &&Pair| {
-        !pair.key.starts_with("x-") || ["image", "build", "provider"].iter().any(|key| pair.node.get(key).is_some())
+        !pair.key.starts_with("x-")
+            || ["image", "build", "provider"].iter().any(|key| pair.node.get(key).is_some())
     };
     let pairs: Vec<&Pair> = entries(node)?.iter().filter(is_service).collect();
     let names: BTreeSet<&str> = pairs.iter().map(|pair| pair.key.as_ref()).collect();
@@ -137,7 +152,11 @@ fn services(node: &Node, files: &mut Files) -> Result<Vec<Service>, ReadError> {
     let mut services = pairs.iter().map(read).collect::<Result<Vec<_>, _>>()?;
     // A service must terminate if another waits for it to complete, so it becomes a job.
     let awaited = |service: &Service| {
-        let completions = service.spec.depends_on.iter().filter(|(_, condition)| **condition == Condition::Completed);
+        let completions = service
+            .spec
+            .depends_on
+            .iter()
+            .filter(|(_, condition)| **condition == Condition::Completed);
         completions.map(|(name, _)| name.clone()).collect::<Vec<_>>()
     };
     let jobs: BTreeSet<String> = services.iter().flat_map(awaited).collect();
@@ -155,13 +174,23 @@ fn services(node: &Node, files: &mut Files) -> Result<Vec<Service>, ReadError> {
 }
 
 /// Adds a default health check, assumed to come from the image, to each service that has none although another service waits for it to become healthy.
-fn add_health_checks(services: &mut [Service], pairs: &[&Pair], files: &mut Files) -> Result<(), ReadError> {
+fn add_health_checks(
+    services: &mut [Service],
+    pairs: &[&Pair],
+    files: &mut Files,
+) -> Result<(), ReadError> {
     let mut assumed = BTreeSet::new();
     for (index, pair) in pairs.iter().enumerate() {
-        let awaited = services[index].spec.depends_on.iter().filter(|dependency| *dependency.1 == Condition::Healthy);
+        let awaited = services[index]
+            .spec
+            .depends_on
+            .iter()
+            .filter(|dependency| *dependency.1 == Condition::Healthy);
         let awaited: Vec<String> = awaited.map(|dependency| dependency.0.clone()).collect();
         for name in awaited {
-            let Some(other) = services.iter().position(|other| other.spec.name == name) else { continue };
+            let Some(other) = services.iter().position(|other| other.spec.name == name) else {
+                continue;
+            };
             if services[other].spec.health.is_some() {
                 continue;
             }
@@ -170,8 +199,11 @@ fn add_health_checks(services: &mut [Service], pairs: &[&Pair], files: &mut File
                 continue;
             }
             if field(&pairs[other].node, "healthcheck").is_some() {
-                let error_node = field(&pair.node, "depends_on").and_then(|node| node.get(&name)).unwrap_or(&pair.node);
-                let message = format!("the healthcheck of {name} is disabled, so it never becomes healthy");
+                let error_node = field(&pair.node, "depends_on")
+                    .and_then(|node| node.get(&name))
+                    .unwrap_or(&pair.node);
+                let message =
+                    format!("the healthcheck of {name} is disabled, so it never becomes healthy");
                 return Err(ReadError::at(error_node.mark, message)
                     .within(&name)
                     .within("depends_on")
@@ -182,7 +214,9 @@ fn add_health_checks(services: &mut [Service], pairs: &[&Pair], files: &mut File
     }
     for index in assumed {
         let spec = &mut services[index].spec;
-        files.ignored.add(format!("{} has no healthcheck, so that of its image is assumed", spec.name));
+        files
+            .ignored
+            .add(format!("{} has no healthcheck, so that of its image is assumed", spec.name));
         spec.health = Some(health::default_health());
     }
     Ok(())
@@ -229,12 +263,18 @@ fn service(pair: &Pair, names: &BTreeSet<&str>, files: &mut Files) -> Result<Ser
 fn image(name: &str, node: &Node, files: &mut Files) -> Result<Image, ReadError> {
     let named = |name: String| Image { name, size: defaults::IMAGE_MB };
     if let Some(provider) = field(node, "provider") {
-        let kind = read(provider, "type", word).map_err(|error| error.within("provider"))?.unwrap_or_default();
-        files.ignored.add(format!("{name} comes from a provider ({kind}) and is taken to be there at once"));
+        let kind = read(provider, "type", word)
+            .map_err(|error| error.within("provider"))?
+            .unwrap_or_default();
+        files
+            .ignored
+            .add(format!("{name} comes from a provider ({kind}) and is taken to be there at once"));
         return Ok(Image { name: format!("{name} (provided)"), size: 0.0 });
     }
     // The image name may have no letters or digits left if its variables are unset.
-    if let Some(image) = read(node, "image", word)?.filter(|image| image.contains(char::is_alphanumeric)) {
+    if let Some(image) =
+        read(node, "image", word)?.filter(|image| image.contains(char::is_alphanumeric))
+    {
         return Ok(named(image));
     }
     if field(node, "build").is_some() {
@@ -242,10 +282,14 @@ fn image(name: &str, node: &Node, files: &mut Files) -> Result<Image, ReadError>
     }
     match &node.value {
         // The rest of the service's definition may be in a missing file.
-        Value::Map(_) if files.has_missing_file || node.get("image").or(node.get("build")).is_some() => {
+        Value::Map(_)
+            if files.has_missing_file || node.get("image").or(node.get("build")).is_some() =>
+        {
             Ok(named(name.to_owned()))
         }
-        Value::Map(_) => Err(ReadError::at(node.mark, "this service has neither an image nor a build")),
+        Value::Map(_) => {
+            Err(ReadError::at(node.mark, "this service has neither an image nor a build"))
+        }
         _ => Err(unexpected(node, "a map of a service's settings")),
     }
 }

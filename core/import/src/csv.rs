@@ -28,11 +28,16 @@ pub(super) fn read(name: &str, text: &str, map: &ColumnMap) -> Result<Contents, 
     }
     if kind == TableKind::Periodic {
         notes.extend(periodic::overload_note(&tasks, &nodes));
-        notes.extend((std::mem::take(&mut additions) != Additions::default()).then(|| table::NO_BURSTS.to_owned()));
+        notes.extend(
+            (std::mem::take(&mut additions) != Additions::default())
+                .then(|| table::NO_BURSTS.to_owned()),
+        );
     }
     let policies = policies(&tasks, &mut notes);
     let (until, workload) = match kind {
-        TableKind::Periodic => (Some(periodic::horizon(&tasks, &mut notes)), periodic::sources(tasks)?),
+        TableKind::Periodic => {
+            (Some(periodic::horizon(&tasks, &mut notes)), periodic::sources(tasks)?)
+        }
         TableKind::Tasks | TableKind::Log => (None, sources(tasks, !additions.is_empty())?),
     };
     notes.extend(last_note);
@@ -69,7 +74,10 @@ fn policies(tasks: &[TaskSpec], notes: &mut Vec<String>) -> Policies {
         let description = "had no time limit or estimate: the true length is used";
         notes.push(format!("{count} of {total} jobs {description}"));
     }
-    Policies { predict: Policy::new("estimate").expect("the table has estimate"), ..Policies::default() }
+    Policies {
+        predict: Policy::new("estimate").expect("the table has estimate"),
+        ..Policies::default()
+    }
 }
 
 /// Groups the tasks into one source per class, in order of first appearance. Uses a single source if `keeps_indices` is set, or if tasks of different classes arrive at the same time, since ties keep their order only within a source.
@@ -78,13 +86,17 @@ fn sources(mut tasks: Vec<TaskSpec>, keeps_indices: bool) -> Result<Vec<Source>,
     let mut arrivals = Vec::with_capacity(tasks.len());
     for task in &mut tasks {
         let class = task.class.take().unwrap_or_else(|| "tasks".to_owned());
-        let class_index = classes.iter().position(|existing| *existing == class).unwrap_or_else(|| {
-            classes.push(class);
-            classes.len() - 1
-        });
+        let class_index =
+            classes.iter().position(|existing| *existing == class).unwrap_or_else(|| {
+                classes.push(class);
+                classes.len() - 1
+            });
         if class_index == CLASSES_MAX {
             let message = format!("more than {CLASSES_MAX} classes: expected a few kinds of tasks");
-            return Err(ScenarioError { path: "class".to_owned(), ..ScenarioError::without_position(message) });
+            return Err(ScenarioError {
+                path: "class".to_owned(),
+                ..ScenarioError::without_position(message)
+            });
         }
         arrivals.push((task.arrival, class_index as u8));
     }
@@ -92,12 +104,15 @@ fn sources(mut tasks: Vec<TaskSpec>, keeps_indices: bool) -> Result<Vec<Source>,
     arrivals.sort_unstable();
     let has_ties = arrivals.windows(2).any(|pair| pair[0].0 == pair[1].0 && pair[0].1 != pair[1].1);
     if has_ties || keeps_indices {
-        for (task, class_index) in tasks.iter_mut().zip(class_indices).filter(|(_, class_index)| *class_index > 0) {
+        for (task, class_index) in
+            tasks.iter_mut().zip(class_indices).filter(|(_, class_index)| *class_index > 0)
+        {
             task.class = Some(classes[usize::from(class_index)].clone());
         }
         return Ok(vec![Source::from_tasks(classes.swap_remove(0), tasks)]);
     }
-    let mut sources: Vec<_> = classes.into_iter().map(|class| Source::from_tasks(class, Vec::new())).collect();
+    let mut sources: Vec<_> =
+        classes.into_iter().map(|class| Source::from_tasks(class, Vec::new())).collect();
     for (task, class_index) in tasks.into_iter().zip(class_indices) {
         sources[usize::from(class_index)].tasks.push(task);
     }
@@ -106,7 +121,9 @@ fn sources(mut tasks: Vec<TaskSpec>, keeps_indices: bool) -> Result<Vec<Source>,
 
 /// Returns one node that fits the largest task, or one per region if the tasks name regions.
 fn nodes(tasks: &[TaskSpec]) -> Vec<NodeSpec> {
-    let max_of = |amount: fn(&TaskSpec) -> Option<f64>, min: f64| tasks.iter().filter_map(amount).fold(min, f64::max);
+    let max_of = |amount: fn(&TaskSpec) -> Option<f64>, min: f64| {
+        tasks.iter().filter_map(amount).fold(min, f64::max)
+    };
     let regions: BTreeSet<_> = tasks.iter().filter_map(|task| task.region.as_deref()).collect();
     let node = |region: Option<&str>| NodeSpec {
         cpu: max_of(|task| task.cpu, 1.0),
@@ -115,5 +132,9 @@ fn nodes(tasks: &[TaskSpec]) -> Vec<NodeSpec> {
         region: region.map(str::to_owned),
         ..NodeSpec::default()
     };
-    if regions.is_empty() { vec![node(None)] } else { regions.into_iter().map(|region| node(Some(region))).collect() }
+    if regions.is_empty() {
+        vec![node(None)]
+    } else {
+        regions.into_iter().map(|region| node(Some(region))).collect()
+    }
 }

@@ -11,7 +11,9 @@ use machines::{Machine, eligible_machines, machines};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::hint::short;
-use switchyard_scenario::{Detect, Network, NodeSpec, Policies, Scenario, ServiceKind, ServiceSpec, VERSION};
+use switchyard_scenario::{
+    Detect, Network, NodeSpec, Policies, Scenario, ServiceKind, ServiceSpec, VERSION,
+};
 
 /// The default number of identical machines to generate.
 pub(super) const NODE_COUNT: u16 = 3;
@@ -52,7 +54,11 @@ pub(super) fn nodes(services: &[ServiceSpec], min_capacity: Capacity) -> Vec<Nod
     let mut nodes: Vec<NodeSpec> = Vec::new();
     for machine in machines {
         match nodes.last_mut() {
-            Some(last) if last.name.is_none() && machine.name.is_none() && last.labels == machine.labels => {
+            Some(last)
+                if last.name.is_none()
+                    && machine.name.is_none()
+                    && last.labels == machine.labels =>
+            {
                 last.count += 1;
             }
             _ => nodes.push(NodeSpec {
@@ -111,16 +117,28 @@ fn sizes(services: &[ServiceSpec], machines: &[Machine], min_capacity: &Amounts)
 fn amounts(service: &ServiceSpec) -> Amounts {
     let requests = &service.requests;
     let limits = &service.limits;
-    let common = [requests.cpu.or(limits.cpu), requests.memory.or(limits.memory), requests.disk.or(limits.disk)];
-    let common = RESOURCES.into_iter().zip(common).map(|(name, amount)| (name.to_owned(), amount.unwrap_or(0.0)));
-    common.chain(requests.extended.iter().map(|(name, amount)| (name.clone(), *amount as f64))).gather()
+    let common = [
+        requests.cpu.or(limits.cpu),
+        requests.memory.or(limits.memory),
+        requests.disk.or(limits.disk),
+    ];
+    let common = RESOURCES
+        .into_iter()
+        .zip(common)
+        .map(|(name, amount)| (name.to_owned(), amount.unwrap_or(0.0)));
+    common
+        .chain(requests.extended.iter().map(|(name, amount)| (name.clone(), *amount as f64)))
+        .gather()
 }
 
 /// Returns a note that lists the labels and extended resources of the generated nodes, or `None` if there are none. Default kubelet labels are omitted, and so are node names, which come from the imported file.
 pub(super) fn assumptions_note(nodes: &[NodeSpec]) -> Option<String> {
     const SHOWN_MAX: usize = 8;
     let mut labels: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
-    for (key, value) in nodes.iter().flat_map(|node| &node.labels).filter(|(key, value)| !is_default_label(key, value))
+    for (key, value) in nodes
+        .iter()
+        .flat_map(|node| &node.labels)
+        .filter(|(key, value)| !is_default_label(key, value))
     {
         labels.entry(key).or_default().insert(value);
     }
@@ -135,7 +153,8 @@ pub(super) fn assumptions_note(nodes: &[NodeSpec]) -> Option<String> {
         items.join(separator)
     };
     let format_label = |(key, values): (&&str, &BTreeSet<&str>)| {
-        let values = values.iter().filter(|value| !value.is_empty()).map(|value| short(value)).collect();
+        let values =
+            values.iter().filter(|value| !value.is_empty()).map(|value| short(value)).collect();
         match shorten(values, "|") {
             values if values.is_empty() => short(key),
             values => format!("{}={values}", short(key)),
@@ -148,7 +167,8 @@ pub(super) fn assumptions_note(nodes: &[NodeSpec]) -> Option<String> {
 /// Builds a scenario that runs `services`. The caller adds the nodes.
 pub(super) fn scenario(services: Vec<ServiceSpec>) -> Scenario {
     let slowest = services.iter().filter_map(|service| service.health.as_ref()).map(|health| {
-        let retry_time = Duration((health.interval.0 + health.timeout.0).saturating_mul(health.retries.into()));
+        let retry_time =
+            Duration((health.interval.0 + health.timeout.0).saturating_mul(health.retries.into()));
         health.start_period + retry_time
     });
     let slowest = slowest.max().unwrap_or_default().min(Duration::from_secs(86_400));

@@ -18,7 +18,9 @@ use switchyard_base::clock::Duration;
 use switchyard_base::hint::short;
 use switchyard_base::policy::Policy;
 use switchyard_base::yaml::{Mark, ReadError};
-use switchyard_scenario::{Binding, NodeSpec, Policies, Scenario, ScenarioError, Source, TaskSpec, VERSION};
+use switchyard_scenario::{
+    Binding, NodeSpec, Policies, Scenario, ScenarioError, Source, TaskSpec, VERSION,
+};
 
 /// The attributes that can give a vertex's amount of work.
 const WORK_ATTRIBUTES: [&str; 6] = ["work", "runtime", "duration", "time", "weight", "cost"];
@@ -53,7 +55,11 @@ const STYLE_ATTRIBUTES: [&str; 24] = [
 ];
 
 /// Imports a DOT file. `arrows` gives the meaning of the edges; if it is `None`, the meaning is detected from the graph.
-pub(super) fn read_file(name: &str, text: &str, arrows: Option<Arrows>) -> Result<Imported, ScenarioError> {
+pub(super) fn read_file(
+    name: &str,
+    text: &str,
+    arrows: Option<Arrows>,
+) -> Result<Imported, ScenarioError> {
     let mut graph = parser::parse(text)?;
     if graph.vertices.is_empty() {
         return Err(ScenarioError::without_position("there are no vertices in this graph"));
@@ -68,7 +74,9 @@ pub(super) fn read_file(name: &str, text: &str, arrows: Option<Arrows>) -> Resul
     }
     let names = label::names(&graph);
     // Remove self-loops. Bazel emits one if a source file has the same name as its target.
-    let loops: Vec<_> = (0..names.len()).filter(|index| graph.vertices[*index].predecessors.remove(index)).collect();
+    let loops: Vec<_> = (0..names.len())
+        .filter(|index| graph.vertices[*index].predecessors.remove(index))
+        .collect();
     if let Some(first) = loops.first() {
         let count = loops.len();
         let first = short(&names[*first]);
@@ -87,7 +95,9 @@ pub(super) fn read_file(name: &str, text: &str, arrows: Option<Arrows>) -> Resul
         sources[index].tasks.push(task);
     }
     let tasks = || sources.iter().flat_map(|source| &source.tasks);
-    let max_of = |amount: fn(&TaskSpec) -> Option<f64>, min: f64| tasks().filter_map(amount).fold(min, f64::max);
+    let max_of = |amount: fn(&TaskSpec) -> Option<f64>, min: f64| {
+        tasks().filter_map(amount).fold(min, f64::max)
+    };
     let node = NodeSpec {
         count: 4,
         cpu: max_of(|task| task.cpu, 1.0),
@@ -129,12 +139,19 @@ fn reverse_edges(graph: &mut Graph) {
     }
 }
 
-fn task(vertex: &Vertex, name: &str, names: &[String], ignored: &mut Ignored) -> Result<(String, TaskSpec), ReadError> {
+fn task(
+    vertex: &Vertex,
+    name: &str,
+    names: &[String],
+    ignored: &mut Ignored,
+) -> Result<(String, TaskSpec), ReadError> {
     let attribute = |key: &str| vertex.attributes.get(key);
     let work = WORK_ATTRIBUTES.iter().find_map(|key| attribute(key));
     let work = match work {
         None => Duration::SECOND,
-        Some((value, mark)) => value.parse().map_err(|error| ReadError::at(*mark, format!("{error}")))?,
+        Some((value, mark)) => {
+            value.parse().map_err(|error| ReadError::at(*mark, format!("{error}")))?
+        }
     };
     let amount = |key: &str| {
         attribute(key)
@@ -143,8 +160,8 @@ fn task(vertex: &Vertex, name: &str, names: &[String], ignored: &mut Ignored) ->
             .map_err(|error: ReadError| error.within(key))
     };
     for key in vertex.attributes.keys() {
-        let used =
-            WORK_ATTRIBUTES.contains(&key.as_str()) || ["cpu", "memory", "output", "class"].contains(&key.as_str());
+        let used = WORK_ATTRIBUTES.contains(&key.as_str())
+            || ["cpu", "memory", "output", "class"].contains(&key.as_str());
         if !used && !STYLE_ATTRIBUTES.contains(&key.as_str()) {
             ignored.add(format!("not used: the attribute {} of a vertex", short(key)));
         }
@@ -162,8 +179,11 @@ fn task(vertex: &Vertex, name: &str, names: &[String], ignored: &mut Ignored) ->
 }
 
 fn number(text: &str, mark: Mark) -> Result<f64, ReadError> {
-    let parsed = text.trim().parse::<f64>().ok().filter(|number| number.is_finite() && *number >= 0.0);
-    parsed.ok_or_else(|| ReadError::at(mark, format!("{:?} where a number from 0 up was expected", short(text))))
+    let parsed =
+        text.trim().parse::<f64>().ok().filter(|number| number.is_finite() && *number >= 0.0);
+    parsed.ok_or_else(|| {
+        ReadError::at(mark, format!("{:?} where a number from 0 up was expected", short(text)))
+    })
 }
 
 /// Attributes by name, each with its value and source position.

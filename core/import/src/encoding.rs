@@ -20,7 +20,9 @@ pub(super) fn decode(bytes: &[u8]) -> Option<Cow<'_, str>> {
 
 fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> String {
     let units = bytes.chunks_exact(2).map(|pair| unit([pair[0], pair[1]]));
-    char::decode_utf16(units).map(|decoded| decoded.unwrap_or(char::REPLACEMENT_CHARACTER)).collect()
+    char::decode_utf16(units)
+        .map(|decoded| decoded.unwrap_or(char::REPLACEMENT_CHARACTER))
+        .collect()
 }
 
 /// Returns the position (0 or 1) that is zero in most byte pairs, provided that the other position is never zero.
@@ -47,7 +49,8 @@ fn decode_8_bit(bytes: &[u8]) -> Option<Cow<'_, str>> {
         return Some(String::from_utf8_lossy(bytes));
     }
     let non_ascii = bytes.iter().filter(|byte| !byte.is_ascii()).count();
-    let in_pairs = bytes.windows(2).filter(|pair| !pair[0].is_ascii() && !pair[1].is_ascii()).count();
+    let in_pairs =
+        bytes.windows(2).filter(|pair| !pair[0].is_ascii() && !pair[1].is_ascii()).count();
     let is_western = in_pairs < 2 || in_pairs * 3 < non_ascii;
     is_western.then(|| Cow::Owned(bytes.iter().map(|byte| windows_1252(*byte)).collect()))
 }
@@ -55,8 +58,9 @@ fn decode_8_bit(bytes: &[u8]) -> Option<Cow<'_, str>> {
 fn windows_1252(byte: u8) -> char {
     /// The characters for the bytes 0x80 to 0x9f. All other bytes equal their Unicode code points.
     const HIGH: [char; 32] = [
-        '€', '\u{81}', '‚', 'ƒ', '„', '…', '†', '‡', 'ˆ', '‰', 'Š', '‹', 'Œ', '\u{8d}', 'Ž', '\u{8f}', '\u{90}', '‘',
-        '’', '“', '”', '•', '–', '—', '˜', '™', 'š', '›', 'œ', '\u{9d}', 'ž', 'Ÿ',
+        '€', '\u{81}', '‚', 'ƒ', '„', '…', '†', '‡', 'ˆ', '‰', 'Š', '‹', 'Œ', '\u{8d}', 'Ž',
+        '\u{8f}', '\u{90}', '‘', '’', '“', '”', '•', '–', '—', '˜', '™', 'š', '›', 'œ', '\u{9d}',
+        'ž', 'Ÿ',
     ];
     match byte {
         0x80..=0x9f => HIGH[usize::from(byte - 0x80)],

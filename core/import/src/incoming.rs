@@ -46,8 +46,10 @@ impl<'a> Incoming<'a> {
 
     /// Returns whether the file begins like the output of [`Scenario::to_yaml`].
     pub fn is_written_scenario(&self) -> bool {
-        let is_version =
-            |line: &str| line.strip_prefix("version:").is_some_and(|version| version.trim().parse() == Ok(VERSION));
+        let is_version = |line: &str| {
+            line.strip_prefix("version:")
+                .is_some_and(|version| version.trim().parse() == Ok(VERSION))
+        };
         encoding::decode(&self.head).is_some_and(|text| text.lines().next().is_some_and(is_version))
     }
 
@@ -95,9 +97,13 @@ pub(super) fn check_unpacked(bytes: &[u8]) -> Result<(), ScenarioError> {
         return Ok(());
     }
     let Incoming { head, rest } = Incoming::new(bytes).map_err(scenario_error)?;
-    let length = head.len() as u64 + io::copy(&mut rest.take(UNPACKED_MAX), &mut io::sink()).map_err(scenario_error)?;
+    let length = head.len() as u64
+        + io::copy(&mut rest.take(UNPACKED_MAX), &mut io::sink()).map_err(scenario_error)?;
     if length > UNPACKED_MAX {
-        Err(ScenarioError::without_position(format!("the file unpacks to more than {} MB", UNPACKED_MAX / 1_000_000)))
+        Err(ScenarioError::without_position(format!(
+            "the file unpacks to more than {} MB",
+            UNPACKED_MAX / 1_000_000
+        )))
     } else {
         Ok(())
     }
@@ -107,13 +113,19 @@ pub(super) fn check_unpacked(bytes: &[u8]) -> Result<(), ScenarioError> {
 ///
 /// # Errors
 /// Returns an error, with its position, if the file is not a valid scenario.
-pub fn open_long_scenario(bytes: &[u8], overrides: &[(&str, &str)]) -> Result<Scenario, ScenarioError> {
+pub fn open_long_scenario(
+    bytes: &[u8],
+    overrides: &[(&str, &str)],
+) -> Result<Scenario, ScenarioError> {
     Scenario::parse_long(&decode_text(bytes)?, overrides)
 }
 
 /// Works like [`open_long_scenario`], but returns a `RunConfig`, which covers every key of a scenario file.
 #[doc(hidden)]
-pub fn open_long_config(bytes: &[u8], overrides: &[(&str, &str)]) -> Result<RunConfig, ScenarioError> {
+pub fn open_long_config(
+    bytes: &[u8],
+    overrides: &[(&str, &str)],
+) -> Result<RunConfig, ScenarioError> {
     RunConfig::parse_long(&decode_text(bytes)?, overrides)
 }
 
@@ -138,7 +150,8 @@ impl Lines<'_> {
         } else if !bytes.is_empty() && !bytes.ends_with(b"\n") {
             let line = self.input.by_ref().take(TEXT_LIMIT as u64).read_until(b'\n', &mut bytes)?;
             if line == TEXT_LIMIT {
-                let message = format!("a line of more than {} MB: this is not a log", TEXT_LIMIT / 1_000_000);
+                let message =
+                    format!("a line of more than {} MB: this is not a log", TEXT_LIMIT / 1_000_000);
                 return Err(io::Error::other(ScenarioError::without_position(message)));
             }
         }
@@ -175,5 +188,7 @@ impl BufRead for Lines<'_> {
 
 /// Converts an I/O error to a `ScenarioError`, or unwraps the one that it contains.
 pub(super) fn scenario_error(error: io::Error) -> ScenarioError {
-    error.downcast::<ScenarioError>().unwrap_or_else(|error| ScenarioError::without_position(error.to_string()))
+    error
+        .downcast::<ScenarioError>()
+        .unwrap_or_else(|error| ScenarioError::without_position(error.to_string()))
 }

@@ -78,7 +78,11 @@ impl Context {
 
     /// Returns the hostname label that identifies the node `name` in a scenario.
     fn hostname(&self, name: &str) -> String {
-        self.nodes.get(name).and_then(|node| node.labels.get(HOSTNAME)).map_or(name, String::as_str).to_owned()
+        self.nodes
+            .get(name)
+            .and_then(|node| node.labels.get(HOSTNAME))
+            .map_or(name, String::as_str)
+            .to_owned()
     }
 }
 
@@ -130,14 +134,20 @@ fn read_documents(name: &str, mut documents: Vec<Node>) -> Result<Imported, Read
     for NamespacedService { mut converted, key } in services {
         let unplaced = creation::split_unplaced(&mut converted, &mut cx);
         for service in [converted.service].into_iter().chain(unplaced) {
-            specs.push(ServiceSpec { name: unique_name(&service.name, &key, &mut names), ..service });
+            specs.push(ServiceSpec {
+                name: unique_name(&service.name, &key, &mut names),
+                ..service
+            });
         }
     }
     Ok(finish(name, specs, nodes, cx.ignored))
 }
 
 /// Converts the workloads among `objects` to services.
-fn read_workloads(objects: &[Object], cx: &mut Context) -> Result<Vec<NamespacedService>, ReadError> {
+fn read_workloads(
+    objects: &[Object],
+    cx: &mut Context,
+) -> Result<Vec<NamespacedService>, ReadError> {
     let cluster = live::group_by_owner(objects)?;
     let mut namespaces = BTreeSet::new();
     for (object, _) in cluster.roots.iter().filter(|(object, _)| live::makes_pods(object)) {
@@ -146,7 +156,8 @@ fn read_workloads(objects: &[Object], cx: &mut Context) -> Result<Vec<Namespaced
     namespaces.extend(cluster.orphans.keys().map(|owner| owner.namespace.clone()));
     cx.namespaces = label_namespaces(namespaces, objects);
     if cluster.finished > 0 {
-        cx.ignored.add(format!("pods and jobs that have finished hold no room: {}", cluster.finished));
+        cx.ignored
+            .add(format!("pods and jobs that have finished hold no room: {}", cluster.finished));
     }
     let mut services = Vec::new();
     let mut unused_kinds = BTreeSet::new();
@@ -155,7 +166,10 @@ fn read_workloads(objects: &[Object], cx: &mut Context) -> Result<Vec<Namespaced
         let mut read_object = || {
             cx.namespace = object.namespace()?;
             let Some(workloads) = workload::workload(object, cx)? else {
-                unused_kinds.extend((object.kind != "Namespace" || cx.nodes.is_empty()).then(|| short(&object.kind)));
+                unused_kinds.extend(
+                    (object.kind != "Namespace" || cx.nodes.is_empty())
+                        .then(|| short(&object.kind)),
+                );
                 return Ok(());
             };
             if object.kind == "Pod" {
@@ -182,7 +196,8 @@ fn read_workloads(objects: &[Object], cx: &mut Context) -> Result<Vec<Namespaced
 
 /// Returns the labels of each namespace in `names`: those of its Namespace object, plus `NAMESPACE_LABEL`.
 fn label_namespaces(names: BTreeSet<String>, objects: &[Object]) -> BTreeMap<String, Labels> {
-    let labelled = |object: &Object| Some((object.name().ok()?, value::metadata_labels(object.node).ok()?));
+    let labelled =
+        |object: &Object| Some((object.name().ok()?, value::metadata_labels(object.node).ok()?));
     let mut declared: BTreeMap<_, _> =
         objects.iter().filter(|object| object.kind == "Namespace").filter_map(labelled).gather();
     let with_labels = |name: String| {
@@ -198,13 +213,18 @@ fn note_unused_and_bare(unused_kinds: BTreeSet<String>, bare: &[String], ignored
     const SHOWN_MAX: usize = 8;
     if !unused_kinds.is_empty() {
         let kinds = if unused_kinds.len() == 1 { "kind" } else { "kinds" };
-        ignored.add(format!("not used: the {kinds} {}", unused_kinds.into_iter().collect::<Vec<_>>().join(", ")));
+        ignored.add(format!(
+            "not used: the {kinds} {}",
+            unused_kinds.into_iter().collect::<Vec<_>>().join(", ")
+        ));
     }
     if !bare.is_empty() {
         let names: Vec<_> = bare.iter().take(SHOWN_MAX).map(|name| short(name)).collect();
         let ellipsis = if bare.len() > SHOWN_MAX { ", ..." } else { "" };
         let names = names.join(", ");
-        ignored.add(format!("bare pods, which are not replaced when their nodes are lost: {names}{ellipsis}"));
+        ignored.add(format!(
+            "bare pods, which are not replaced when their nodes are lost: {names}{ellipsis}"
+        ));
     }
 }
 
@@ -235,7 +255,12 @@ fn unique_name(name: &str, key: &Key, taken: &mut BTreeSet<String>) -> String {
     names.find(|name| taken.insert(name.clone())).expect("numbers do not end")
 }
 
-fn finish(name: &str, mut services: Vec<ServiceSpec>, mut nodes: Vec<NodeSpec>, mut ignored: Ignored) -> Imported {
+fn finish(
+    name: &str,
+    mut services: Vec<ServiceSpec>,
+    mut nodes: Vec<NodeSpec>,
+    mut ignored: Ignored,
+) -> Imported {
     let mut assumptions = defaults::ASSUMPTIONS_NOTE.to_owned();
     if nodes.is_empty() {
         let has_bound_pods = services.iter().any(|service| !service.placed_on.is_empty());
@@ -256,7 +281,9 @@ fn finish(name: &str, mut services: Vec<ServiceSpec>, mut nodes: Vec<NodeSpec>, 
         }
     }
     let count = switchyard_text::count(services.len(), "workload");
-    let summary = format!("{count} of a Kubernetes manifest. What it does not say is assumed: {assumptions}.");
+    let summary = format!(
+        "{count} of a Kubernetes manifest. What it does not say is assumed: {assumptions}."
+    );
     let assumed = defaults::scenario(services);
     let scenario = Scenario {
         title: name.to_owned(),
@@ -265,7 +292,10 @@ fn finish(name: &str, mut services: Vec<ServiceSpec>, mut nodes: Vec<NodeSpec>, 
         until: assumed.until.max(Some(Time(RUN_LENGTH_MIN.0))),
         policies: Policies {
             // A kubelet reports every 10 s, and its node counts as lost after 50 s.
-            detect: Some(Detect { heartbeat: Duration::from_secs(10), timeout: Duration::from_secs(50) }),
+            detect: Some(Detect {
+                heartbeat: Duration::from_secs(10),
+                timeout: Duration::from_secs(50),
+            }),
             ..assumed.policies
         },
         ..assumed
@@ -279,11 +309,16 @@ fn drop_absent_affinity(services: &mut [ServiceSpec], ignored: &mut Ignored) {
     for service in services {
         let required = &mut service.affinity.pod.required;
         let before = required.len();
-        required
-            .retain(|term| labels.iter().any(|labels| term.labels.iter().all(|expression| expression.holds(labels))));
+        required.retain(|term| {
+            labels
+                .iter()
+                .any(|labels| term.labels.iter().all(|expression| expression.holds(labels)))
+        });
         if required.len() < before {
-            ignored
-                .add(format!("{} has an affinity to pods that are not in the file: it may run anywhere", service.name));
+            ignored.add(format!(
+                "{} has an affinity to pods that are not in the file: it may run anywhere",
+                service.name
+            ));
         }
     }
 }

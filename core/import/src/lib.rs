@@ -26,7 +26,9 @@ mod wfcommons;
 
 use std::borrow::Cow;
 use switchyard_base::yaml;
-use switchyard_scenario::{RunConfig, Scenario, ScenarioError, TEXT_LIMIT, repair_yaml, strip_fence};
+use switchyard_scenario::{
+    RunConfig, Scenario, ScenarioError, TEXT_LIMIT, repair_yaml, strip_fence,
+};
 use table::{ColumnMap, TableError};
 
 #[doc(hidden)]
@@ -130,7 +132,8 @@ pub fn open_beside(
         incoming::check_unpacked(bytes)?;
         return open_log(format, name, incoming);
     }
-    let bytes = incoming.bytes(bytes.len().max(TEXT_LIMIT + 1)).map_err(incoming::scenario_error)?;
+    let bytes =
+        incoming.bytes(bytes.len().max(TEXT_LIMIT + 1)).map_err(incoming::scenario_error)?;
     let text = text(&bytes)?;
     let format = format.or_else(|| format_of(name, &text)).ok_or_else(|| {
         ScenarioError::without_position(
@@ -151,7 +154,12 @@ pub fn open_log(format: Format, name: &str, incoming: Incoming) -> Result<Import
 
 /// Imports a log like [`open_log`], using `map` to assign table headings to columns. The error identifies a missing column.
 #[doc(hidden)]
-pub fn open_rows(format: Format, name: &str, incoming: Incoming, map: &ColumnMap) -> Result<Contents, TableError> {
+pub fn open_rows(
+    format: Format,
+    name: &str,
+    incoming: Incoming,
+    map: &ColumnMap,
+) -> Result<Contents, TableError> {
     if format != Format::Csv {
         return Ok(finish(format, "", swf::read(title(name), &mut incoming.lines())?)?.into());
     }
@@ -207,12 +215,20 @@ pub fn open_as(format: Format, name: &str, bytes: &[u8]) -> Result<Imported, Sce
     open_beside(Some(format), name, bytes, &|_| None)
 }
 
-fn read(format: Format, name: &str, text: &str, loader: FileLoader) -> Result<Imported, ScenarioError> {
+fn read(
+    format: Format,
+    name: &str,
+    text: &str,
+    loader: FileLoader,
+) -> Result<Imported, ScenarioError> {
     let title = title(name);
     let in_yaml = matches!(format, Format::Compose | Format::Kubernetes | Format::Wfcommons);
     let text = &*if in_yaml { repair_yaml(text) } else { Cow::Borrowed(text) };
     let imported = match format {
-        Format::Scenario => return Scenario::parse(text).map(|scenario| Imported { scenario, ignored: Vec::new() }),
+        Format::Scenario => {
+            return Scenario::parse(text)
+                .map(|scenario| Imported { scenario, ignored: Vec::new() });
+        }
         Format::Swf => swf::read(title, &mut text.as_bytes())?,
         Format::Csv => csv::read(title, text, &ColumnMap::default())?.into_imported(),
         Format::Compose => compose::read_file(title, text, loader)?,
@@ -263,16 +279,20 @@ pub fn decode_text(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
             "expected UTF-8, found another encoding or binary data: save the file as UTF-8",
         ));
     };
-    let is_control = |byte: u8| byte < 0x20 && !matches!(byte, b'\t' | b'\n' | b'\r' | b'\x0c') || byte == 0x7f;
+    let is_control =
+        |byte: u8| byte < 0x20 && !matches!(byte, b'\t' | b'\n' | b'\r' | b'\x0c') || byte == 0x7f;
     match text.bytes().position(is_control) {
         Some(offset) => {
             let byte = text.as_bytes()[offset];
-            let message =
-                format!("a text was expected, and the byte here is 0x{byte:02x}: this looks like binary data");
+            let message = format!(
+                "a text was expected, and the byte here is 0x{byte:02x}: this looks like binary data"
+            );
             let (line, column) = line_and_column(&text[..offset]);
             Err(ScenarioError { line, column, ..ScenarioError::without_position(message) })
         }
-        None if text.trim_start().starts_with("```") => Ok(Cow::Owned(strip_fence(&text).into_owned())),
+        None if text.trim_start().starts_with("```") => {
+            Ok(Cow::Owned(strip_fence(&text).into_owned()))
+        }
         None => Ok(text),
     }
 }
@@ -302,17 +322,27 @@ fn line_and_column(before: &str) -> (u32, u32) {
 fn format_by_extension(name: &str) -> Option<Format> {
     let name = name.to_ascii_lowercase();
     let name = name.strip_suffix(".gz").unwrap_or(&name);
-    let has_extension = |extension: &&str| name.strip_suffix(*extension).is_some_and(|rest| rest.ends_with('.'));
-    FORMATS.iter().find(|(.., extensions)| extensions.iter().any(has_extension)).map(|(_, format, _)| *format)
+    let has_extension =
+        |extension: &&str| name.strip_suffix(*extension).is_some_and(|rest| rest.ends_with('.'));
+    FORMATS
+        .iter()
+        .find(|(.., extensions)| extensions.iter().any(has_extension))
+        .map(|(_, format, _)| *format)
 }
 
 fn format_by_content(text: &str) -> Option<Format> {
-    let first = text.lines().map(str::trim).find(|line| !line.is_empty() && !line.starts_with('#'))?;
-    if first.starts_with(';') || (first.split_whitespace().count() == 18 && first.split_whitespace().all(is_number)) {
+    let first =
+        text.lines().map(str::trim).find(|line| !line.is_empty() && !line.starts_with('#'))?;
+    if first.starts_with(';')
+        || (first.split_whitespace().count() == 18 && first.split_whitespace().all(is_number))
+    {
         return Some(Format::Swf);
     }
     let word = first.split(|c: char| !c.is_ascii_alphabetic()).next().unwrap_or_default();
-    if ["digraph", "strict", "graph"].contains(&word) || first.starts_with("//") || first.starts_with("/*") {
+    if ["digraph", "strict", "graph"].contains(&word)
+        || first.starts_with("//")
+        || first.starts_with("/*")
+    {
         return Some(Format::Dot);
     }
     // Check for tables before scenarios, because a title above a table may contain a colon.

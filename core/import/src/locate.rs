@@ -5,36 +5,55 @@ use switchyard_base::yaml::{self, Mark, Node, Value};
 use switchyard_scenario::{Problem, Scenario, ScenarioError};
 
 /// Converts a validation `problem` of `scenario` to an error located in `text`, from which the scenario was imported.
-pub(super) fn locate(format: Format, text: &str, scenario: &Scenario, problem: Problem) -> ScenarioError {
-    let unlocated =
-        |problem: Problem| ScenarioError { path: problem.path, ..ScenarioError::without_position(problem.message) };
+pub(super) fn locate(
+    format: Format,
+    text: &str,
+    scenario: &Scenario,
+    problem: Problem,
+) -> ScenarioError {
+    let unlocated = |problem: Problem| ScenarioError {
+        path: problem.path,
+        ..ScenarioError::without_position(problem.message)
+    };
     if let Some(path) = task_path(scenario, &problem.path) {
         return unlocated(Problem { path, ..problem });
     }
-    let Some((name, rest)) = split_named_path(scenario, &problem.path) else { return unlocated(problem) };
+    let Some((name, rest)) = split_named_path(scenario, &problem.path) else {
+        return unlocated(problem);
+    };
     let Ok(documents) = yaml::documents(text) else { return unlocated(problem) };
     let found = match format {
         Format::Compose => documents.first().map(|file| {
             let path = format!("services.{name}.{rest}");
             (file.mark_at(&path), path)
         }),
-        Format::Kubernetes => {
-            manifests(&documents).into_iter().find(|manifest| name_of(manifest) == Some(name)).map(|manifest| {
+        Format::Kubernetes => manifests(&documents)
+            .into_iter()
+            .find(|manifest| name_of(manifest) == Some(name))
+            .map(|manifest| {
                 let kind = manifest.get("kind").and_then(text_of).unwrap_or("object");
                 (manifest.mark, format!("{kind} {name}.{rest}"))
-            })
-        }
+            }),
         _ => None,
     };
     let Some((Mark { line, column }, path)) = found else { return unlocated(problem) };
-    ScenarioError { line, column, path: path.trim_end_matches('.').to_owned(), message: problem.message }
+    ScenarioError {
+        line,
+        column,
+        path: path.trim_end_matches('.').to_owned(),
+        message: problem.message,
+    }
 }
 
 /// Replaces the indices in a path such as `workload.0.tasks.3.after` with the task's name, since they do not appear in the file.
 fn task_path(scenario: &Scenario, path: &str) -> Option<String> {
     let (source, rest) = path.strip_prefix("workload.")?.split_once(".tasks.")?;
     let (task, rest) = rest.split_once('.')?;
-    let task = scenario.workload.get(source.parse::<usize>().ok()?)?.tasks.get(task.parse::<usize>().ok()?)?;
+    let task = scenario
+        .workload
+        .get(source.parse::<usize>().ok()?)?
+        .tasks
+        .get(task.parse::<usize>().ok()?)?;
     Some(format!("{}.{rest}", switchyard_base::hint::short(task.name.as_ref()?)))
 }
 

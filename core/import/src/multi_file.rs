@@ -35,7 +35,8 @@ pub fn open_several(
         let text = repair_yaml(text);
         // Prefer the importer's error, which can explain invalid YAML such as a template.
         let explained = |error| read(format, name, &text, loader).err().unwrap_or(error);
-        let documents = yaml::documents(&text).map_err(|error| prefix_error(name, &explained(error.into())))?;
+        let documents =
+            yaml::documents(&text).map_err(|error| prefix_error(name, &explained(error.into())))?;
         for document in documents.iter().filter(|_| format == Format::Kubernetes) {
             let Some(key) = key(document) else { continue };
             let object = short(&format!("{} {}", key.kind, key.name));
@@ -43,14 +44,23 @@ pub fn open_several(
                 && let Some(earlier) = parts.get_mut(file)
             {
                 earlier.remove_document(line);
-                notes.push(format!("{object} is defined in {} and in {name}: the later counts", earlier.name));
+                notes.push(format!(
+                    "{object} is defined in {} and in {name}: the later counts",
+                    earlier.name
+                ));
             }
         }
         let lines = text.lines().map(|line| format!("{line}\n")).collect();
-        parts.push(InputFile { name, lines, documents: documents.iter().map(|document| document.mark.line).collect() });
+        parts.push(InputFile {
+            name,
+            lines,
+            documents: documents.iter().map(|document| document.mark.line).collect(),
+        });
     }
-    let joined: String = parts.iter().flat_map(|part| part.lines.iter().map(String::as_str).chain([END])).collect();
-    let mut imported = read(format, title, &joined, loader).map_err(|error| locate_error(title, &parts, error))?;
+    let joined: String =
+        parts.iter().flat_map(|part| part.lines.iter().map(String::as_str).chain([END])).collect();
+    let mut imported =
+        read(format, title, &joined, loader).map_err(|error| locate_error(title, &parts, error))?;
     imported.scenario.notes.extend(notes.iter().cloned());
     imported.ignored.extend(notes);
     Ok(imported)
@@ -89,7 +99,10 @@ fn locate_error(title: &str, parts: &[InputFile], mut error: ScenarioError) -> S
                 let path = numbered.trim_start_matches(|ch: char| ch == ' ' || ch.is_ascii_digit());
                 error.path = match part.documents.len() {
                     1 => path.trim_start_matches('.').to_owned(),
-                    _ => format!("{DOCUMENT} {}{path}", part.documents.partition_point(|line| *line <= error.line)),
+                    _ => format!(
+                        "{DOCUMENT} {}{path}",
+                        part.documents.partition_point(|line| *line <= error.line)
+                    ),
                 };
             }
             return prefix_error(part.name, &error);

@@ -38,10 +38,13 @@ pub fn quantity(node: &Node) -> Result<f64, ReadError> {
         _ => return Err(unexpected(node, "a quantity such as 100m, 0.5 or 1.5Gi")),
     };
     match value {
-        value if !value.is_finite() => Err(unexpected(node, "a quantity such as 100m, 0.5 or 1.5Gi")),
-        value if value < 0.0 => {
-            Err(ReadError::at(node.mark, format!("{} is negative: expected 0 or more", format_value(node))))
+        value if !value.is_finite() => {
+            Err(unexpected(node, "a quantity such as 100m, 0.5 or 1.5Gi"))
         }
+        value if value < 0.0 => Err(ReadError::at(
+            node.mark,
+            format!("{} is negative: expected 0 or more", format_value(node)),
+        )),
         value => Ok(value),
     }
 }
@@ -55,9 +58,9 @@ fn parse(text: &str) -> Result<f64, String> {
     let invalid = |reason: String| format!("{:?} is not a quantity: {reason}", short(text));
     let end = text.find(|c: char| !c.is_ascii_digit() && !"+-.".contains(c)).unwrap_or(text.len());
     let (number, suffix) = text.split_at(end);
-    let parsed: f64 = number
-        .parse()
-        .map_err(|_| invalid("expected a number such as 0.5, and a suffix such as m or Gi".to_owned()))?;
+    let parsed: f64 = number.parse().map_err(|_| {
+        invalid("expected a number such as 0.5, and a suffix such as m or Gi".to_owned())
+    })?;
     if let Some((_, factor)) = SUFFIXES.iter().find(|(candidate, _)| *candidate == suffix) {
         return Ok(parsed * factor);
     }
@@ -66,7 +69,8 @@ fn parse(text: &str) -> Result<f64, String> {
         // Parse the whole text as a float, which avoids a rounding error from multiplying.
         Some(-300..=300) => text.parse().map_err(|_| invalid("expected a number".to_owned())),
         _ => {
-            let suffixes: Vec<_> = SUFFIXES.iter().map(|(name, _)| *name).filter(|name| !name.is_empty()).collect();
+            let suffixes: Vec<_> =
+                SUFFIXES.iter().map(|(name, _)| *name).filter(|name| !name.is_empty()).collect();
             Err(invalid(format!(
                 "there is no suffix {:?}: expected one of {}, or an exponent such as e3",
                 short(suffix),
@@ -94,7 +98,8 @@ pub(super) fn parse_memory(node: &Node) -> Result<f64, ReadError> {
         "g" | "gb" | "gi" | "gib" => 1_073_741_824.0,
         "t" | "tb" | "ti" | "tib" => 1_099_511_627_776.0,
         other => {
-            let message = format!("there is no unit {:?}: expected one of b, k, m, g, t", short(other));
+            let message =
+                format!("there is no unit {:?}: expected one of b, k, m, g, t", short(other));
             return Err(ReadError::at(node.mark, message));
         }
     };
@@ -154,10 +159,16 @@ mod tests {
 
     #[test]
     fn bytes_are_read_as_compose_writes_them() {
-        let read = |text: &str| parse_memory(&switchyard_base::yaml::parse(text).expect("it is YAML"));
-        for (text, mebibytes) in
-            [("512m", 512.0), ("1gb", 1_024.0), ("50M", 50.0), ("1048576", 1.0), ("2.5 GB", 2_560.0), ("2Gi", 2_048.0)]
-        {
+        let read =
+            |text: &str| parse_memory(&switchyard_base::yaml::parse(text).expect("it is YAML"));
+        for (text, mebibytes) in [
+            ("512m", 512.0),
+            ("1gb", 1_024.0),
+            ("50M", 50.0),
+            ("1048576", 1.0),
+            ("2.5 GB", 2_560.0),
+            ("2Gi", 2_048.0),
+        ] {
             assert_eq!(read(text).ok(), Some(mebibytes), "{text}");
         }
         assert!(read("5q").is_err());

@@ -16,7 +16,9 @@ use std::io::BufRead;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::order::Gather as _;
 use switchyard_base::policy::Policy;
-use switchyard_scenario::{Binding, NodeSpec, Policies, Scenario, ScenarioError, Source, TaskSpec, VERSION};
+use switchyard_scenario::{
+    Binding, NodeSpec, Policies, Scenario, ScenarioError, Source, TaskSpec, VERSION,
+};
 
 /// The maximum number of comment lines that are kept.
 const HEADER_LINES_MAX: usize = 1_000;
@@ -41,18 +43,23 @@ pub(super) fn read(name: &str, lines: &mut dyn BufRead) -> Result<Imported, Scen
         line.clear();
     }
     if jobs.is_empty() {
-        return Err(ScenarioError::without_position("there are no jobs in this file: expected lines of 18 numbers"));
+        return Err(ScenarioError::without_position(
+            "there are no jobs in this file: expected lines of 18 numbers",
+        ));
     }
     let mut ignored = Vec::new();
     let mut jobs = usable(jobs, &mut ignored);
     if jobs.is_empty() {
         let reason = "none of them started, or their submit and run times are unknown";
-        return Err(ScenarioError::without_position(format!("no job of this file can be run: {reason}")));
+        return Err(ScenarioError::without_position(format!(
+            "no job of this file can be run: {reason}"
+        )));
     }
     // The format counts from the start of the log, but converters often leave Unix times.
     let first = jobs.iter().filter_map(|job| job.submit_time).min().unwrap_or_default();
     if UNIX_TIME_RANGE.contains(&first.as_secs_f64()) {
-        jobs.iter_mut().for_each(|job| job.submit_time = job.submit_time.map(|submit| submit - first));
+        jobs.iter_mut()
+            .for_each(|job| job.submit_time = job.submit_time.map(|submit| submit - first));
         ignored.push("submit times are Unix times: they count from the first one".to_owned());
     }
     Ok(Imported { scenario: scenario(name, header, jobs, &mut ignored), ignored })
@@ -67,16 +74,25 @@ fn usable(mut jobs: Vec<Job>, ignored: &mut Vec<String>) -> Vec<Job> {
         }
     };
     if jobs.iter().any(Job::is_part) {
-        let summarised: BTreeSet<i64> = jobs.iter().filter(|job| !job.is_part()).map(|job| job.number).collect();
-        let covered = remove_where(&mut jobs, |job| job.is_part() && summarised.contains(&job.number));
-        note(covered, "left out: partial executions (status 2 to 4) of jobs that have a summary line");
+        let summarised: BTreeSet<i64> =
+            jobs.iter().filter(|job| !job.is_part()).map(|job| job.number).collect();
+        let covered =
+            remove_where(&mut jobs, |job| job.is_part() && summarised.contains(&job.number));
+        note(
+            covered,
+            "left out: partial executions (status 2 to 4) of jobs that have a summary line",
+        );
         let parts = jobs.len();
         jobs = merge_parts(jobs);
-        note(parts - jobs.len(), "added to an earlier partial execution, as the job has no summary line");
+        note(
+            parts - jobs.len(),
+            "added to an earlier partial execution, as the job has no summary line",
+        );
     }
     let unstarted = remove_where(&mut jobs, Job::never_started);
     note(unstarted, "left out: cancelled or failed before starting");
-    let unknown = remove_where(&mut jobs, |job| job.submit_time.is_none() || job.run_time.is_none());
+    let unknown =
+        remove_where(&mut jobs, |job| job.submit_time.is_none() || job.run_time.is_none());
     note(unknown, "left out: unknown submit time or run time");
     let without_processors = jobs.iter().filter(|job| job.processors.is_none()).count();
     note(without_processors, "had no processor count: 1 is assumed");
@@ -97,7 +113,11 @@ fn merge_parts(jobs: Vec<Job>) -> Vec<Job> {
     let mut first_indices = BTreeMap::new();
     let mut joined: Vec<Job> = Vec::with_capacity(jobs.len());
     for job in jobs {
-        let index = if job.is_part() { *first_indices.entry(job.number).or_insert(joined.len()) } else { joined.len() };
+        let index = if job.is_part() {
+            *first_indices.entry(job.number).or_insert(joined.len())
+        } else {
+            joined.len()
+        };
         match joined.get_mut(index) {
             Some(first) => first.join(&job),
             None => joined.push(job),
@@ -106,9 +126,15 @@ fn merge_parts(jobs: Vec<Job>) -> Vec<Job> {
     joined
 }
 
-fn scenario(name: &str, header: Vec<String>, mut jobs: Vec<Job>, ignored: &mut Vec<String>) -> Scenario {
+fn scenario(
+    name: &str,
+    header: Vec<String>,
+    mut jobs: Vec<Job>,
+    ignored: &mut Vec<String>,
+) -> Scenario {
     let max_processors = jobs.iter().filter_map(|job| job.processors).max().unwrap_or(1);
-    let processors = match (header_number(&header, "MaxProcs"), header_number(&header, "MaxNodes")) {
+    let processors = match (header_number(&header, "MaxProcs"), header_number(&header, "MaxNodes"))
+    {
         (Some(processors), _) => processors,
         // Nodes may have several processors each.
         (None, nodes) => nodes.unwrap_or(1).max(max_processors),
@@ -122,7 +148,8 @@ fn scenario(name: &str, header: Vec<String>, mut jobs: Vec<Job>, ignored: &mut V
     }
     // Give each processor the most memory that any was seen to use, so that memory never runs out before processors do.
     let megabytes = |kilobytes: f64| kilobytes / 1024.0;
-    let per_processor = jobs.iter().filter_map(|job| job.memory).map(megabytes).fold(0.0, f64::max).ceil();
+    let per_processor =
+        jobs.iter().filter_map(|job| job.memory).map(megabytes).fold(0.0, f64::max).ceil();
     let memory = f64::from(processors) * per_processor;
     let with_memory = memory <= MEMORY_MAX;
     if !with_memory {
@@ -131,7 +158,8 @@ fn scenario(name: &str, header: Vec<String>, mut jobs: Vec<Job>, ignored: &mut V
     let title = [header_value(&header, "Computer"), header_value(&header, "Installation")];
     let title = title.into_iter().flatten().collect::<Vec<_>>().join(", ");
     let title = if title.is_empty() { name.to_owned() } else { title };
-    let predict = if jobs.iter().any(|job| job.requested_time.is_some()) { "estimate" } else { "exact" };
+    let predict =
+        if jobs.iter().any(|job| job.requested_time.is_some()) { "estimate" } else { "exact" };
     Scenario {
         version: VERSION,
         summary: format!(
@@ -165,7 +193,11 @@ fn header_value<'h>(header: &'h [String], key: &str) -> Option<&'h str> {
         let chars = word.chars().filter(|ch| !ch.is_whitespace());
         chars.map(|ch| ch.to_ascii_lowercase()).eq(key.chars().map(|ch| ch.to_ascii_lowercase()))
     };
-    let value = header.iter().find_map(|line| line.split_once(':').filter(|(word, _)| is_key(word)))?.1.trim();
+    let value = header
+        .iter()
+        .find_map(|line| line.split_once(':').filter(|(word, _)| is_key(word)))?
+        .1
+        .trim();
     (!value.is_empty()).then_some(value)
 }
 
@@ -176,7 +208,9 @@ fn header_number(header: &[String], key: &str) -> Option<u32> {
     let first = groups.next()?;
     let mut number = first[..digits(first)].to_owned();
     if number.len() == first.len() {
-        groups.take_while(|group| digits(group) == 3).for_each(|group| number.push_str(&group[..3]));
+        groups
+            .take_while(|group| digits(group) == 3)
+            .for_each(|group| number.push_str(&group[..3]));
     }
     number.parse().ok().filter(|number| *number > 0)
 }
@@ -184,7 +218,8 @@ fn header_number(header: &[String], key: &str) -> Option<u32> {
 /// Converts the jobs to tasks, with one source per class. Uses a single source if jobs of different classes are submitted at the same time, since ties keep their order only within a source.
 fn sources(header: &[String], jobs: &[Job], with_memory: bool) -> Vec<Source> {
     let classes = Classes::from_log(header, jobs);
-    let mut submits: Vec<_> = jobs.iter().map(|job| (job.submit_time, classes.class_index(job))).collect();
+    let mut submits: Vec<_> =
+        jobs.iter().map(|job| (job.submit_time, classes.class_index(job))).collect();
     submits.sort_unstable();
     let has_ties = submits.windows(2).any(|pair| pair[0].0 == pair[1].0 && pair[0].1 != pair[1].1);
     let mut counts = BTreeMap::<_, usize>::new();
@@ -192,11 +227,16 @@ fn sources(header: &[String], jobs: &[Job], with_memory: bool) -> Vec<Source> {
     if has_ties && let Some(&first) = counts.keys().next() {
         let task = |job: &Job| {
             let class = classes.class_index(job);
-            TaskSpec { class: (class != first).then(|| classes.name(class)), ..task(job, with_memory) }
+            TaskSpec {
+                class: (class != first).then(|| classes.name(class)),
+                ..task(job, with_memory)
+            }
         };
         return vec![Source::from_tasks(classes.name(first), jobs.iter().map(task).collect())];
     }
-    let source = |(class, count)| (class, Source::from_tasks(classes.name(class), Vec::with_capacity(count)));
+    let source = |(class, count)| {
+        (class, Source::from_tasks(classes.name(class), Vec::with_capacity(count)))
+    };
     let mut sources: BTreeMap<i64, Source> = counts.into_iter().map(source).gather();
     for job in jobs {
         if let Some(source) = sources.get_mut(&classes.class_index(job)) {
@@ -214,7 +254,10 @@ fn task(job: &Job, with_memory: bool) -> TaskSpec {
         work: job.run_time.unwrap_or(Duration::ZERO),
         estimate: job.requested_time,
         cpu: Some(processors.into()),
-        memory: job.memory.filter(|_| with_memory).map(|kilobytes| kilobytes / 1024.0 * f64::from(processors)),
+        memory: job
+            .memory
+            .filter(|_| with_memory)
+            .map(|kilobytes| kilobytes / 1024.0 * f64::from(processors)),
         tenant: job.user.map(|user| format!("user {user}")),
         ..TaskSpec::default()
     }
@@ -234,7 +277,8 @@ impl Classes {
         if !(2..=8).contains(&queues.len()) {
             return Self::Sizes;
         }
-        let mut names: BTreeMap<_, _> = queues.into_iter().map(|queue| (queue, format!("queue {queue}"))).gather();
+        let mut names: BTreeMap<_, _> =
+            queues.into_iter().map(|queue| (queue, format!("queue {queue}"))).gather();
         // The header names a queue as in `; Queue: 0 interactive`.
         for line in header.iter().filter_map(|line| line.strip_prefix("Queue:")) {
             let mut words = line.split_whitespace();

@@ -174,7 +174,11 @@ pub(super) fn parse_table(text: &str, map: &ColumnMap) -> Result<ParsedTable, Ta
 }
 
 /// Parses the rows below the header into tasks and their I/O bursts.
-fn tasks(sheet: &Sheet, survey: &Survey, notes: &mut Notes) -> Result<(Vec<TaskSpec>, Additions), ScenarioError> {
+fn tasks(
+    sheet: &Sheet,
+    survey: &Survey,
+    notes: &mut Notes,
+) -> Result<(Vec<TaskSpec>, Additions), ScenarioError> {
     let mut additions = Additions::default();
     let mut tasks = Vec::new();
     let mut priorities = Vec::new();
@@ -184,8 +188,11 @@ fn tasks(sheet: &Sheet, survey: &Survey, notes: &mut Notes) -> Result<(Vec<TaskS
     while let Some(record) = rows.next() {
         let record = record.map_err(scenario_error)?;
         let row = Row { record: &record, columns: &sheet.columns, survey };
-        let is_last = || !matches!(rows.peek(), Some(Ok(next)) if next.iter().any(|cell| !cell.is_empty()));
-        if is_rule(&record) || record == sheet.header || record.position().map(csv::Position::line) == survey.units_line
+        let is_last =
+            || !matches!(rows.peek(), Some(Ok(next)) if next.iter().any(|cell| !cell.is_empty()));
+        if is_rule(&record)
+            || record == sheet.header
+            || record.position().map(csv::Position::line) == survey.units_line
         {
             continue;
         }
@@ -199,11 +206,17 @@ fn tasks(sheet: &Sheet, survey: &Survey, notes: &mut Notes) -> Result<(Vec<TaskS
         let bursts = row.bursts()?;
         let task = row.task(bursts.as_ref().map(|parsed| parsed.bursts.work))?;
         notes.note_row(&row, bursts.as_ref(), &sheet.header);
-        additions.set_io_bursts(0, tasks.len(), bursts.map(|parsed| parsed.bursts.io).unwrap_or_default());
+        additions.set_io_bursts(
+            0,
+            tasks.len(),
+            bursts.map(|parsed| parsed.bursts.io).unwrap_or_default(),
+        );
         if tasks.len() == TASKS {
             return Err(ScenarioError::without_position(format!("more than {TASKS} tasks")));
         }
-        if let (Some(id), Some(name)) = (row.text("id").filter(|_| sheet.columns.has("after")), &task.name) {
+        if let (Some(id), Some(name)) =
+            (row.text("id").filter(|_| sheet.columns.has("after")), &task.name)
+        {
             ids.insert(id.to_owned(), name.clone());
         }
         if survey.slurm.is_some() {
@@ -220,7 +233,8 @@ fn tasks(sheet: &Sheet, survey: &Survey, notes: &mut Notes) -> Result<(Vec<TaskS
 fn is_runnable(row: &Row, last_job_id: &mut String, notes: &mut Notes) -> bool {
     let id = row.text("id");
     let slurm = row.survey.slurm.as_ref();
-    let kind = slurm.map_or(RowKind::Job, |slurm| slurm.row_kind(id, row.text("name"), last_job_id));
+    let kind =
+        slurm.map_or(RowKind::Job, |slurm| slurm.row_kind(id, row.text("name"), last_job_id));
     if kind == RowKind::Step {
         notes.step_rows += 1;
         return false;
@@ -254,7 +268,8 @@ fn has_phases(sheet: &Sheet, tasks: &[TaskSpec]) -> bool {
 
 /// Uses the first column for task names if its heading is empty, as is common in spreadsheets, and no other column has names or IDs.
 fn name_from_first_column(sheet: &mut Sheet) {
-    let is_unnamed = !sheet.columns.has("name") && !sheet.columns.has("id") && sheet.header.get(0) == Some("");
+    let is_unnamed =
+        !sheet.columns.has("name") && !sheet.columns.has("id") && sheet.header.get(0) == Some("");
     if is_unnamed {
         sheet.columns.set_name_column(0);
     }
@@ -270,17 +285,29 @@ fn name_predecessors(tasks: &mut [TaskSpec], ids: &BTreeMap<String, String>) {
     if tasks.iter().all(|task| task.after.is_empty()) {
         return;
     }
-    let names: std::collections::BTreeSet<String> = tasks.iter().filter_map(|task| task.name.clone()).collect();
+    let names: std::collections::BTreeSet<String> =
+        tasks.iter().filter_map(|task| task.name.clone()).collect();
     let resolve = |name: &str| {
-        if names.contains(name) { name.to_owned() } else { ids.get(name).map_or_else(|| name.to_owned(), Clone::clone) }
+        if names.contains(name) {
+            name.to_owned()
+        } else {
+            ids.get(name).map_or_else(|| name.to_owned(), Clone::clone)
+        }
     };
     for task in tasks {
         let lists = std::mem::take(&mut task.after);
-        for part in lists.iter().flat_map(|list| list.split(';')).map(str::trim).filter(|part| !part.is_empty()) {
+        for part in lists
+            .iter()
+            .flat_map(|list| list.split(';'))
+            .map(str::trim)
+            .filter(|part| !part.is_empty())
+        {
             if names.contains(part) {
                 task.after.push(part.to_owned())
             } else {
-                task.after.extend(part.split(',').map(str::trim).filter(|name| !name.is_empty()).map(resolve))
+                task.after.extend(
+                    part.split(',').map(str::trim).filter(|name| !name.is_empty()).map(resolve),
+                )
             }
         }
     }
@@ -288,5 +315,10 @@ fn name_predecessors(tasks: &mut [TaskSpec], ids: &BTreeMap<String, String>) {
 
 fn scenario_error(error: csv::Error) -> ScenarioError {
     let line = error.position().map_or(0, |position| position.line() as u32);
-    ScenarioError { line, column: u32::from(line > 0), path: String::new(), message: error.to_string() }
+    ScenarioError {
+        line,
+        column: u32::from(line > 0),
+        path: String::new(),
+        message: error.to_string(),
+    }
 }

@@ -127,7 +127,10 @@ pub fn one_of<T: Copy>(node: &Node, choices: &[(&str, T)]) -> Result<T, ReadErro
     found.map(|(_, value)| *value).ok_or_else(|| {
         let names: Vec<_> = choices.iter().map(|(name, _)| *name).collect();
         let hint = hint(&word, &names);
-        ReadError::at(node.mark, format!("{:?} is not known: expected one of {}{hint}", short(&word), names.join(", ")))
+        ReadError::at(
+            node.mark,
+            format!("{:?} is not known: expected one of {}{hint}", short(&word), names.join(", ")),
+        )
     })
 }
 

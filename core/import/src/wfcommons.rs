@@ -9,7 +9,9 @@ use switchyard_base::clock::Duration;
 use switchyard_base::hint::short;
 use switchyard_base::policy::Policy;
 use switchyard_base::yaml::{self, Node, ReadError, Value};
-use switchyard_scenario::{Binding, NodeSpec, Policies, Scenario, ScenarioError, Source, TASKS, TaskSpec, VERSION};
+use switchyard_scenario::{
+    Binding, NodeSpec, Policies, Scenario, ScenarioError, Source, TASKS, TaskSpec, VERSION,
+};
 
 /// Bytes in a megabyte.
 const MEGABYTE: f64 = 1e6;
@@ -26,11 +28,14 @@ pub(super) fn read_file(name: &str, contents: &str) -> Result<Imported, Scenario
     let mut notes = Vec::new();
     for key in ["description", "schemaVersion", "createdAt"] {
         notes.extend(
-            read(&root, key, text)?.map(|value| format!("{key}: {}", value.chars().take(1_000).collect::<String>())),
+            read(&root, key, text)?
+                .map(|value| format!("{key}: {}", value.chars().take(1_000).collect::<String>())),
         );
     }
     notes.push(format!("files: {}", workflow.files));
-    notes.extend(workflow.makespan.map(|seconds| format!("makespan as it was recorded: {seconds} s")));
+    notes.extend(
+        workflow.makespan.map(|seconds| format!("makespan as it was recorded: {seconds} s")),
+    );
     let used = [
         "name",
         "description",
@@ -118,17 +123,21 @@ impl Workflow {
             None => BTreeMap::new(),
         };
         let runs = match field(node, "execution") {
-            Some(part) => read(part, "tasks", runs).map_err(|error| error.within("execution"))?.unwrap_or_default(),
+            Some(part) => read(part, "tasks", runs)
+                .map_err(|error| error.within("execution"))?
+                .unwrap_or_default(),
             None => BTreeMap::new(),
         };
         let makespan = match read(execution, "makespanInSeconds", number)? {
             None => read(execution, "makespan", number)?,
             some => some,
         };
-        let max_cores =
-            described.iter().map(|task| runs.get(&task.id).copied().unwrap_or(task.run).cores.unwrap_or(1.0));
+        let max_cores = described
+            .iter()
+            .map(|task| runs.get(&task.id).copied().unwrap_or(task.run).cores.unwrap_or(1.0));
         let max_cores = max_cores.fold(1.0, f64::max);
-        let nodes = read(execution, "machines", |list| read_each(list, machine))?.unwrap_or_default();
+        let nodes =
+            read(execution, "machines", |list| read_each(list, machine))?.unwrap_or_default();
         let tasks = Self::tasks(node, described, &runs, &sizes, ignored)?;
         Ok(Self { tasks, nodes: machines(nodes, max_cores, ignored), files: sizes.len(), makespan })
     }
@@ -143,7 +152,10 @@ impl Workflow {
         let mut indices = BTreeMap::new();
         for (index, task) in described.iter().enumerate() {
             if indices.insert(task.id.clone(), index).is_some() {
-                return Err(ReadError::at(node.mark, format!("two tasks are called {:?}", short(&task.id))));
+                return Err(ReadError::at(
+                    node.mark,
+                    format!("two tasks are called {:?}", short(&task.id)),
+                ));
             }
         }
         // A unique name can refer to a task too. IDs take precedence.
@@ -155,7 +167,8 @@ impl Workflow {
         }
         let mut predecessors: Vec<BTreeSet<usize>> = vec![BTreeSet::new(); described.len()];
         let find = |task: &TaskDescription, other: &str| {
-            let message = || format!("{:?} names {:?}, which is not a task", short(&task.id), short(other));
+            let message =
+                || format!("{:?} names {:?}, which is not a task", short(&task.id), short(other));
             let index = indices.get(other).copied().or_else(|| names.get(other).copied().flatten());
             index.ok_or_else(|| ReadError::at(node.mark, message()))
         };
@@ -176,8 +189,9 @@ impl Workflow {
             let written: f64 = task.output_files.iter().filter_map(|file| sizes.get(file)).sum();
             Ok(TaskSpec {
                 name: Some(task.id.clone()),
-                work: work
-                    .ok_or_else(|| ReadError::at(node.mark, format!("{} has no valid run time", short(&task.id))))?,
+                work: work.ok_or_else(|| {
+                    ReadError::at(node.mark, format!("{} has no valid run time", short(&task.id)))
+                })?,
                 cpu: cores.filter(|cores| *cores > 0.0),
                 after: predecessors.iter().map(|other| described[*other].id.clone()).collect(),
                 output: ((task.output + written) / MEGABYTE).min(1e12),
@@ -189,7 +203,9 @@ impl Workflow {
 }
 
 fn task_description(node: &Node) -> Result<TaskDescription, ReadError> {
-    let names = |key: &str| Ok::<_, ReadError>(read(node, key, |list| read_each(list, text))?.unwrap_or_default());
+    let names = |key: &str| {
+        Ok::<_, ReadError>(read(node, key, |list| read_each(list, text))?.unwrap_or_default())
+    };
     let name = read(node, "name", text)?;
     let id = match read(node, "id", text)? {
         Some(id) => id,
@@ -221,7 +237,10 @@ fn run(node: &Node) -> Result<Run, ReadError> {
         None => read(node, old, number),
         some => Ok(some),
     };
-    Ok(Run { seconds: either("runtimeInSeconds", "runtime")?, cores: either("coreCount", "cores")? })
+    Ok(Run {
+        seconds: either("runtimeInSeconds", "runtime")?,
+        cores: either("coreCount", "cores")?,
+    })
 }
 
 fn runs(node: &Node) -> Result<BTreeMap<String, Run>, ReadError> {
@@ -253,8 +272,9 @@ fn machine(node: &Node) -> Result<NodeSpec, ReadError> {
 /// Returns the recorded machines if they have unique names and fit every task, or else one machine that fits.
 fn machines(recorded: Vec<NodeSpec>, max_cores: f64, ignored: &mut Ignored) -> Vec<NodeSpec> {
     let mut names = BTreeSet::new();
-    let has_unique_names =
-        recorded.iter().all(|node| node.name.as_ref().is_some_and(|name| names.insert(name.clone())));
+    let has_unique_names = recorded
+        .iter()
+        .all(|node| node.name.as_ref().is_some_and(|name| names.insert(name.clone())));
     let fits_tasks = recorded.iter().any(|node| node.cpu >= max_cores);
     if has_unique_names && fits_tasks {
         recorded
@@ -273,5 +293,7 @@ fn number(node: &Node) -> Result<f64, ReadError> {
         Value::Text(text) => text.trim().parse().ok(),
         _ => None,
     };
-    number.filter(|number| number.is_finite() && *number >= 0.0).ok_or_else(|| unexpected(node, "a number from 0 up"))
+    number
+        .filter(|number| number.is_finite() && *number >= 0.0)
+        .ok_or_else(|| unexpected(node, "a number from 0 up"))
 }

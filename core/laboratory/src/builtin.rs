@@ -23,7 +23,8 @@ pub enum Group {
 
 impl Group {
     /// All groups, in display order.
-    pub const ALL: [Self; 5] = [Self::Consistency, Self::Coordination, Self::BrokenRules, Self::Models, Self::Threats];
+    pub const ALL: [Self; 5] =
+        [Self::Consistency, Self::Coordination, Self::BrokenRules, Self::Models, Self::Threats];
 
     /// Returns the group's heading.
     pub fn title(self) -> Text {
@@ -60,21 +61,30 @@ struct Head {
 impl Builtin {
     /// Returns the display title.
     pub fn title(&self) -> Text {
-        Text { en: from_text::<Head>(self.text).unwrap_or_default().title, zh: self.chinese[0].to_owned() }
+        Text {
+            en: from_text::<Head>(self.text).unwrap_or_default().title,
+            zh: self.chinese[0].to_owned(),
+        }
     }
 
     /// Returns a summary of what the experiment demonstrates.
     pub fn summary(&self) -> Text {
-        Text { en: from_text::<Head>(self.text).unwrap_or_default().summary, zh: self.chinese[1].to_owned() }
+        Text {
+            en: from_text::<Head>(self.text).unwrap_or_default().summary,
+            zh: self.chinese[1].to_owned(),
+        }
     }
 
     /// Returns the search condition of a built-in that demonstrates a liveness failure, which violates no safety property.
     pub(super) fn condition(&self) -> Option<Text> {
         match self.name {
-            "live-partial-5" => Some(text!("time > 9s and on leader change", "9 秒之后领导者仍在更替")),
-            "live-stuck-candidate" => {
-                Some(text!("time > 5s and 1 leader and 1 candidate", "5 秒之后，有了领导者却仍有候选者"))
+            "live-partial-5" => {
+                Some(text!("time > 9s and on leader change", "9 秒之后领导者仍在更替"))
             }
+            "live-stuck-candidate" => Some(text!(
+                "time > 5s and 1 leader and 1 candidate",
+                "5 秒之后，有了领导者却仍有候选者"
+            )),
             _ => None,
         }
     }
@@ -83,10 +93,11 @@ impl Builtin {
 /// Returns all built-ins, ordered by group.
 pub fn builtins() -> impl Iterator<Item = &'static Builtin> {
     static ALL: LazyLock<Vec<Builtin>> = LazyLock::new(|| {
-        let stores = store::BUILTINS.iter().map(|&(name, is_coordination, text, title, summary)| {
-            let group = if is_coordination { Group::Coordination } else { Group::Consistency };
-            Builtin { name, group, text, chinese: [title, summary] }
-        });
+        let stores =
+            store::BUILTINS.iter().map(|&(name, is_coordination, text, title, summary)| {
+                let group = if is_coordination { Group::Coordination } else { Group::Consistency };
+                Builtin { name, group, text, chinese: [title, summary] }
+            });
         let threats = threat::BUILTINS.iter().map(|&(name, text, title, summary)| Builtin {
             name,
             group: Group::Threats,

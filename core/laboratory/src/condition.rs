@@ -23,7 +23,8 @@ impl Condition {
     /// Parses a property's key, name or violation text, or a predicate in the language of [`switchyard_trace::predicate`]. A bare `p99` means the percentile of all response times.
     pub fn parse(text: &str, names: &Names<'_>) -> Result<Self, String> {
         let text = text.trim();
-        let matches_text = |candidate: Text| text.eq_ignore_ascii_case(&candidate.en) || text == candidate.zh;
+        let matches_text =
+            |candidate: Text| text.eq_ignore_ascii_case(&candidate.en) || text == candidate.zh;
         // The second wording is accepted for compatibility with earlier releases.
         if text.is_empty()
             || matches_text(any_violation())
@@ -31,26 +32,44 @@ impl Condition {
         {
             return Ok(Self::AnyViolation);
         }
-        if let Some(guarantee) =
-            Guarantee::all().find(|it| matches_text(it.violation_text()) || matches_text(it.name()) || text == it.key())
-        {
+        if let Some(guarantee) = Guarantee::all().find(|it| {
+            matches_text(it.violation_text()) || matches_text(it.name()) || text == it.key()
+        }) {
             return Ok(Self::Violation(guarantee));
         }
-        let qualify =
-            |word| if matches!(word, "p50" | "p95" | "p99") { format!("all.response.{word}") } else { word.into() };
+        let qualify = |word| {
+            if matches!(word, "p50" | "p95" | "p99") {
+                format!("all.response.{word}")
+            } else {
+                word.into()
+            }
+        };
         let sentence = text.split(' ').map(qualify).collect::<Vec<String>>().join(" ");
-        let parsed = Predicate::parse(&sentence).and_then(|parsed| parsed.check(names).map(|()| parsed));
+        let parsed =
+            Predicate::parse(&sentence).and_then(|parsed| parsed.check(names).map(|()| parsed));
         parsed.map(Self::Predicate).map_err(|error| {
-            let suggestions: Vec<_> =
-                Guarantee::all().map(Guarantee::violation_text).chain([any_violation()]).map(|it| it.en).collect();
-            format!("{error}{}", hint(text, &suggestions.iter().map(String::as_str).collect::<Vec<_>>()))
+            let suggestions: Vec<_> = Guarantee::all()
+                .map(Guarantee::violation_text)
+                .chain([any_violation()])
+                .map(|it| it.en)
+                .collect();
+            format!(
+                "{error}{}",
+                hint(text, &suggestions.iter().map(String::as_str).collect::<Vec<_>>())
+            )
         })
     }
 
-    pub fn holds(&self, violation: Option<Guarantee>, evaluate: impl FnOnce(&Predicate) -> bool) -> bool {
+    pub fn holds(
+        &self,
+        violation: Option<Guarantee>,
+        evaluate: impl FnOnce(&Predicate) -> bool,
+    ) -> bool {
         match self {
             Self::AnyViolation => violation.is_some(),
-            Self::AnyExcept(guarantee) => violation.is_some_and(|violation| violation != *guarantee),
+            Self::AnyExcept(guarantee) => {
+                violation.is_some_and(|violation| violation != *guarantee)
+            }
             Self::Violation(guarantee) => violation == Some(*guarantee),
             Self::Predicate(predicate) => evaluate(predicate),
         }

@@ -99,7 +99,10 @@ impl Experiment {
 
     /// Returns an experiment with this one's schedule, but with `steps` as its steps.
     pub(super) fn with_steps(&self, steps: Vec<Step>) -> Self {
-        Self { schedule: self.schedule.clone().map(|schedule| Schedule { steps, ..schedule }), ..self.empty_copy() }
+        Self {
+            schedule: self.schedule.clone().map(|schedule| Schedule { steps, ..schedule }),
+            ..self.empty_copy()
+        }
     }
 
     /// Returns a copy with only the version and title, as a template for another run. The summary is dropped because it describes this run.
@@ -114,7 +117,13 @@ pub(super) fn to_link(text: &str) -> Option<String> {
 
 /// Decodes the text in a laboratory link, or in a URL that ends in one. Returns `None` for any other input.
 pub(super) fn from_link(link: &str) -> Option<Result<String, String>> {
-    let payload = link.rsplit('#').next()?.strip_prefix(LINK_PREFIX).filter(|_| !link.contains(char::is_whitespace))?;
-    let text = Some(payload).filter(|payload| payload.len() <= LINK_LIMIT).and_then(|payload| unpack(payload).ok());
+    let payload = link
+        .rsplit('#')
+        .next()?
+        .strip_prefix(LINK_PREFIX)
+        .filter(|_| !link.contains(char::is_whitespace))?;
+    let text = Some(payload)
+        .filter(|payload| payload.len() <= LINK_LIMIT)
+        .and_then(|payload| unpack(payload).ok());
     Some(text.ok_or_else(|| "the link was cut or changed, or holds too much".to_owned()))
 }

@@ -55,9 +55,14 @@ impl Guarantee {
             (Self::ElectionTimer | Self::PreVoteTerm, _) => {
                 text!("Election rule violated: {en}.", "选举规则被违反：{zh}。")
             }
-            (_, None) => text!("Safety violated: {name} ({en}).", "安全性被违反：{zh_name}（{zh}）。"),
+            (_, None) => {
+                text!("Safety violated: {name} ({en}).", "安全性被违反：{zh_name}（{zh}）。")
+            }
             (_, Some(node)) => {
-                text!("Safety violated at {node}: {name} ({en}).", "安全性在 {node} 被违反：{zh_name}（{zh}）。")
+                text!(
+                    "Safety violated at {node}: {name} ({en}).",
+                    "安全性在 {node} 被违反：{zh_name}（{zh}）。"
+                )
             }
         }
     }
@@ -74,47 +79,76 @@ impl Guarantee {
                     "跟随者先于领导者提交",
                 ];
             }
-            Self::Linearizability => return ["linearizability", "线性一致性", "a read was stale", "读到了过期的值"],
+            Self::Linearizability => {
+                return ["linearizability", "线性一致性", "a read was stale", "读到了过期的值"];
+            }
             Self::Progress => return ["progress", "活性", "no progress", "任务停滞不前"],
             Self::ElectionTimer => {
-                return ["election_timer", "选举定时器", "a refused vote restarts the timer", "拒绝投票时重置了定时器"];
+                return [
+                    "election_timer",
+                    "选举定时器",
+                    "a refused vote restarts the timer",
+                    "拒绝投票时重置了定时器",
+                ];
             }
             Self::PreVoteTerm => {
-                return ["pre_vote_term", "预投票任期", "an old pre-vote is counted", "过时的预投票被计入"];
+                return [
+                    "pre_vote_term",
+                    "预投票任期",
+                    "an old pre-vote is counted",
+                    "过时的预投票被计入",
+                ];
             }
         };
         match invariant {
             Invariant::ElectionSafety => {
                 ["election_safety", "选举安全性", "two leaders in one term", "同一任期有两个领导者"]
             }
-            Invariant::LeaderAppendOnly => {
-                ["leader_append_only", "领导者只追加", "a leader cuts its own log", "领导者截断了自己的日志"]
-            }
+            Invariant::LeaderAppendOnly => [
+                "leader_append_only",
+                "领导者只追加",
+                "a leader cuts its own log",
+                "领导者截断了自己的日志",
+            ],
             Invariant::LogMatching => [
                 "log_matching",
                 "日志匹配",
                 "two logs share an entry and differ up to it",
                 "两份日志有同一条目，此前的内容却不同",
             ],
-            Invariant::LeaderCompleteness => {
-                ["leader_completeness", "领导者完整性", "a leader lacks a committed entry", "领导者缺少已提交的条目"]
-            }
+            Invariant::LeaderCompleteness => [
+                "leader_completeness",
+                "领导者完整性",
+                "a leader lacks a committed entry",
+                "领导者缺少已提交的条目",
+            ],
             Invariant::StateMachineSafety => [
                 "state_machine_safety",
                 "状态机安全性",
                 "two entries are committed at one index",
                 "同一位置提交了两个不同的条目",
             ],
-            Invariant::ExactlyOnce => {
-                ["exactly_once", "恰好一次", "a task is recorded as done twice", "任务被两次记为完成"]
+            Invariant::ExactlyOnce => [
+                "exactly_once",
+                "恰好一次",
+                "a task is recorded as done twice",
+                "任务被两次记为完成",
+            ],
+            Invariant::Fencing => [
+                "fencing",
+                "防护",
+                "an outdated attempt is recorded as done",
+                "过时的尝试被记为完成",
+            ],
+            Invariant::PeriodOrder => [
+                "period_order",
+                "任期次序",
+                "a replica holds more than it has promised",
+                "副本持有超出其承诺的内容",
+            ],
+            Invariant::OneLease => {
+                ["one_lease", "租约唯一", "two leaders hold a lease", "两个领导者同时持有租约"]
             }
-            Invariant::Fencing => {
-                ["fencing", "防护", "an outdated attempt is recorded as done", "过时的尝试被记为完成"]
-            }
-            Invariant::PeriodOrder => {
-                ["period_order", "任期次序", "a replica holds more than it has promised", "副本持有超出其承诺的内容"]
-            }
-            Invariant::OneLease => ["one_lease", "租约唯一", "two leaders hold a lease", "两个领导者同时持有租约"],
         }
     }
 }

@@ -42,12 +42,19 @@ pub(super) struct Hunt<'a> {
 }
 
 impl<'a> Hunt<'a> {
-    pub fn new(target: Target<'a>, condition: &str, fixed_yaml: Option<&'a str>) -> Result<Self, String> {
+    pub fn new(
+        target: Target<'a>,
+        condition: &str,
+        fixed_yaml: Option<&'a str>,
+    ) -> Result<Self, String> {
         let condition = match target {
             Target::Schedule(_, schedule) => schedule.parse_condition(condition)?,
             Target::World(scenario) => Condition::parse(condition, &scenario.names())?,
         };
-        let is_about_safety = !matches!(condition, Condition::Predicate(_) | Condition::Violation(Guarantee::Progress));
+        let is_about_safety = !matches!(
+            condition,
+            Condition::Predicate(_) | Condition::Violation(Guarantee::Progress)
+        );
         Ok(Self { target, condition, fixed_yaml: fixed_yaml.filter(|_| is_about_safety) })
     }
 
@@ -68,20 +75,35 @@ impl<'a> Hunt<'a> {
             }
         };
         let mut rng = Rng::stream(seed, "parameters");
-        match (self.target, original.filter(|_| seed >= unvaried_seeds && self.fixed_yaml.is_some())) {
-            (Target::Schedule(_, schedule), None) => Ok(self.walk(schedule, schedule.clone(), seed)),
-            (Target::World(scenario), None) => {
-                script::counterexample(scenario, None, script::random_faults(scenario, seed), &self.condition, seed)
+        match (
+            self.target,
+            original.filter(|_| seed >= unvaried_seeds && self.fixed_yaml.is_some()),
+        ) {
+            (Target::Schedule(_, schedule), None) => {
+                Ok(self.walk(schedule, schedule.clone(), seed))
             }
+            (Target::World(scenario), None) => script::counterexample(
+                scenario,
+                None,
+                script::random_faults(scenario, seed),
+                &self.condition,
+                seed,
+            ),
             (_, Some(original)) if original.mistake().is_none() && seed % 2 == 1 => {
                 self.wide_attempt(original, seed, &mut rng)
             }
             (_, Some(original)) if original.mistake().is_some() && seed % 4 == 3 => {
                 self.run_control_plane(original, seed, &mut rng)
             }
-            (Target::World(scenario), Some(original)) if original.mistake().is_none() || seed.is_multiple_of(16) => {
+            (Target::World(scenario), Some(original))
+                if original.mistake().is_none() || seed.is_multiple_of(16) =>
+            {
                 // The script refers to nodes by name, so their number must not change.
-                let control = protocol_params::vary(original, |key| key != "nodes" && self.can_vary(key), &mut rng);
+                let control = protocol_params::vary(
+                    original,
+                    |key| key != "nodes" && self.can_vary(key),
+                    &mut rng,
+                );
                 let varied = Scenario { control: Some(control), ..scenario.clone() };
                 script::counterexample(
                     &varied,
@@ -94,7 +116,9 @@ impl<'a> Hunt<'a> {
             (Target::World(_), Some(original)) => {
                 Ok(self.varied_walk(&Schedule::new(original.clone()), seed, &mut rng))
             }
-            (Target::Schedule(_, schedule), Some(_)) => Ok(self.varied_walk(schedule, seed, &mut rng)),
+            (Target::Schedule(_, schedule), Some(_)) => {
+                Ok(self.varied_walk(schedule, seed, &mut rng))
+            }
         }
     }
 
@@ -108,21 +132,33 @@ impl<'a> Hunt<'a> {
             Target::Schedule(_, schedule) => Ok(self.wide_walk(schedule, seed, rng)),
             Target::World(_) if seed % 4 == 1 => {
                 let schedule = Schedule::new(original.clone());
-                let found = (0..WALKS_PER_WORLD).find_map(|_| self.wide_walk(&schedule, rng.bits(), rng));
+                let found =
+                    (0..WALKS_PER_WORLD).find_map(|_| self.wide_walk(&schedule, rng.bits(), rng));
                 Ok(found.map(|found| Counterexample { seed, ..found }))
             }
             Target::World(scenario) => {
                 // The scenario's own faults name its nodes, and may upset the clocks that a lease would rely on.
                 let has_faults = !scenario.script.is_empty() || scenario.faults.is_some();
-                let is_fixed = |key: &str| key == "nodes" || has_faults && LEASE_KEYS.contains(&key);
-                let control = wide_params::draw(original, |key| !is_fixed(key) && self.can_vary(key), rng);
+                let is_fixed =
+                    |key: &str| key == "nodes" || has_faults && LEASE_KEYS.contains(&key);
+                let control =
+                    wide_params::draw(original, |key| !is_fixed(key) && self.can_vary(key), rng);
                 let varied = Scenario { control: Some(control), ..scenario.clone() };
                 let faults = script::faults_with_late_messages(&varied, seed);
                 // A value or a delay may conflict with the rest of the scenario, which is no error of its author.
-                if (Scenario { script: [&varied.script[..], &faults].concat(), ..varied.clone() }).check().is_err() {
+                if (Scenario { script: [&varied.script[..], &faults].concat(), ..varied.clone() })
+                    .check()
+                    .is_err()
+                {
                     return Ok(None);
                 }
-                script::counterexample(&varied, Some(original), faults, &self.safety_condition(), seed)
+                script::counterexample(
+                    &varied,
+                    Some(original),
+                    faults,
+                    &self.safety_condition(),
+                    seed,
+                )
             }
         }
     }
@@ -134,16 +170,20 @@ impl<'a> Hunt<'a> {
 
     fn can_vary(&self, key: &str) -> bool {
         // Other values might allow less drift than the schedule has.
-        if matches!(self.target, Target::Schedule(_, schedule) if schedule.is_timed()) && LEASE_KEYS.contains(&key) {
+        if matches!(self.target, Target::Schedule(_, schedule) if schedule.is_timed())
+            && LEASE_KEYS.contains(&key)
+        {
             return false;
         }
         let is_key = |fixed_yaml: &str, offset: usize| {
             fixed_yaml[offset + key.len()..].trim_start_matches(['"', ' ']).starts_with(':')
         };
         // A scenario has `nodes` for its workers, too.
-        let unrelated_matches = usize::from(key == "nodes" && matches!(self.target, Target::World(_)));
+        let unrelated_matches =
+            usize::from(key == "nodes" && matches!(self.target, Target::World(_)));
         self.fixed_yaml.is_some_and(|fixed_yaml| {
-            fixed_yaml.match_indices(key).filter(|(offset, _)| is_key(fixed_yaml, *offset)).count() <= unrelated_matches
+            fixed_yaml.match_indices(key).filter(|(offset, _)| is_key(fixed_yaml, *offset)).count()
+                <= unrelated_matches
         })
     }
 
@@ -161,12 +201,22 @@ impl<'a> Hunt<'a> {
     }
 
     /// Returns `original` with `control` and sometimes a learner, or unchanged if that would make too many replicas.
-    fn vary_learners(&self, original: &Schedule, control: ControlPolicy, rng: &mut Rng) -> Schedule {
+    fn vary_learners(
+        &self,
+        original: &Schedule,
+        control: ControlPolicy,
+        rng: &mut Rng,
+    ) -> Schedule {
         let adds_learner = rng.below(8) == 0
             && self.can_vary("learners")
             && control.abilities().is_some_and(|abilities| abilities.membership);
-        let varied = Schedule { control, learners: original.learners.max(adds_learner.into()), ..original.clone() };
-        let fits = varied.control.build().nodes() + usize::from(varied.learners) <= CONTROL_NODES as usize;
+        let varied = Schedule {
+            control,
+            learners: original.learners.max(adds_learner.into()),
+            ..original.clone()
+        };
+        let fits =
+            varied.control.build().nodes() + usize::from(varied.learners) <= CONTROL_NODES as usize;
         if fits { varied } else { original.clone() }
     }
 
@@ -198,15 +248,34 @@ impl<'a> Hunt<'a> {
         seed: u64,
         rng: &mut Rng,
     ) -> Result<Option<Counterexample>, String> {
-        let stalls = original.mistake() == Some(LIVENESS_MISTAKE) && matches!(self.condition, Condition::AnyViolation);
-        let control = protocol_params::vary(original, |key| self.can_vary(key) && (!stalls || key == "pre_vote"), rng);
-        let Some(builtin) = builtins().find(|builtin| stalls && builtin.name == LIVENESS_BUILTIN) else {
+        let stalls = original.mistake() == Some(LIVENESS_MISTAKE)
+            && matches!(self.condition, Condition::AnyViolation);
+        let control = protocol_params::vary(
+            original,
+            |key| self.can_vary(key) && (!stalls || key == "pre_vote"),
+            rng,
+        );
+        let Some(builtin) = builtins().find(|builtin| stalls && builtin.name == LIVENESS_BUILTIN)
+        else {
             let (scenario, faults) = script::control_plane_scenario(control, seed)?;
-            return script::counterexample(&scenario, Some(original), faults, &self.safety_condition(), seed);
+            return script::counterexample(
+                &scenario,
+                Some(original),
+                faults,
+                &self.safety_condition(),
+                seed,
+            );
         };
         let scenario = Scenario::parse(builtin.text).map_err(|error| error.to_string())?;
         let scenario = Scenario { control: Some(control), ..scenario };
-        let condition = Condition::parse(&builtin.condition().unwrap_or_default().en, &scenario.names())?;
-        script::counterexample(&scenario, Some(original), script::random_faults(&scenario, seed), &condition, seed)
+        let condition =
+            Condition::parse(&builtin.condition().unwrap_or_default().en, &scenario.names())?;
+        script::counterexample(
+            &scenario,
+            Some(original),
+            script::random_faults(&scenario, seed),
+            &condition,
+            seed,
+        )
     }
 }

@@ -70,7 +70,10 @@ pub use self::LabInput as Subject;
 
 /// Returns the error for sampling continuations of a run in which `condition` never holds.
 fn never_happens_error(condition: &str) -> String {
-    format!("{:?} does not happen in this run: hunt for one in which it does", switchyard_base::hint::short(condition))
+    format!(
+        "{:?} does not happen in this run: hunt for one in which it does",
+        switchyard_base::hint::short(condition)
+    )
 }
 
 #[cfg(all(test, target_arch = "wasm32"))]

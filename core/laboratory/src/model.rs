@@ -64,9 +64,12 @@ impl Textbook {
             Self::TwoPhaseCommit { managers, steps, .. } => {
                 ("two_phase_commit", "managers", *managers, two_phase_commit::MANAGERS_MAX, steps)
             }
-            Self::Paxos { clients, steps, .. } => ("paxos", "clients", *clients, paxos::CLIENTS_MAX, steps),
+            Self::Paxos { clients, steps, .. } => {
+                ("paxos", "clients", *clients, paxos::CLIENTS_MAX, steps)
+            }
         };
-        let invalid = |path: &str, message| Err(Problem { path: format!("model.{key}.{path}"), message });
+        let invalid =
+            |path: &str, message| Err(Problem { path: format!("model.{key}.{path}"), message });
         if !(1..=max).contains(&count) {
             invalid(count_key, format!("expected 1 to {max}"))
         } else if steps.len() > STEPS_MAX {
@@ -125,7 +128,8 @@ fn step_labels<M: Describe>(model: &M, path: &[M::Step]) -> Vec<String> {
 fn record<M: Describe>(model: &M, steps: &[String]) -> Recording {
     let initial_message = |(from, to, label)| Message { from, to, sent: 0, arrived: None, label };
     let messages = model.sent_at_start().into_iter().map(initial_message).collect();
-    let mut recording = Recording { scale: Scale::Steps, lanes: model.lanes(), messages, ..Recording::default() };
+    let mut recording =
+        Recording { scale: Scale::Steps, lanes: model.lanes(), messages, ..Recording::default() };
     let mut state = model.start();
     let properties = model.properties();
     for (at, label) in (1..).zip(steps) {
@@ -136,16 +140,22 @@ fn record<M: Describe>(model: &M, steps: &[String]) -> Recording {
         let Some((description, next)) =
             step.and_then(|(description, step)| Some((description, model.next(&state, step)?)))
         else {
-            recording.facts.push(text!("Step {at} cannot be taken: {label}.", "第 {at} 步无法执行：{label}。"));
+            recording.facts.push(text!(
+                "Step {at} cannot be taken: {label}.",
+                "第 {at} 步无法执行：{label}。"
+            ));
             continue;
         };
         state = next;
         draw(&mut recording, description, at);
-        let mut always = properties.iter().enumerate().filter(|(_, property)| property.expect == Expect::Always);
+        let mut always =
+            properties.iter().enumerate().filter(|(_, property)| property.expect == Expect::Always);
         if let Some((_, property)) = always.find(|(index, _)| !model.holds(*index, &state)) {
             let Text { en, zh } = name(property.name);
-            let text =
-                text!("Safety violated at step {at}: expected that {en}.", "安全性在第 {at} 步被违反：本应{zh}。");
+            let text = text!(
+                "Safety violated at step {at}: expected that {en}.",
+                "安全性在第 {at} 步被违反：本应{zh}。"
+            );
             recording.broken = Some(ViolatedProperty { promise: property.name, at, text });
             break;
         }
@@ -153,7 +163,11 @@ fn record<M: Describe>(model: &M, steps: &[String]) -> Recording {
     recording
 }
 
-fn draw(recording: &mut Recording, Description { lane, received, sent, becomes: change, .. }: Description, at: i64) {
+fn draw(
+    recording: &mut Recording,
+    Description { lane, received, sent, becomes: change, .. }: Description,
+    at: i64,
+) {
     if let Some((from, label)) = received {
         let mut matching = recording
             .messages
@@ -165,5 +179,10 @@ fn draw(recording: &mut Recording, Description { lane, received, sent, becomes: 
     }
     let message = |(to, label)| Message { from: lane, to, sent: at, arrived: None, label };
     recording.messages.extend(sent.into_iter().map(message));
-    recording.marks.extend(change.map(|(en, zh)| Mark { lane, at, text: Text { en, zh }, tone: Severity::Plain }));
+    recording.marks.extend(change.map(|(en, zh)| Mark {
+        lane,
+        at,
+        text: Text { en, zh },
+        tone: Severity::Plain,
+    }));
 }

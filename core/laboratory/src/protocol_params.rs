@@ -6,7 +6,9 @@ use super::guarantee::Guarantee;
 use switchyard_base::clock::Duration;
 use switchyard_base::policy::{ParamKind, Value};
 use switchyard_base::rng::Rng;
-use switchyard_consensus::{ControlPolicy, Datum, Details, ReplicaView, Role, Term, profile, term_noun};
+use switchyard_consensus::{
+    ControlPolicy, Datum, Details, ReplicaView, Role, Term, profile, term_noun,
+};
 use switchyard_diagram::{Text, text};
 
 /// The variations: a parameter, an alternative value, and its probability in eighths. If two entries for one parameter are drawn, the later wins.
@@ -27,10 +29,17 @@ const VARIED: [(&str, Value, u64); 13] = [
 ];
 
 /// Returns `original` with alternative values for some of the parameters that `can_vary` allows.
-pub(super) fn vary(original: &ControlPolicy, can_vary: impl Fn(&str) -> bool, rng: &mut Rng) -> ControlPolicy {
+pub(super) fn vary(
+    original: &ControlPolicy,
+    can_vary: impl Fn(&str) -> bool,
+    rng: &mut Rng,
+) -> ControlPolicy {
     let mut control = original.clone();
     for (key, value, eighths) in VARIED {
-        if rng.below(8) < eighths && original.entry().params.iter().any(|param| param.key == key) && can_vary(key) {
+        if rng.below(8) < eighths
+            && original.entry().params.iter().any(|param| param.key == key)
+            && can_vary(key)
+        {
             control = control.with(key, value);
         }
     }
@@ -55,7 +64,9 @@ pub(super) fn revert_unneeded(
 /// Returns whether the protocol answers reads immediately from local state, and so does not guarantee that they are fresh.
 pub(super) fn reads_locally(control: &ControlPolicy) -> bool {
     control.params().any(|(param, value)| match (param.kind, value) {
-        (ParamKind::Choice { options, .. }, Value::Choice(index)) => param.key == "reads" && options[*index] == "local",
+        (ParamKind::Choice { options, .. }, Value::Choice(index)) => {
+            param.key == "reads" && options[*index] == "local"
+        }
         _ => false,
     })
 }
@@ -92,15 +103,22 @@ pub(super) fn describe_changes(
     found: &ControlPolicy,
     extra_changes: impl IntoIterator<Item = String>,
 ) -> Option<Text> {
-    let values = original.entry().params.iter().zip(original.values().0.iter().zip(&found.values().0));
-    let changed = values.filter(|(_, (original, found))| original != found).map(|(param, (_, value))| {
-        if let (ParamKind::Choice { options, .. }, Value::Choice(index)) = (param.kind, value) {
-            return format!("{}: {}", param.key, options[*index]);
-        }
-        format!("{}: {}", param.key, serde_json::to_string(value).unwrap_or_default().trim_matches('"'))
-    });
+    let values =
+        original.entry().params.iter().zip(original.values().0.iter().zip(&found.values().0));
+    let changed =
+        values.filter(|(_, (original, found))| original != found).map(|(param, (_, value))| {
+            if let (ParamKind::Choice { options, .. }, Value::Choice(index)) = (param.kind, value) {
+                return format!("{}: {}", param.key, options[*index]);
+            }
+            format!(
+                "{}: {}",
+                param.key,
+                serde_json::to_string(value).unwrap_or_default().trim_matches('"')
+            )
+        });
     let changes = changed.chain(extra_changes).collect::<Vec<_>>().join(", ");
-    (!changes.is_empty()).then(|| text!("The hunt has set {changes}.", "搜索改动了参数：{changes}。"))
+    (!changes.is_empty())
+        .then(|| text!("The hunt has set {changes}.", "搜索改动了参数：{changes}。"))
 }
 
 /// Joins sentences into one text.
@@ -125,7 +143,10 @@ pub(super) fn describe_replica(
         Role::PreCandidate => ("pre-candidate", "预候选者"),
         Role::Follower => ("follower", "跟随者"),
     };
-    let acceptor = details.filter(|_| control.key() == "paxos").into_iter().flat_map(|details| &details.durable);
+    let acceptor = details
+        .filter(|_| control.key() == "paxos")
+        .into_iter()
+        .flat_map(|details| &details.durable);
     let ballots = acceptor.filter_map(|(field, ballot)| match ballot {
         Datum::Text(ballot) if ballot != "0" => Some(format!(", {field} {ballot}")),
         _ => None,
@@ -140,7 +161,8 @@ pub(super) fn describe_replica(
 /// Describes a term using the protocol's own word for it, such as `ballot 1.3`.
 pub(super) fn describe_term(control: &ControlPolicy, term: Term) -> Text {
     let en = term_noun(control);
-    let translations = [("ballot", "提案号"), ("lock", "锁编号"), ("view", "视图"), ("epoch", "纪元")];
+    let translations =
+        [("ballot", "提案号"), ("lock", "锁编号"), ("view", "视图"), ("epoch", "纪元")];
     let zh = translations.iter().find(|(english, _)| *english == en).map_or("任期", |(_, zh)| zh);
     let number = control.numbering().label(term);
     text!("{en} {number}", "{zh} {number}")

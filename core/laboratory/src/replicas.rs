@@ -25,8 +25,8 @@ use std::sync::Arc;
 use step::MessageRef;
 use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::{
-    Alarm, AnyMessage, AnyParams, AnyTimer, ControlPolicy, Index, Membership, Named as _, Proposal, Protocol as _,
-    ReplicaSet, Request, RequestId, Role, Settings as _, Stamp,
+    Alarm, AnyMessage, AnyParams, AnyTimer, ControlPolicy, Index, Membership, Named as _, Proposal,
+    Protocol as _, ReplicaSet, Request, RequestId, Role, Settings as _, Stamp,
 };
 use switchyard_trace::check::LogChecker;
 use switchyard_trace::predicate::{EventCategories, EventCategory};
@@ -79,13 +79,26 @@ pub(super) struct Replicas {
 
 impl Hash for Replicas {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        (&self.nodes, &self.network, &self.checker, self.decided_index, self.read_floor, self.violation).hash(state);
+        (
+            &self.nodes,
+            &self.network,
+            &self.checker,
+            self.decided_index,
+            self.read_floor,
+            self.violation,
+        )
+            .hash(state);
         self.lease_clock.hash(state);
     }
 }
 
 impl Replicas {
-    pub fn new(control: &ControlPolicy, learners: usize, drift_ppm: Option<u32>, recorded: bool) -> Self {
+    pub fn new(
+        control: &ControlPolicy,
+        learners: usize,
+        drift_ppm: Option<u32>,
+        recorded: bool,
+    ) -> Self {
         let plan = control.build();
         let params = plan.params().expect("a checked schedule has a protocol");
         let voters = plan.nodes();
@@ -93,7 +106,10 @@ impl Replicas {
         let mut replicas = Self {
             params,
             mistake: control.mistake(),
-            membership: Membership { learners: all.difference(voters), ..Membership::from_voters(voters) },
+            membership: Membership {
+                learners: all.difference(voters),
+                ..Membership::from_voters(voters)
+            },
             nodes: Vec::new(),
             network: Vec::new(),
             sent_count: 0,
@@ -138,19 +154,32 @@ impl Replicas {
             steps.extend([Step::Read(id), Step::Restart(id)]);
             steps.extend(node.timers(Alarm::Election).next().map(|_| Step::Timeout(id)));
             steps.extend(node.timers(Alarm::Heartbeat).next().map(|_| Step::Heartbeat(id)));
-            steps.extend((0..).zip(node.timers(Alarm::Other)).map(|(index, _)| Step::Timer(id, index)));
+            steps.extend(
+                (0..).zip(node.timers(Alarm::Other)).map(|(index, _)| Step::Timer(id, index)),
+            );
         }
     }
 
     /// Returns the messages that can arrive next, each with its serial number.
     pub fn deliverable(&self) -> impl Iterator<Item = (usize, MessageRef)> {
-        let links = self.network.chunk_by(|left, right| (left.from, left.to) == (right.from, right.to));
+        let links =
+            self.network.chunk_by(|left, right| (left.from, left.to) == (right.from, right.to));
         links.flat_map(|link| {
             let eligible = if self.is_ordered() { &link[..1] } else { link };
             eligible.iter().enumerate().map(|(index, Envelope { from, to, message, serial })| {
-                let ordinal =
-                    link[..index].iter().filter(|envelope| envelope.message.name() == message.name()).count() as u8;
-                (*serial, MessageRef { kind: message.name().name().into(), from: *from, to: *to, ordinal })
+                let ordinal = link[..index]
+                    .iter()
+                    .filter(|envelope| envelope.message.name() == message.name())
+                    .count() as u8;
+                (
+                    *serial,
+                    MessageRef {
+                        kind: message.name().name().into(),
+                        from: *from,
+                        to: *to,
+                        ordinal,
+                    },
+                )
             })
         })
     }
@@ -159,7 +188,8 @@ impl Replicas {
     pub fn take_step(&mut self, step: &Step) -> bool {
         self.last_events = EventCategories::default();
         let taken = self.violation.is_none() && self.try_to_take(step).is_some();
-        self.step_counts[step.verb_index()] = self.step_counts[step.verb_index()].saturating_add(taken.into());
+        self.step_counts[step.verb_index()] =
+            self.step_counts[step.verb_index()].saturating_add(taken.into());
         taken
     }
 
@@ -182,16 +212,23 @@ impl Replicas {
             Step::Timer(id, index) => self.fire_nth(*id, Alarm::Other, *index)?,
             Step::Write(id) => {
                 node(id).filter(|node| node.replica.status().role == Role::Leader)?;
-                let proposal = Proposal { id: RequestId(0), stamp: Stamp::default(), command: number? };
+                let proposal =
+                    Proposal { id: RequestId(0), stamp: Stamp::default(), command: number? };
                 Arc::make_mut(&mut self.nodes[id.index()]).pending_writes.push(proposal.command);
                 self.record_event(Event::WriteCalled(*id, proposal.command));
-                self.call_handler(*id, |replica, out| replica.on_request(Request::Propose(proposal), out));
+                self.call_handler(*id, |replica, out| {
+                    replica.on_request(Request::Propose(proposal), out)
+                });
             }
             Step::Read(id) => {
                 let request = node(id).and(number).map(|number| RequestId(number.into()))?;
-                Arc::make_mut(&mut self.nodes[id.index()]).pending_reads.push((request, self.read_floor));
+                Arc::make_mut(&mut self.nodes[id.index()])
+                    .pending_reads
+                    .push((request, self.read_floor));
                 self.record_event(Event::ReadCalled(*id, request));
-                self.call_handler(*id, |replica, out| replica.on_request(Request::Read(request), out));
+                self.call_handler(*id, |replica, out| {
+                    replica.on_request(Request::Read(request), out)
+                });
             }
             Step::Restart(id) => {
                 node(id)?;
@@ -208,7 +245,8 @@ impl Replicas {
                 let sent = self.sent_count;
                 self.deliver(self.index_of(message_ref)?);
                 // On an ordered link, the messages ahead of the reply arrive with it.
-                let reply_serials = if self.is_ordered() { 0..self.sent_count } else { sent..self.sent_count };
+                let reply_serials =
+                    if self.is_ordered() { 0..self.sent_count } else { sent..self.sent_count };
                 self.deliver_all(|envelope| {
                     (envelope.from, envelope.to) == (message_ref.to, message_ref.from)
                         && reply_serials.contains(&envelope.serial)
@@ -216,7 +254,11 @@ impl Replicas {
             }
             Step::Duplicate(message_ref) => {
                 let index = self.index_of(message_ref).filter(|_| !self.is_ordered())?;
-                self.send(message_ref.from, message_ref.to, Arc::clone(&self.network[index].message));
+                self.send(
+                    message_ref.from,
+                    message_ref.to,
+                    Arc::clone(&self.network[index].message),
+                );
             }
             Step::Drop(from, to) => {
                 let is_on_link = |envelope: &Envelope| (envelope.from, envelope.to) == (*from, *to);
@@ -224,7 +266,9 @@ impl Replicas {
                 self.network.retain(|envelope| !is_on_link(envelope));
             }
             Step::Talk(nodes) => {
-                let is_between = |envelope: &Envelope| nodes.contains(envelope.from) && nodes.contains(envelope.to);
+                let is_between = |envelope: &Envelope| {
+                    nodes.contains(envelope.from) && nodes.contains(envelope.to)
+                };
                 self.network.iter().position(is_between)?;
                 self.deliver_all(is_between);
             }
@@ -237,11 +281,9 @@ impl Replicas {
     }
 
     fn index_of(&self, message_ref: &MessageRef) -> Option<usize> {
-        let link = self
-            .network
-            .iter()
-            .enumerate()
-            .filter(|(_, envelope)| (envelope.from, envelope.to) == (message_ref.from, message_ref.to));
+        let link = self.network.iter().enumerate().filter(|(_, envelope)| {
+            (envelope.from, envelope.to) == (message_ref.from, message_ref.to)
+        });
         let eligible = link.take(if self.is_ordered() { 1 } else { NETWORK_MAX });
         eligible
             .filter(|(_, envelope)| envelope.message.name().name() == message_ref.kind)
@@ -252,7 +294,8 @@ impl Replicas {
     fn send(&mut self, from: ReplicaId, to: ReplicaId, message: Arc<AnyMessage<u8, Register>>) {
         if self.network.len() < NETWORK_MAX {
             self.record_event(Event::Sent(from, to, Arc::clone(&message)));
-            let index = self.network.partition_point(|envelope| (envelope.from, envelope.to) <= (from, to));
+            let index =
+                self.network.partition_point(|envelope| (envelope.from, envelope.to) <= (from, to));
             self.network.insert(index, Envelope { from, to, message, serial: self.sent_count });
             self.sent_count += 1;
         }
@@ -262,8 +305,9 @@ impl Replicas {
         let Envelope { from, to, message, serial } = self.network.remove(index);
         self.record_event(Event::Arrived(serial));
         let checked = self.lease_clock.is_some().then(|| Arc::clone(&message));
-        let reaction =
-            self.call_handler(to, |replica, out| replica.on_message(from, Arc::unwrap_or_clone(message), out));
+        let reaction = self.call_handler(to, |replica, out| {
+            replica.on_message(from, Arc::unwrap_or_clone(message), out)
+        });
         if let Some(rule) = checked.and_then(|message| reaction.violation(&message)) {
             self.record_violation(rule, to);
         }
@@ -304,8 +348,12 @@ impl Replicas {
 
     fn end_leases(&mut self) {
         for id in self.replica_set().iter() {
-            let leases: Vec<_> =
-                self.nodes[id.index()].timers.iter().copied().filter(|timer| ends_a_lease(*timer)).collect();
+            let leases: Vec<_> = self.nodes[id.index()]
+                .timers
+                .iter()
+                .copied()
+                .filter(|timer| ends_a_lease(*timer))
+                .collect();
             leases.into_iter().for_each(|lease| self.fire(id, lease));
         }
     }

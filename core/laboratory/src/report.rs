@@ -43,7 +43,11 @@ pub struct Counterexample {
 }
 
 /// Converts a model checker's report into an `Exploration`. `names` has one name per finding, and `to_yaml` turns a path into a scenario file.
-pub(super) fn exploration<S>(report: Report<S>, names: Vec<Text>, to_yaml: impl Fn(Vec<S>) -> String) -> Exploration {
+pub(super) fn exploration<S>(
+    report: Report<S>,
+    names: Vec<Text>,
+    to_yaml: impl Fn(Vec<S>) -> String,
+) -> Exploration {
     let Report { states, transitions, depth, complete, findings } = report;
     let outcome = |(finding, name): (switchyard_explore::Finding<S>, Text)| {
         let (expect, path_is_example) = match finding.property.expect {
@@ -54,7 +58,11 @@ pub(super) fn exploration<S>(report: Report<S>, names: Vec<Text>, to_yaml: impl 
         Outcome {
             name,
             expect: expect.to_owned(),
-            holds: if finding.path.is_some() { Some(path_is_example) } else { complete.then_some(!path_is_example) },
+            holds: if finding.path.is_some() {
+                Some(path_is_example)
+            } else {
+                complete.then_some(!path_is_example)
+            },
             steps: finding.path.as_ref().map_or(0, Vec::len),
             text: finding.path.map(&to_yaml),
         }

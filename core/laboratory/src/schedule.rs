@@ -89,7 +89,17 @@ impl Default for Budget {
 impl Budget {
     /// Returns the limits indexed by [`Step::verb_index`], with `None` for the steps that deliver or drop messages.
     fn by_verb(self) -> [Option<u8>; Step::VERB_COUNT] {
-        let Self { campaigns, timeouts, heartbeats, timers, writes, reads, restarts, duplicates, .. } = self;
+        let Self {
+            campaigns,
+            timeouts,
+            heartbeats,
+            timers,
+            writes,
+            reads,
+            restarts,
+            duplicates,
+            ..
+        } = self;
         let [deliveries, exchanges, drops, talks] = [None; 4];
         [
             Some(campaigns),
@@ -118,11 +128,21 @@ pub(super) struct ShrunkWalk {
 impl Schedule {
     pub(super) fn new(control: ControlPolicy) -> Self {
         let (always, sometimes, eventually) = Default::default();
-        Self { control, learners: 0, steps: Vec::new(), at_most: Budget::default(), always, sometimes, eventually }
+        Self {
+            control,
+            learners: 0,
+            steps: Vec::new(),
+            at_most: Budget::default(),
+            always,
+            sometimes,
+            eventually,
+        }
     }
 
     pub(super) fn check(&self) -> Result<(), Problem> {
-        let invalid = |path: &str, message: String| Err(Problem { path: format!("schedule.{path}"), message });
+        let invalid = |path: &str, message: String| {
+            Err(Problem { path: format!("schedule.{path}"), message })
+        };
         let plan = self.control.build();
         let Some(abilities) = self.control.abilities() else {
             return invalid("control", "expected a protocol, such as raft".to_owned());
@@ -134,7 +154,10 @@ impl Schedule {
             return invalid("learners", "this protocol has no learners".to_owned());
         }
         if plan.nodes() + usize::from(self.learners) > CONTROL_NODES as usize {
-            return invalid("learners", format!("expected at most {CONTROL_NODES} replicas in all"));
+            return invalid(
+                "learners",
+                format!("expected at most {CONTROL_NODES} replicas in all"),
+            );
         }
         if self.steps.len() > STEPS_MAX {
             return invalid("steps", format!("expected at most {STEPS_MAX}"));
@@ -160,7 +183,9 @@ impl Schedule {
     fn check_messages(&self) -> Result<(), Problem> {
         let message_kinds: Vec<_> = messages(&self.control).collect();
         for (index, step) in self.steps.iter().enumerate() {
-            if let Step::Deliver(message_ref) | Step::Exchange(message_ref) | Step::Duplicate(message_ref) = step
+            if let Step::Deliver(message_ref)
+            | Step::Exchange(message_ref)
+            | Step::Duplicate(message_ref) = step
                 && !message_kinds.contains(&&*message_ref.kind)
             {
                 let key = self.control.key();
@@ -207,11 +232,14 @@ impl Schedule {
     }
 
     fn drifts_too_far(&self) -> bool {
-        self.drift_ppm().zip(self.control.build().drift_allowed_ppm()).is_some_and(|(drift, allowed)| drift > allowed)
+        self.drift_ppm()
+            .zip(self.control.build().drift_allowed_ppm())
+            .is_some_and(|(drift, allowed)| drift > allowed)
     }
 
     fn guarantees(&self) -> impl Iterator<Item = Guarantee> {
-        let protocol_invariants = profile(self.control.key()).map_or(&[][..], |profile| profile.promises);
+        let protocol_invariants =
+            profile(self.control.key()).map_or(&[][..], |profile| profile.promises);
         let task_invariants = [Invariant::ExactlyOnce, Invariant::Fencing];
         let common = Invariant::COMMON.into_iter().filter(move |it| !task_invariants.contains(it));
         let has_election_rules = self.is_timed() && self.control.key() == "raft";
@@ -219,12 +247,20 @@ impl Schedule {
             .chain(protocol_invariants.iter().copied())
             .map(Guarantee::Log)
             .chain([Guarantee::CommitConsistency, Guarantee::Linearizability])
-            .chain([Guarantee::ElectionTimer, Guarantee::PreVoteTerm].into_iter().filter(move |_| has_election_rules))
+            .chain(
+                [Guarantee::ElectionTimer, Guarantee::PreVoteTerm]
+                    .into_iter()
+                    .filter(move |_| has_election_rules),
+            )
     }
 
     pub(super) fn conditions(&self) -> Vec<Text> {
         let violations = self.guarantees().map(Guarantee::violation_text);
-        [any_violation()].into_iter().chain(violations).chain([text!("two leaders", "同时有两个领导者")]).collect()
+        [any_violation()]
+            .into_iter()
+            .chain(violations)
+            .chain([text!("two leaders", "同时有两个领导者")])
+            .collect()
     }
 
     pub(super) fn recording(&self) -> Recording {
@@ -242,10 +278,15 @@ impl Schedule {
     }
 
     /// Runs the random walk for `seed`. If it meets `condition`, returns it shrunk, with the parameters reset to those of `original` where possible.
-    pub(super) fn counterexample(mut self, original: &Self, condition: &Condition, seed: u64) -> Option<ShrunkWalk> {
+    pub(super) fn counterexample(
+        mut self,
+        original: &Self,
+        condition: &Condition,
+        seed: u64,
+    ) -> Option<ShrunkWalk> {
         let except_stale_reads = Condition::AnyExcept(Guarantee::Linearizability);
-        let allows_stale_reads =
-            matches!(condition, Condition::AnyViolation) && protocol_params::reads_locally(&self.control);
+        let allows_stale_reads = matches!(condition, Condition::AnyViolation)
+            && protocol_params::reads_locally(&self.control);
         let condition = if allows_stale_reads { &except_stale_reads } else { condition };
         let mut rng = Rng::stream(seed, "walk");
         let steps = if self.is_timed() {
@@ -255,13 +296,26 @@ impl Schedule {
         };
         let steps_before = steps.len();
         let steps = shorten(&self.start(false), steps, condition);
-        self.revert_unneeded(original, |schedule| replay(&schedule.start(false), &steps, condition).is_some());
+        self.revert_unneeded(original, |schedule| {
+            replay(&schedule.start(false), &steps, condition).is_some()
+        });
         self.steps = shorten(&self.start(false), steps, condition);
-        let violation = replay(&self.start(false), &self.steps, condition)?.0.violation.map(|(guarantee, _)| guarantee);
-        let learners = (self.learners != original.learners).then(|| format!("learners: {}", self.learners));
-        let drift = self.at_most.drift.filter(|_| !original.is_timed()).map(|drift| format!("at_most.drift: {drift}"));
-        let changes =
-            protocol_params::describe_changes(&original.control, &self.control, learners.into_iter().chain(drift));
+        let violation = replay(&self.start(false), &self.steps, condition)?
+            .0
+            .violation
+            .map(|(guarantee, _)| guarantee);
+        let learners =
+            (self.learners != original.learners).then(|| format!("learners: {}", self.learners));
+        let drift = self
+            .at_most
+            .drift
+            .filter(|_| !original.is_timed())
+            .map(|drift| format!("at_most.drift: {drift}"));
+        let changes = protocol_params::describe_changes(
+            &original.control,
+            &self.control,
+            learners.into_iter().chain(drift),
+        );
         let verdict = [condition.met_text(violation)]
             .into_iter()
             .chain(protocol_params::violation_causes(&self.control, violation))
@@ -277,8 +331,10 @@ impl Schedule {
         if holds(&Self { learners: original.learners, ..self.clone() }) {
             self.learners = original.learners;
         }
-        if let Some(simpler) =
-            [original.at_most.drift, Some(0.0)].map(|drift| self.with_drift(drift)).into_iter().find(&holds)
+        if let Some(simpler) = [original.at_most.drift, Some(0.0)]
+            .map(|drift| self.with_drift(drift))
+            .into_iter()
+            .find(&holds)
         {
             *self = simpler;
         }
@@ -286,23 +342,41 @@ impl Schedule {
             let reverted = Self { control: control.clone(), ..self.clone() };
             (!reverted.drifts_too_far() || self.drifts_too_far()) && holds(&reverted)
         };
-        self.control = protocol_params::revert_unneeded(&original.control, self.control.clone(), &mut holds_with);
+        self.control = protocol_params::revert_unneeded(
+            &original.control,
+            self.control.clone(),
+            &mut holds_with,
+        );
     }
 
     /// Estimates the probability of `condition` after each step, from random walks that are a little longer than the rest of the run.
     pub(super) fn futures(&self, condition: &str, samples: u32) -> Result<Vec<Chance>, String> {
         let mut replicas = self.start(false);
         let parsed = Condition::parse(condition, &replicas.names())?;
-        let (_, length) =
-            replay(&replicas, &self.steps, &parsed).ok_or_else(|| super::never_happens_error(condition))?;
+        let (_, length) = replay(&replicas, &self.steps, &parsed)
+            .ok_or_else(|| super::never_happens_error(condition))?;
         let estimate = |taken: usize| {
-            let last = taken.checked_sub(1).map(|last| &self.steps[last]).filter(|step| replicas.take_step(step));
+            let last = taken
+                .checked_sub(1)
+                .map(|last| &self.steps[last])
+                .filter(|step| replicas.take_step(step));
             let remaining = (length - taken + EXTRA_STEPS).min(WALK_STEPS);
             let meets_condition = |sample: &u32| {
-                walk(replicas.clone(), &parsed, remaining, &mut Rng::stream((*sample).into(), "future")).is_some()
+                walk(
+                    replicas.clone(),
+                    &parsed,
+                    remaining,
+                    &mut Rng::stream((*sample).into(), "future"),
+                )
+                .is_some()
             };
             let hits = (0..samples).filter(meets_condition).count() as u32;
-            Chance { at: taken as i64, hits, samples, causes: last.map(Step::describe).into_iter().collect() }
+            Chance {
+                at: taken as i64,
+                hits,
+                samples,
+                causes: last.map(Step::describe).into_iter().collect(),
+            }
         };
         Ok((0..=length).map(estimate).collect())
     }
@@ -312,16 +386,28 @@ impl Schedule {
         let mut start = self.start(false);
         let prefix = prefix.iter().filter(|step| start.take_step(step)).cloned().collect();
         let limits = self.at_most.by_verb();
-        let budget = std::array::from_fn(|verb| limits[verb].map(|max| max.saturating_add(start.step_counts[verb])));
-        let mut properties: Vec<_> =
-            self.guarantees().map(|it| (it.name(), Expect::Always, PropertyCheck::NotViolated(it))).collect();
-        let mut named_predicates = vec![(text!("a leader is elected", "选出了领导者"), Expect::Sometimes, "1 leader")];
+        let budget = std::array::from_fn(|verb| {
+            limits[verb].map(|max| max.saturating_add(start.step_counts[verb]))
+        });
+        let mut properties: Vec<_> = self
+            .guarantees()
+            .map(|it| (it.name(), Expect::Always, PropertyCheck::NotViolated(it)))
+            .collect();
+        let mut named_predicates =
+            vec![(text!("a leader is elected", "选出了领导者"), Expect::Sometimes, "1 leader")];
         for (_, expect, predicates) in self.predicates() {
-            named_predicates
-                .extend(predicates.iter().map(|predicate| (Text::untranslated(predicate), expect, predicate.as_str())));
+            named_predicates.extend(
+                predicates
+                    .iter()
+                    .map(|predicate| (Text::untranslated(predicate), expect, predicate.as_str())),
+            );
         }
         for (name, expect, predicate) in named_predicates {
-            properties.push((name, expect, PropertyCheck::Meets(Condition::parse(predicate, &start.names())?)));
+            properties.push((
+                name,
+                expect,
+                PropertyCheck::Meets(Condition::parse(predicate, &start.names())?),
+            ));
         }
         if self.at_most.writes > 0 {
             properties.push((
@@ -351,7 +437,11 @@ pub(super) struct StateSpace {
 
 impl StateSpace {
     /// Searches the states. Each reported path is a complete schedule, including the prefix and any steps that expose a stale read.
-    pub fn explore(&self, limits: &Limits, progress: &mut dyn FnMut(Progress) -> bool) -> Report<Step> {
+    pub fn explore(
+        &self,
+        limits: &Limits,
+        progress: &mut dyn FnMut(Progress) -> bool,
+    ) -> Report<Step> {
         let mut report = explore(self, limits, progress);
         for (finding, (.., test)) in report.findings.iter_mut().zip(&self.properties) {
             let Some(path) = &mut finding.path else { continue };
@@ -379,8 +469,10 @@ impl Model for StateSpace {
 
     fn steps(&self, state: &Replicas, steps: &mut Vec<Step>) {
         state.enabled_steps(steps);
-        steps
-            .retain(|step| self.budget[step.verb_index()].is_none_or(|max| state.step_counts[step.verb_index()] < max));
+        steps.retain(|step| {
+            self.budget[step.verb_index()]
+                .is_none_or(|max| state.step_counts[step.verb_index()] < max)
+        });
     }
 
     fn next(&self, state: &Replicas, step: &Step) -> Option<Replicas> {
@@ -401,14 +493,25 @@ impl Model for StateSpace {
 
     fn properties(&self) -> Vec<Property> {
         let name = |test: &PropertyCheck| {
-            if let PropertyCheck::NotViolated(guarantee) = test { guarantee.key() } else { "sentence" }
+            if let PropertyCheck::NotViolated(guarantee) = test {
+                guarantee.key()
+            } else {
+                "sentence"
+            }
         };
-        self.properties.iter().map(|(_, expect, test)| Property { name: name(test), expect: *expect }).collect()
+        self.properties
+            .iter()
+            .map(|(_, expect, test)| Property { name: name(test), expect: *expect })
+            .collect()
     }
 
     fn holds(&self, property: usize, state: &Replicas) -> bool {
         match &self.properties[property].2 {
-            PropertyCheck::NotViolated(Guarantee::Linearizability) if state.probe_stale_read().is_some() => false,
+            PropertyCheck::NotViolated(Guarantee::Linearizability)
+                if state.probe_stale_read().is_some() =>
+            {
+                false
+            }
             PropertyCheck::NotViolated(guarantee) => {
                 state.violation.is_none_or(|(violation, _)| violation != *guarantee)
             }

@@ -38,7 +38,8 @@ const DEFAULT_FAULTS_END: Time = Time(10_000_000);
 const ESTIMATE_COUNT: u64 = 20;
 
 pub(super) fn conditions(scenario: &Scenario) -> Vec<Text> {
-    let task_conditions = [text!("p99 above 2 s", "p99 超过 2 秒"), text!("on deadline miss", "有任务错过截止时间")];
+    let task_conditions =
+        [text!("p99 above 2 s", "p99 超过 2 秒"), text!("on deadline miss", "有任务错过截止时间")];
     let task_conditions = task_conditions.into_iter().chain([Guarantee::Progress.violation_text()]);
     let violations = [Guarantee::Log(Invariant::ElectionSafety), Guarantee::Linearizability];
     let replica_conditions = [any_violation(), text!("two leaders", "同时有两个领导者")];
@@ -57,8 +58,11 @@ pub(super) fn counterexample(
     condition: &Condition,
     seed: u64,
 ) -> Result<Option<Counterexample>, String> {
-    let with_faults =
-        |faults: &[Step]| Scenario { seed, script: [&scenario.script, faults].concat(), ..scenario.clone() };
+    let with_faults = |faults: &[Step]| Scenario {
+        seed,
+        script: [&scenario.script, faults].concat(),
+        ..scenario.clone()
+    };
     let run = with_faults(&faults);
     if is_ruled_out(&run, condition) {
         return Ok(None);
@@ -66,11 +70,17 @@ pub(super) fn counterexample(
     let Some(mut last_hit) = first_hit(&run, condition)? else { return Ok(None) };
     faults.retain(|step| step.at <= last_hit.at);
     let steps_before = faults.len();
-    let mut holds = |run: &Scenario| first_hit(run, condition).ok().flatten().map(|hit| last_hit = hit).is_some();
+    let mut holds = |run: &Scenario| {
+        first_hit(run, condition).ok().flatten().map(|hit| last_hit = hit).is_some()
+    };
     let faults = shrink(faults, &mut |faults| holds(&with_faults(faults)));
     // The expectations, lanes and summary apply only to the author's original run.
-    let mut found =
-        Scenario { expect: BTreeMap::new(), lanes: Vec::new(), summary: String::new(), ..with_faults(&faults) };
+    let mut found = Scenario {
+        expect: BTreeMap::new(),
+        lanes: Vec::new(),
+        summary: String::new(),
+        ..with_faults(&faults)
+    };
     if let Some((original, varied)) = original.zip(found.control.clone()) {
         let mut holds = |control: &ControlPolicy| {
             let run = Scenario { control: Some(control.clone()), ..found.clone() };
@@ -78,12 +88,15 @@ pub(super) fn counterexample(
         };
         found.control = Some(protocol_params::revert_unneeded(original, varied, &mut holds));
     }
-    let causes =
-        found.control.iter().flat_map(|control| protocol_params::violation_causes(control, last_hit.violation));
+    let causes = found
+        .control
+        .iter()
+        .flat_map(|control| protocol_params::violation_causes(control, last_hit.violation));
     let changes = original
         .zip(found.control.as_ref())
         .and_then(|(original, found)| protocol_params::describe_changes(original, found, None));
-    let drift = (last_hit.violation.is_some() && drifts_too_far(&found)).then(protocol_params::excess_drift_text);
+    let drift = (last_hit.violation.is_some() && drifts_too_far(&found))
+        .then(protocol_params::excess_drift_text);
     let verdict = [with_time(last_hit.at, &condition.met_text(last_hit.violation))]
         .into_iter()
         .chain(causes)
@@ -91,21 +104,42 @@ pub(super) fn counterexample(
         .chain(drift);
     let storyboard = storyboard(
         &found,
-        faults.iter().map(|fault| (fault.at, describe(fault))).chain([(last_hit.at, join_sentences(verdict))]),
+        faults
+            .iter()
+            .map(|fault| (fault.at, describe(fault)))
+            .chain([(last_hit.at, join_sentences(verdict))]),
     )?;
     let text = found.to_yaml();
     let link = link::encode(&found, &[], last_hit.at, None);
-    Ok(Some(Counterexample { seed, steps_before, steps: faults.len(), text, link, on_playground: true, storyboard }))
+    Ok(Some(Counterexample {
+        seed,
+        steps_before,
+        steps: faults.len(),
+        text,
+        link,
+        on_playground: true,
+        storyboard,
+    }))
 }
 
 /// Returns a scenario with only a control plane, and random faults for `seed`. The faults begin at time zero and are about as frequent as messages.
-pub(super) fn control_plane_scenario(control: ControlPolicy, seed: u64) -> Result<(Scenario, Vec<Step>), String> {
-    const BARE_SCENARIO: &str = "{version: 1, until: 1s, control: raft, nodes: [], network: {latency: {fixed: 5ms}}}";
+pub(super) fn control_plane_scenario(
+    control: ControlPolicy,
+    seed: u64,
+) -> Result<(Scenario, Vec<Step>), String> {
+    const BARE_SCENARIO: &str =
+        "{version: 1, until: 1s, control: raft, nodes: [], network: {latency: {fixed: 5ms}}}";
     let abilities = control.abilities().unwrap_or_default();
-    let scenario =
-        Scenario { control: Some(control), ..Scenario::parse(BARE_SCENARIO).map_err(|error| error.to_string())? };
+    let scenario = Scenario {
+        control: Some(control),
+        ..Scenario::parse(BARE_SCENARIO).map_err(|error| error.to_string())?
+    };
     let mut rng = Rng::stream(seed, "storm");
-    let kinds = if abilities.membership && rng.below(4) == 0 { &AGAINST_MEMBERS[..] } else { &AGAINST_SAFETY };
+    let kinds = if abilities.membership && rng.below(4) == 0 {
+        &AGAINST_MEMBERS[..]
+    } else {
+        &AGAINST_SAFETY
+    };
     let storm = Storm::new(rng, scenario.names().control, Time::ZERO, Duration::from_millis(5));
     let (mut steps, end) = storm.generate(kinds, Storm::write, 40);
     steps.retain(|step| step.input.is_supported(abilities).is_ok());
@@ -115,7 +149,9 @@ pub(super) fn control_plane_scenario(control: ControlPolicy, seed: u64) -> Resul
 
 /// Clamps clock rates to the drift that the protocol allows. Leases assume that bound, so a run beyond it shows nothing about the protocol.
 fn keep_clocks_within_allowance(scenario: &Scenario, steps: &mut [Step]) {
-    let Some(allowed) = scenario.control.as_ref().and_then(|control| control.build().drift_allowed_ppm()) else {
+    let Some(allowed) =
+        scenario.control.as_ref().and_then(|control| control.build().drift_allowed_ppm())
+    else {
         return;
     };
     // Stay just inside the bound, where rounding to microseconds cannot decide the outcome.
@@ -133,19 +169,29 @@ pub(super) fn random_faults(scenario: &Scenario, seed: u64) -> Vec<Step> {
     let mut names = scenario.names();
     // A fault of a worker that has yet to join, or has left, is an error.
     let leaves = |name: &String| {
-        scenario.script.iter().any(|step| matches!(&step.input, Input::RemoveNode(removed) if removed == name))
+        scenario
+            .script
+            .iter()
+            .any(|step| matches!(&step.input, Input::RemoveNode(removed) if removed == name))
     };
     names.workers = scenario.node_names().into_iter().filter(|name| !leaves(name)).collect();
     let end = scenario.until.map_or(DEFAULT_FAULTS_END, |until| Time(until.0 / 2));
     let start = Time(rng.below(end.0 / 1_000 + 1) * 1_000 * rng.below(2));
-    let message_delay =
-        scenario.network.latency.as_ref().map_or(Duration::ZERO, |latency| latency.mean().min(Duration::SECOND));
+    let message_delay = scenario
+        .network
+        .latency
+        .as_ref()
+        .map_or(Duration::ZERO, |latency| latency.mean().min(Duration::SECOND));
     let turns = [0, 2, 10, 40, 40, 40][rng.below(6) as usize];
     let abilities = scenario.control.as_ref().and_then(ControlPolicy::abilities);
     let mut steps = match abilities.filter(|_| names.workers.is_empty() || rng.below(3) > 0) {
         Some(abilities) => {
             let kinds = [&AGAINST_SAFETY[..], &AGAINST_CLIENTS].concat();
-            let (steps, _) = Storm::new(rng, names.control, start, message_delay).generate(&kinds, Storm::write, turns);
+            let (steps, _) = Storm::new(rng, names.control, start, message_delay).generate(
+                &kinds,
+                Storm::write,
+                turns,
+            );
             // Membership is part of the configuration, so random faults change it only if the scenario does.
             let is_change = |step: &Step| matches!(step.input, Input::SetReplicas { .. });
             let may_change = abilities.membership && scenario.script.iter().any(is_change);
@@ -154,7 +200,9 @@ pub(super) fn random_faults(scenario: &Scenario, seed: u64) -> Vec<Step> {
         None if names.workers.is_empty() => Vec::new(),
         None => {
             let message_delay = Duration(end.0 / 400).max(message_delay);
-            Storm::new(rng, names.workers, start, message_delay).generate(&AGAINST_WORKERS, Storm::reboot, turns / 2).0
+            Storm::new(rng, names.workers, start, message_delay)
+                .generate(&AGAINST_WORKERS, Storm::reboot, turns / 2)
+                .0
         }
     };
     steps.retain(|step| step.at < end);
@@ -186,9 +234,17 @@ impl Sink for StepEvents {
 
 /// Returns whether a fast run, without a trace or per-step checks, shows that the condition never holds. This is sound because a log violation persists, and liveness is checked at the same steps as in [`run_to_hit`]. The steps differ only once a link is permanently down, and liveness is not guaranteed then.
 fn is_ruled_out(scenario: &Scenario, condition: &Condition) -> bool {
-    let names_event = |step: &Step| matches!(step.input, Input::Drop(_) | Input::Hold(_) | Input::Deliver(_));
-    let needs_trace = matches!(condition, Condition::Predicate(_) | Condition::Violation(Guarantee::Linearizability));
-    if needs_trace || scenario.script.iter().any(names_event) || !scenario.alarms.is_empty() || scenario.has_script() {
+    let names_event =
+        |step: &Step| matches!(step.input, Input::Drop(_) | Input::Hold(_) | Input::Deliver(_));
+    let needs_trace = matches!(
+        condition,
+        Condition::Predicate(_) | Condition::Violation(Guarantee::Linearizability)
+    );
+    if needs_trace
+        || scenario.script.iter().any(names_event)
+        || !scenario.alarms.is_empty()
+        || scenario.has_script()
+    {
         return false;
     }
     let Ok(mut world) = World::new(scenario) else { return false };
@@ -223,13 +279,18 @@ fn run_to_hit(world: &mut World, condition: &Condition, until: Time) -> Option<H
     for step in 1..=STEPS_MAX {
         let mut seen = StepEvents::default();
         let ended = world.run_some(until, 1, &mut seen);
-        let is_stale = wants_reads && seen.has_read && world.metric("control.stale_reads") > Some(0.0);
+        let is_stale =
+            wants_reads && seen.has_read && world.metric("control.stale_reads") > Some(0.0);
         let violation = world.violation().map(|violation| Guarantee::Log(violation.invariant));
         let is_stalled = (ended || step % PROGRESS_EVERY == 0) && is_stalled(world, condition);
-        let violation =
-            is_stale.then_some(Guarantee::Linearizability).or(violation).or(is_stalled.then_some(Guarantee::Progress));
+        let violation = is_stale
+            .then_some(Guarantee::Linearizability)
+            .or(violation)
+            .or(is_stalled.then_some(Guarantee::Progress));
         let is_due = !is_costly || ended || step % METRIC_INTERVAL == 0;
-        if condition.holds(violation, |predicate: &Predicate| is_due && predicate.holds(world, seen.happened)) {
+        if condition.holds(violation, |predicate: &Predicate| {
+            is_due && predicate.holds(world, seen.happened)
+        }) {
             return Some(Hit { at: world.now(), violation });
         }
         if ended {
@@ -240,20 +301,32 @@ fn run_to_hit(world: &mut World, condition: &Condition, until: Time) -> Option<H
 }
 
 /// Estimates the probability of `condition` at times up to its first occurrence, by continuing the run with other seeds and without the rest of the script.
-pub(super) fn futures(scenario: &Scenario, condition: &str, samples: u32) -> Result<Vec<Chance>, String> {
+pub(super) fn futures(
+    scenario: &Scenario,
+    condition: &str,
+    samples: u32,
+) -> Result<Vec<Chance>, String> {
     let names = scenario.names();
     let parsed = Condition::parse(condition, &names)?;
-    let mut script = [scenario.script.clone(), swarm::steps(scenario, &names.control, &names.workers)].concat();
+    let mut script =
+        [scenario.script.clone(), swarm::steps(scenario, &names.control, &names.workers)].concat();
     sort_by_key(&mut script, |step| (step.at.0, 0));
     let up_to = |at| {
         let script = script.iter().filter(|step| step.at <= at).cloned().collect();
         Scenario { script, faults: None, ..scenario.clone() }
     };
-    let hit = first_hit(&up_to(Time::NEVER), &parsed)?.ok_or_else(|| super::never_happens_error(condition))?;
+    let hit = first_hit(&up_to(Time::NEVER), &parsed)?
+        .ok_or_else(|| super::never_happens_error(condition))?;
     let horizon = hit.at + Duration(hit.at.0 / 4);
-    let scripted = script.iter().map(|step| step.at).filter(|at| *at < hit.at).rev().take(ESTIMATE_COUNT as usize);
-    let evenly_spaced = (0..=ESTIMATE_COUNT)
-        .map(|part| Time((u128::from(hit.at.0) * u128::from(part) / u128::from(ESTIMATE_COUNT)) as u64));
+    let scripted = script
+        .iter()
+        .map(|step| step.at)
+        .filter(|at| *at < hit.at)
+        .rev()
+        .take(ESTIMATE_COUNT as usize);
+    let evenly_spaced = (0..=ESTIMATE_COUNT).map(|part| {
+        Time((u128::from(hit.at.0) * u128::from(part) / u128::from(ESTIMATE_COUNT)) as u64)
+    });
     let times: BTreeSet<_> = evenly_spaced.chain(scripted).collect();
     let mut before = None;
     let estimate = |at: Time| {
@@ -265,10 +338,15 @@ pub(super) fn futures(scenario: &Scenario, condition: &str, samples: u32) -> Res
             future.reseed(u64::from(*sample));
             run_to_hit(&mut future, &parsed, horizon).is_some()
         };
-        let hits = if happened { samples } else { (0..samples).filter(meets_condition).count() as u32 };
+        let hits =
+            if happened { samples } else { (0..samples).filter(meets_condition).count() as u32 };
         let since = before.replace(at);
-        let causes =
-            script.iter().filter(|step| Some(step.at) > since && step.at <= at).take(8).map(describe).collect();
+        let causes = script
+            .iter()
+            .filter(|step| Some(step.at) > since && step.at <= at)
+            .take(8)
+            .map(describe)
+            .collect();
         Ok(Chance { at: at.0 as i64, hits, samples, causes })
     };
     times.into_iter().map(estimate).collect()

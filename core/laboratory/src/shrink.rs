@@ -30,8 +30,9 @@ fn without_a_pair<T: Clone>(items: &[T], holds: &mut dyn FnMut(&[T]) -> bool) ->
     const ITEMS_MAX: usize = 30;
     let count = if items.len() > ITEMS_MAX { 0 } else { items.len() };
     let pairs = (0..count).flat_map(|first| (first + 2..count).map(move |second| (first, second)));
-    let mut shorter =
-        pairs.map(|(first, second)| [&items[..first], &items[first + 1..second], &items[second + 1..]].concat());
+    let mut shorter = pairs.map(|(first, second)| {
+        [&items[..first], &items[first + 1..second], &items[second + 1..]].concat()
+    });
     shorter.find(|shorter| holds(shorter))
 }
 
@@ -42,13 +43,17 @@ mod tests {
     #[test]
     fn shrink_keeps_exactly_the_needed_items() {
         let needed = [7, 40, 93];
-        assert_eq!(shrink((0..100).collect(), &mut |items| needed.iter().all(|it| items.contains(it))), needed);
+        assert_eq!(
+            shrink((0..100).collect(), &mut |items| needed.iter().all(|it| items.contains(it))),
+            needed
+        );
         assert_eq!(shrink(vec![1, 2, 3], &mut |_| true), [0; 0]);
     }
 
     #[test]
     fn shrink_removes_a_pair_of_interdependent_items() {
-        let mut holds = |items: &[u8]| items.contains(&2) && items.contains(&1) == items.contains(&3);
+        let mut holds =
+            |items: &[u8]| items.contains(&2) && items.contains(&1) == items.contains(&3);
         assert_eq!(shrink(vec![1, 2, 3], &mut holds), [2]);
     }
 }

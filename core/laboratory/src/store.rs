@@ -122,7 +122,10 @@ impl Store {
     fn lane_names(&self) -> Vec<String> {
         let clients = ('A'..='Z').take(self.clients.count as usize).map(String::from);
         let nodes = (1..=self.node_count()).map(|number| format!("n{number}"));
-        clients.chain(nodes).chain(self.has_recipe(Kind::Lock).then(|| "resource".to_owned())).collect()
+        clients
+            .chain(nodes)
+            .chain(self.has_recipe(Kind::Lock).then(|| "resource".to_owned()))
+            .collect()
     }
 
     fn has_recipe(&self, kind: Kind) -> bool {
@@ -130,7 +133,8 @@ impl Store {
     }
 
     fn has_transactions(&self) -> bool {
-        self.clients.mix.transaction > 0 || self.script.iter().any(|step| step.transaction.is_some())
+        self.clients.mix.transaction > 0
+            || self.script.iter().any(|step| step.transaction.is_some())
     }
 
     /// Returns whether each read returns the value of a single write, which the checkers of the weaker models need.
@@ -141,6 +145,8 @@ impl Store {
 
     /// Returns whether clients only read and write single keys.
     fn has_only_reads_and_writes(&self) -> bool {
-        !self.has_transactions() && self.clients.mix.cas == 0 && self.script.iter().all(|step| step.cas.is_none())
+        !self.has_transactions()
+            && self.clients.mix.cas == 0
+            && self.script.iter().all(|step| step.cas.is_none())
     }
 }

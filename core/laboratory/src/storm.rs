@@ -35,8 +35,13 @@ pub const AGAINST_SAFETY: [Kind; 11] = [
 pub const AGAINST_CLIENTS: [Kind; 7] = [
     Storm::cut_link,
     |storm| {
-        let drop_incoming =
-            |to| Impair { from: "all".to_owned(), to, loss: 1.0, duplicate: 0.0, delay: Duration::ZERO };
+        let drop_incoming = |to| Impair {
+            from: "all".to_owned(),
+            to,
+            loss: 1.0,
+            duplicate: 0.0,
+            delay: Duration::ZERO,
+        };
         storm.on_random_node(|node| Input::Impair(drop_incoming(node)));
     },
     Storm::read_after_timeout,
@@ -47,8 +52,11 @@ pub const AGAINST_CLIENTS: [Kind; 7] = [
 ];
 
 /// Fault generators that change the membership one node at a time.
-pub(super) const AGAINST_MEMBERS: [Kind; 3] =
-    [Storm::remove_under_two_leaders, |storm| storm.on_random_node(Input::RemoveMember), Storm::lead_a_majority];
+pub(super) const AGAINST_MEMBERS: [Kind; 3] = [
+    Storm::remove_under_two_leaders,
+    |storm| storm.on_random_node(Input::RemoveMember),
+    Storm::lead_a_majority,
+];
 
 /// Fault generators for workers.
 pub const AGAINST_WORKERS: [Kind; 4] = [
@@ -56,7 +64,10 @@ pub const AGAINST_WORKERS: [Kind; 4] = [
     |storm| storm.temporary_fault(Input::Pause, Input::Resume),
     |storm| storm.temporary_fault(Input::Isolate, |_| Input::Heal(All::All)),
     |storm| {
-        storm.temporary_fault(|node| Input::Slow(Slow::worker(node, 0.25)), |node| Input::Slow(Slow::worker(node, 1.0)))
+        storm.temporary_fault(
+            |node| Input::Slow(Slow::worker(node, 0.25)),
+            |node| Input::Slow(Slow::worker(node, 1.0)),
+        )
     },
 ];
 
@@ -74,13 +85,26 @@ pub struct Storm {
 impl Storm {
     /// Creates a storm on `nodes` that begins at `now`. `hop_delay` is the latency of one message.
     pub fn new(rng: Rng, nodes: Vec<String>, now: Time, hop_delay: Duration) -> Self {
-        Self { rng, nodes, now, hop_delay: hop_delay.max(Duration::from_millis(1)), script: Vec::new(), writes: 0 }
+        Self {
+            rng,
+            nodes,
+            now,
+            hop_delay: hop_delay.max(Duration::from_millis(1)),
+            script: Vec::new(),
+            writes: 0,
+        }
     }
 
     /// Runs `turns` turns, each with a generator chosen from `always_enabled` and six random picks of `kinds`. Returns the script and the time at which the last turn ends.
-    pub fn generate(mut self, kinds: &[Kind], always_enabled: Kind, turns: usize) -> (Vec<Step>, Time) {
+    pub fn generate(
+        mut self,
+        kinds: &[Kind],
+        always_enabled: Kind,
+        turns: usize,
+    ) -> (Vec<Step>, Time) {
         const KINDS_PER_STORM: usize = 6;
-        let kinds: Vec<_> = (0..KINDS_PER_STORM).map(|_| self.one_of(kinds)).chain([always_enabled]).collect();
+        let kinds: Vec<_> =
+            (0..KINDS_PER_STORM).map(|_| self.one_of(kinds)).chain([always_enabled]).collect();
         let max_gap_hops = self.one_of(&[2, 4, 8, 16]);
         for _ in 0..turns {
             self.wait(max_gap_hops);
@@ -106,7 +130,8 @@ impl Storm {
 
     /// Advances time by up to `hops` message delays, in whole milliseconds.
     fn wait(&mut self, hops: u64) {
-        self.now = self.now + Duration::from_millis(1 + self.rng.below(hops * self.hop_delay.0 / 1_000));
+        self.now =
+            self.now + Duration::from_millis(1 + self.rng.below(hops * self.hop_delay.0 / 1_000));
     }
 
     fn add(&mut self, input: Input) {
@@ -143,7 +168,8 @@ impl Storm {
             self.now = self.now + self.hop_delay;
             self.add(Input::Heal(All::All));
             self.now = self.now + self.hop_delay;
-            let mut rest: Vec<_> = self.shuffled_nodes().into_iter().filter(|other| *other != node).collect();
+            let mut rest: Vec<_> =
+                self.shuffled_nodes().into_iter().filter(|other| *other != node).collect();
             let reached = rest.drain(..reachable_peers).chain([node.clone()]).collect();
             self.add(Input::Partition(vec![reached, rest]));
         }
@@ -195,7 +221,8 @@ impl Storm {
         let nodes = self.shuffled_nodes();
         let first = nodes[0].as_str();
         let second = nodes.get(1).map_or("all", String::as_str);
-        let [from, to] = self.one_of(&[[first, "all"], ["all", first], [first, second]]).map(str::to_owned);
+        let [from, to] =
+            self.one_of(&[[first, "all"], ["all", first], [first, second]]).map(str::to_owned);
         let delay = Duration::from_millis(self.one_of(&[20, 80, 300]));
         self.add(Input::Impair(Impair { from, to, delay, loss: 0.0, duplicate: 0.2 }));
     }

@@ -56,15 +56,20 @@ impl LabInput {
     pub fn open_with(text: &str, overrides: &[(&str, &str)]) -> Result<Self, String> {
         let trimmed = text.trim();
         let name = trimmed.strip_prefix('#').unwrap_or(trimmed);
-        let builtin_files =
-            builtins().map(|builtin| (builtin.name, builtin.text)).chain(builtin::SCENARIOS.iter().copied());
+        let builtin_files = builtins()
+            .map(|builtin| (builtin.name, builtin.text))
+            .chain(builtin::SCENARIOS.iter().copied());
         let text = match builtin_files.into_iter().find(|(candidate, _)| *candidate == name) {
             Some((_, text)) => text.to_owned(),
             None => match experiment::from_link(trimmed) {
                 Some(text) => text?,
                 None if link::is_link(trimmed) && !trimmed.contains('\n') => {
                     let link = link::decode(trimmed).map_err(|error| error.0)?;
-                    Scenario { script: [&link.scenario.script, link.inputs()].concat(), ..link.scenario }.to_yaml()
+                    Scenario {
+                        script: [&link.scenario.script, link.inputs()].concat(),
+                        ..link.scenario
+                    }
+                    .to_yaml()
                 }
                 None => text.to_owned(),
             },
@@ -72,18 +77,29 @@ impl LabInput {
         let keys = top_keys(&text);
         let has = |wanted: &[&str]| keys.iter().any(|key| wanted.contains(&key.as_ref()));
         let kind = if has(&SYSTEMS) {
-            let overrides = overrides.iter().map(|&(path, value)| Ok((path_in_experiment(path, &keys)?, value)));
+            let overrides = overrides
+                .iter()
+                .map(|&(path, value)| Ok((path_in_experiment(path, &keys)?, value)));
             let overrides = overrides.collect::<Result<Vec<_>, String>>()?;
-            Kind::Experiment(Experiment::parse_with(&text, &overrides).map_err(|error| error.to_string())?.into())
+            Kind::Experiment(
+                Experiment::parse_with(&text, &overrides)
+                    .map_err(|error| error.to_string())?
+                    .into(),
+            )
         } else if has(&["version", "nodes"]) {
-            Kind::Scenario(Scenario::parse_with(&text, overrides).map_err(|error| error.to_string())?.into())
+            Kind::Scenario(
+                Scenario::parse_with(&text, overrides).map_err(|error| error.to_string())?.into(),
+            )
         } else {
             Kind::Recorded(
-                switchyard_diagram::read_with(&text, &selection(overrides)?).map_err(|error| error.to_string())?.into(),
+                switchyard_diagram::read_with(&text, &selection(overrides)?)
+                    .map_err(|error| error.to_string())?
+                    .into(),
             )
         };
         let replaced = overrides.iter().flat_map(|&(path, value)| ["\n", path, ": ", value]);
-        let fixed_yaml = (!matches!(kind, Kind::Recorded(_))).then(|| [&*text].into_iter().chain(replaced).collect());
+        let fixed_yaml = (!matches!(kind, Kind::Recorded(_)))
+            .then(|| [&*text].into_iter().chain(replaced).collect());
         Ok(Self {
             builtin: builtins().find(|builtin| builtin.text == text),
             text,
@@ -95,18 +111,24 @@ impl LabInput {
 
     /// Returns whether `text` is the name of a built-in experiment, a laboratory link, or the source of an experiment.
     pub fn is_experiment(text: &str) -> bool {
-        let has_system = |text: &str| top_keys(text).iter().any(|key| SYSTEMS.contains(&key.as_ref()));
-        let text = builtins().find(|builtin| builtin.name == text).map_or(text, |builtin| builtin.text);
+        let has_system =
+            |text: &str| top_keys(text).iter().any(|key| SYSTEMS.contains(&key.as_ref()));
+        let text =
+            builtins().find(|builtin| builtin.name == text).map_or(text, |builtin| builtin.text);
         experiment::from_link(text.trim()).is_some() || has_system(text)
     }
 
     /// Returns a description of the input and of the searches that it supports.
     pub fn about(&self) -> About {
         let head = |title: &str, summary: &str| match self.builtin {
-            Some(builtin) => About { title: builtin.title(), summary: builtin.summary(), ..About::default() },
-            None => {
-                About { title: Text::untranslated(title), summary: Text::untranslated(summary), ..About::default() }
+            Some(builtin) => {
+                About { title: builtin.title(), summary: builtin.summary(), ..About::default() }
             }
+            None => About {
+                title: Text::untranslated(title),
+                summary: Text::untranslated(summary),
+                ..About::default()
+            },
         };
         let text = self.text.clone();
         let link = || to_link(&self.text);
@@ -169,13 +191,31 @@ impl LabInput {
     ) -> Result<Option<Counterexample>, String> {
         let target = match (&self.kind, self.system()) {
             (Kind::Scenario(scenario), _) => Target::World(scenario),
-            (_, Some((experiment, System::Schedule(schedule)))) => Target::Schedule(experiment, schedule),
+            (_, Some((experiment, System::Schedule(schedule)))) => {
+                Target::Schedule(experiment, schedule)
+            }
             (_, Some((experiment, System::Store(store)))) => {
                 return Ok(store.hunt(condition, seeds, progress)?.map(|found| {
-                    let store::Counterexample { found_at, seed, store, steps_before, steps, storyboard } = found;
-                    let text = Experiment { seed, store: Some(store), ..experiment.empty_copy() }.to_yaml();
+                    let store::Counterexample {
+                        found_at,
+                        seed,
+                        store,
+                        steps_before,
+                        steps,
+                        storyboard,
+                    } = found;
+                    let text = Experiment { seed, store: Some(store), ..experiment.empty_copy() }
+                        .to_yaml();
                     let link = to_link(&text).unwrap_or_default();
-                    Counterexample { seed: found_at, steps_before, steps, text, link, on_playground: false, storyboard }
+                    Counterexample {
+                        seed: found_at,
+                        steps_before,
+                        steps,
+                        text,
+                        link,
+                        on_playground: false,
+                        storyboard,
+                    }
                 }));
             }
             _ => return Err(NOT_SEARCHABLE.to_owned()),
@@ -210,13 +250,21 @@ impl LabInput {
     pub fn blind_spots(&self) -> Vec<Text> {
         match (&self.kind, self.system()) {
             (Kind::Scenario(scenario), _) => {
-                let clocks = scenario.control.as_ref().and_then(|control| control.build().drift_allowed_ppm());
+                let clocks = scenario
+                    .control
+                    .as_ref()
+                    .and_then(|control| control.build().drift_allowed_ppm());
                 let clocks = clocks.map(|_| {
-                    text!("Clocks drifted only as far as the lease allows for.", "时钟的漂移均在租约容许的范围之内。")
+                    text!(
+                        "Clocks drifted only as far as the lease allows for.",
+                        "时钟的漂移均在租约容许的范围之内。"
+                    )
                 });
                 clocks.into_iter().collect()
             }
-            (_, Some((_, System::Schedule(schedule)))) if protocol_params::reads_locally(&schedule.control) => {
+            (_, Some((_, System::Schedule(schedule))))
+                if protocol_params::reads_locally(&schedule.control) =>
+            {
                 vec![protocol_params::local_reads_text()]
             }
             _ => Vec::new(),
@@ -227,19 +275,31 @@ impl LabInput {
     ///
     /// # Errors
     /// Returns an error if the input is neither a schedule nor a model, or if [`LabInput::after_steps`] was used on a model.
-    pub fn explore(&self, limits: &Limits, progress: &mut dyn FnMut(Progress) -> bool) -> Result<Exploration, String> {
+    pub fn explore(
+        &self,
+        limits: &Limits,
+        progress: &mut dyn FnMut(Progress) -> bool,
+    ) -> Result<Exploration, String> {
         match self.system() {
             Some((_, System::Model(_))) if self.after_steps => {
-                Err("only a schedule can be explored after its steps: a model begins at its start".to_owned())
+                Err("only a schedule can be explored after its steps: a model begins at its start"
+                    .to_owned())
             }
-            Some((experiment, System::Model(model))) => Ok(model.explore(limits, progress, |model| {
-                Experiment { model: Some(model), ..experiment.empty_copy() }.to_yaml()
-            })),
+            Some((experiment, System::Model(model))) => {
+                Ok(model.explore(limits, progress, |model| {
+                    Experiment { model: Some(model), ..experiment.empty_copy() }.to_yaml()
+                }))
+            }
             Some((experiment, System::Schedule(schedule))) => {
-                let space = schedule.state_space(if self.after_steps { &schedule.steps } else { &[] })?;
-                let report =
-                    space.explore(&Limits { states: limits.states.min(REPLICA_STATES_MAX), ..*limits }, progress);
-                Ok(exploration(report, space.names(), |steps| experiment.with_steps(steps).to_yaml()))
+                let space =
+                    schedule.state_space(if self.after_steps { &schedule.steps } else { &[] })?;
+                let report = space.explore(
+                    &Limits { states: limits.states.min(REPLICA_STATES_MAX), ..*limits },
+                    progress,
+                );
+                Ok(exploration(report, space.names(), |steps| {
+                    experiment.with_steps(steps).to_yaml()
+                }))
             }
             _ => Err("only a schedule or a model has steps to choose from".to_owned()),
         }
@@ -252,11 +312,15 @@ impl LabInput {
     pub fn futures(&self, condition: &str, samples: u32) -> Result<(Vec<Chance>, Scale), String> {
         let samples = samples.clamp(1, SAMPLES_MAX);
         match (&self.kind, self.system()) {
-            (Kind::Scenario(scenario), _) => Ok((script::futures(scenario, condition, samples)?, Scale::Microseconds)),
+            (Kind::Scenario(scenario), _) => {
+                Ok((script::futures(scenario, condition, samples)?, Scale::Microseconds))
+            }
             (_, Some((experiment, System::Store(store)))) => {
                 Ok((store.futures(experiment.seed, condition, samples)?, Scale::Microseconds))
             }
-            (_, Some((_, System::Schedule(schedule)))) => Ok((schedule.futures(condition, samples)?, Scale::Steps)),
+            (_, Some((_, System::Schedule(schedule)))) => {
+                Ok((schedule.futures(condition, samples)?, Scale::Steps))
+            }
             _ => Err(NOT_SEARCHABLE.to_owned()),
         }
     }
@@ -272,7 +336,9 @@ impl LabInput {
     /// Returns an error if the input is not a Raft schedule.
     pub fn try_etcd_trace(&self) -> Result<crate::EtcdTrace, String> {
         match (&self.kind, self.system()) {
-            (_, Some((_, System::Schedule(schedule)))) if schedule.control.key() == "raft" => Ok(schedule.etcd_trace()),
+            (_, Some((_, System::Schedule(schedule)))) if schedule.control.key() == "raft" => {
+                Ok(schedule.etcd_trace())
+            }
             (Kind::Scenario(_), _) => Err(SCENARIO_HAS_NO_ETCD_TRACE.to_owned()),
             _ => Err("only a schedule of Raft has such a trace".to_owned()),
         }
@@ -290,7 +356,10 @@ fn path_in_experiment<'p>(path: &'p str, keys: &[String]) -> Result<&'p str, Str
     match path {
         "until" if has("store") => Ok("store.until"),
         "until" if has("threat") => Ok("threat.until"),
-        "until" => Err("until: a schedule and a model have steps, and no time at which they end".to_owned()),
+        "until" => {
+            Err("until: a schedule and a model have steps, and no time at which they end"
+                .to_owned())
+        }
         path => Ok(path),
     }
 }
@@ -299,7 +368,8 @@ fn selection(overrides: &[(&str, &str)]) -> Result<Selection, String> {
     let mut selection = Selection::default();
     let value = |key| overrides.iter().rfind(|entry| entry.0 == key).map(|entry| entry.1);
     selection.pattern = value("pattern").map(str::to_owned);
-    let number = value("execution").map_or(Some(0), |number| number.parse::<usize>().ok()?.checked_sub(1));
+    let number =
+        value("execution").map_or(Some(0), |number| number.parse::<usize>().ok()?.checked_sub(1));
     selection.execution = number.ok_or("execution: expected a number from 1")?;
     Ok(selection)
 }
@@ -307,8 +377,11 @@ fn selection(overrides: &[(&str, &str)]) -> Result<Selection, String> {
 /// Marks a recording without a history as checked, by giving it a `question`. This distinguishes an experiment from an imported trace, which is not checked.
 fn as_checked(mut recording: Recording) -> Recording {
     if recording.history.is_none() {
-        let question =
-            Question { consistency: Consistency::Linearizable, bound: Bound::default(), work: Work::DEFAULT };
+        let question = Question {
+            consistency: Consistency::Linearizable,
+            bound: Bound::default(),
+            work: Work::DEFAULT,
+        };
         recording.question.get_or_insert(question);
     }
     recording
@@ -316,4 +389,5 @@ fn as_checked(mut recording: Recording) -> Recording {
 
 const SCENARIO_HAS_NO_ETCD_TRACE: &str = "a scenario does not record the contents of its messages, which etcd's \
     specification checks: write the run as a schedule of Raft, such as raft-two-campaigns";
-const NOT_SEARCHABLE: &str = "it cannot be searched: expected a store, a schedule or a scenario of the scheduler";
+const NOT_SEARCHABLE: &str =
+    "it cannot be searched: expected a store, a schedule or a scenario of the scheduler";

@@ -121,7 +121,8 @@ pub enum Defence {
 impl Threat {
     /// Runs the scenario. The recording's `facts` list what the attacker knows and has done, and which defences would change the outcome if toggled. A scenario that fails [`Self::check`] gives an empty recording.
     pub fn run(&self, seed: u64) -> Recording {
-        self.check().map_or_else(|_| Recording::default(), |()| report::compare_defences(self, seed))
+        self.check()
+            .map_or_else(|_| Recording::default(), |()| report::compare_defences(self, seed))
     }
 
     fn has_defence(&self, defence: Defence) -> bool {
@@ -137,7 +138,10 @@ impl Threat {
     fn names(&self) -> Vec<String> {
         let numbered = |prefix, count| (1..=count).map(move |number| format!("{prefix}{number}"));
         let clients = self.clients.iter().map(|client| client.name.clone());
-        clients.chain(numbered('n', self.control_nodes)).chain(numbered('w', self.workers)).collect()
+        clients
+            .chain(numbered('n', self.control_nodes))
+            .chain(numbered('w', self.workers))
+            .collect()
     }
 
     fn client_lanes(&self) -> Range<usize> {

@@ -33,7 +33,11 @@ const WEIGHTS: [[u64; 4]; Step::VERB_COUNT] = [
 ];
 
 /// Returns random steps from `replicas` after which `condition` holds, if this walk finds any.
-pub(super) fn timed_walk(mut replicas: Replicas, condition: &Condition, rng: &mut Rng) -> Option<Vec<Step>> {
+pub(super) fn timed_walk(
+    mut replicas: Replicas,
+    condition: &Condition,
+    rng: &mut Rng,
+) -> Option<Vec<Step>> {
     let weights = WEIGHTS.map(|choices| choices[rng.below(4) as usize]);
     let mut delays = Delays {
         held_eighths: [0, 0, 1, 3][rng.below(4) as usize],
@@ -99,7 +103,9 @@ struct Delays {
 
 impl Delays {
     fn stall_links(&mut self, all: ReplicaSet, rng: &mut Rng) {
-        let pairs = all.iter().flat_map(|second| all.iter().take(second.index()).map(move |first| [first, second]));
+        let pairs = all
+            .iter()
+            .flat_map(|second| all.iter().take(second.index()).map(move |first| [first, second]));
         self.stalled = pairs.filter(|_| rng.below(4) == 0).map(ReplicaSet::from_iter).collect();
     }
 
@@ -113,7 +119,10 @@ impl Delays {
                 continue;
             }
             if !replicas.is_ordered() {
-                steps.extend([Step::Drop(message.from, message.to), Step::Duplicate(message.clone())]);
+                steps.extend([
+                    Step::Drop(message.from, message.to),
+                    Step::Duplicate(message.clone()),
+                ]);
             }
             steps.extend([Step::Exchange(message.clone()), Step::Deliver(message)]);
         }
@@ -122,7 +131,8 @@ impl Delays {
 
     fn is_released(&mut self, serial: usize, rng: &mut Rng) -> bool {
         while self.release_at.len() <= serial {
-            let delay = if rng.below(8) < self.held_eighths { 1 + rng.below(HELD_TIMEOUTS_MAX) } else { 0 };
+            let delay =
+                if rng.below(8) < self.held_eighths { 1 + rng.below(HELD_TIMEOUTS_MAX) } else { 0 };
             self.release_at.push(self.timeouts + delay);
         }
         self.release_at[serial] <= self.timeouts

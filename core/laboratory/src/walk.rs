@@ -23,7 +23,12 @@ const WEIGHTS: [[u64; 4]; Step::VERB_COUNT] = [
 ];
 
 /// Takes up to `length` random steps from `replicas`, and returns them as soon as `condition` holds.
-pub(super) fn walk(mut replicas: Replicas, condition: &Condition, length: usize, rng: &mut Rng) -> Option<Vec<Step>> {
+pub(super) fn walk(
+    mut replicas: Replicas,
+    condition: &Condition,
+    length: usize,
+    rng: &mut Rng,
+) -> Option<Vec<Step>> {
     let weights = WEIGHTS.map(|choices| choices[rng.below(4) as usize]);
     let prefer_recent_tenths = [0, 6, 9][rng.below(3) as usize];
     let mut steps = Vec::new();
@@ -54,18 +59,26 @@ pub(super) fn walk(mut replicas: Replicas, condition: &Condition, length: usize,
 }
 
 /// Chooses a kind of step by weight, and then one enabled step of that kind uniformly.
-pub(super) fn choose<'a>(enabled: &'a [Step], weights: &[u64; Step::VERB_COUNT], rng: &mut Rng) -> Option<&'a Step> {
+pub(super) fn choose<'a>(
+    enabled: &'a [Step],
+    weights: &[u64; Step::VERB_COUNT],
+    rng: &mut Rng,
+) -> Option<&'a Step> {
     let mut counts = [0; Step::VERB_COUNT];
     enabled.iter().for_each(|step| counts[step.verb_index()] += 1);
     let weight = |verb: usize| if counts[verb] > 0 { weights[verb] } else { 0 };
     let mut ticket = rng.below((0..Step::VERB_COUNT).map(weight).sum::<u64>().max(1));
-    let verb =
-        (0..Step::VERB_COUNT).find(|verb| ticket.checked_sub(weight(*verb)).map(|rest| ticket = rest).is_none())?;
+    let verb = (0..Step::VERB_COUNT)
+        .find(|verb| ticket.checked_sub(weight(*verb)).map(|rest| ticket = rest).is_none())?;
     enabled.iter().filter(|step| step.verb_index() == verb).nth(rng.below(counts[verb]) as usize)
 }
 
 /// Replays `steps` until `condition` holds. Returns the resulting replicas and the number of steps used, or `None` if it never holds.
-pub(super) fn replay(start: &Replicas, steps: &[Step], condition: &Condition) -> Option<(Replicas, usize)> {
+pub(super) fn replay(
+    start: &Replicas,
+    steps: &[Step],
+    condition: &Condition,
+) -> Option<(Replicas, usize)> {
     let mut replicas = start.clone();
     let mut rest = steps.iter();
     while !replicas.meets(condition) {
@@ -80,10 +93,12 @@ pub(super) fn shorten(start: &Replicas, mut steps: Vec<Step>, condition: &Condit
     let groups = groups(start.replica_set());
     loop {
         steps = shrink(steps, &mut holds);
-        let pairs = (0..steps.len())
-            .flat_map(|first| (first + 1..steps.len().min(first + 4)).map(move |second| (first, second)));
-        let mut merged =
-            pairs.flat_map(|pair| groups.iter().map(move |group| (pair, *group))).flat_map(|(pair, group)| {
+        let pairs = (0..steps.len()).flat_map(|first| {
+            (first + 1..steps.len().min(first + 4)).map(move |second| (first, second))
+        });
+        let mut merged = pairs
+            .flat_map(|pair| groups.iter().map(move |group| (pair, *group)))
+            .flat_map(|(pair, group)| {
                 [pair, (pair.1, pair.0)].map(|(replaced, removed)| {
                     let mut merged = steps.clone();
                     merged[replaced] = Step::Talk(group);

@@ -8,7 +8,8 @@ use switchyard_base::rng::Rng;
 use switchyard_consensus::ControlPolicy;
 
 /// The parameters that decide whether there are leases, and how much clock drift they allow.
-pub(super) const LEASE_KEYS: [&str; 5] = ["reads", "leader_stickiness", "lease", "drift", "election_timeout_min"];
+pub(super) const LEASE_KEYS: [&str; 5] =
+    ["reads", "leader_stickiness", "lease", "drift", "election_timeout_min"];
 
 /// The values of numeric parameters. Durations are in milliseconds, and fractions in percent.
 const VALUES: [(&str, &[u32]); 14] = [
@@ -29,7 +30,11 @@ const VALUES: [(&str, &[u32]); 14] = [
 ];
 
 /// Returns `original` with random values for some of the parameters that `can_vary` allows. A value that conflicts with the others is skipped.
-pub(super) fn draw(original: &ControlPolicy, can_vary: impl Fn(&str) -> bool, rng: &mut Rng) -> ControlPolicy {
+pub(super) fn draw(
+    original: &ControlPolicy,
+    can_vary: impl Fn(&str) -> bool,
+    rng: &mut Rng,
+) -> ControlPolicy {
     let mut control = original.clone();
     for param in original.entry().params.iter().filter(|param| can_vary(param.key)) {
         let Some(value) = draw_value(param, rng) else { continue };
@@ -45,7 +50,8 @@ pub(super) fn draw(original: &ControlPolicy, can_vary: impl Fn(&str) -> bool, rn
 fn draw_value(param: &Param, rng: &mut Rng) -> Option<Value> {
     if let ("reads", ParamKind::Choice { options, .. }) = (param.key, param.kind) {
         // Local reads promise nothing, so there would be nothing to check.
-        let checked: Vec<_> = (0..options.len()).filter(|index| options[*index] != "local").collect();
+        let checked: Vec<_> =
+            (0..options.len()).filter(|index| options[*index] != "local").collect();
         return Some(Value::Choice(checked[rng.below(checked.len() as u64) as usize]));
     }
     if rng.below(4) > 0 {

@@ -9,7 +9,8 @@ const FILES_MAX: usize = 20_000;
 /// The maximum size of an archive in bytes, both packed and unpacked.
 pub const ARCHIVE_MAX: usize = 500_000_000;
 /// Names of files and folders that tools generate next to a student's files.
-const IGNORED_NAMES: [&str; 5] = ["__MACOSX", "__pycache__", "node_modules", "Thumbs.db", "desktop.ini"];
+const IGNORED_NAMES: [&str; 5] =
+    ["__MACOSX", "__pycache__", "node_modules", "Thumbs.db", "desktop.ini"];
 
 /// The number of files and bytes read so far from a folder or archive, including nested archives.
 #[derive(Default)]
@@ -27,7 +28,11 @@ impl UnpackBudget {
         let files = self.files + files;
         let bytes = self.bytes.saturating_add(bytes);
         ensure!(files <= FILES_MAX, "it holds more than {FILES_MAX} files");
-        ensure!(bytes <= ARCHIVE_MAX as u64, "it unpacks to more than {} MB", ARCHIVE_MAX / 1_000_000);
+        ensure!(
+            bytes <= ARCHIVE_MAX as u64,
+            "it unpacks to more than {} MB",
+            ARCHIVE_MAX / 1_000_000
+        );
         *self = Self { files, bytes };
         Ok(())
     }
@@ -39,15 +44,20 @@ impl UnpackBudget {
 
     /// Returns the files inside `file` if it is an archive, and otherwise `file` itself. A rejected archive is returned as one unreadable file.
     pub fn expand(&mut self, file: File) -> Vec<File> {
-        let Some(bytes) = file.bytes.as_ref().ok().filter(|bytes| is_archive(bytes)) else { return vec![file] };
+        let Some(bytes) = file.bytes.as_ref().ok().filter(|bytes| is_archive(bytes)) else {
+            return vec![file];
+        };
         let files = entries(&file.path, bytes, self);
-        files.unwrap_or_else(|error| vec![File { path: file.path, bytes: Err(format!("{error:#}")) }])
+        files.unwrap_or_else(|error| {
+            vec![File { path: file.path, bytes: Err(format!("{error:#}")) }]
+        })
     }
 }
 
 /// Returns whether `bytes` are a zip archive other than an office document.
 pub fn is_archive(bytes: &[u8]) -> bool {
-    (bytes.starts_with(b"PK\x03\x04") || bytes.starts_with(b"PK\x05\x06")) && office_part(bytes).is_none()
+    (bytes.starts_with(b"PK\x03\x04") || bytes.starts_with(b"PK\x05\x06"))
+        && office_part(bytes).is_none()
 }
 
 /// Returns the name of the zip entry that identifies `bytes` as an office document, if any.
@@ -74,12 +84,16 @@ pub(crate) fn entries(path: &str, bytes: &[u8], budget: &mut UnpackBudget) -> Re
     // Validate the entire directory before unpacking anything.
     for index in 0..archive.len().min(FILES_MAX + 1) {
         let entry = archive.by_index_raw(index).context("the archive is damaged")?;
-        let name = decode_gbk(entry.name_raw()).unwrap_or_else(|| String::from_utf8_lossy(entry.name_raw()).into());
+        let name = decode_gbk(entry.name_raw())
+            .unwrap_or_else(|| String::from_utf8_lossy(entry.name_raw()).into());
         let parts: Vec<_> = name.split(['/', '\\']).filter(|part| *part != ".").collect();
-        let is_outside =
-            parts.contains(&"..") || parts.first().is_some_and(|first| first.is_empty() || first.ends_with(':'));
+        let is_outside = parts.contains(&"..")
+            || parts.first().is_some_and(|first| first.is_empty() || first.ends_with(':'));
         ensure!(!is_outside, "the archive is refused: {name:.80} lies outside its folder");
-        if !entry.is_dir() && !entry.is_symlink() && !parts.iter().copied().any(UnpackBudget::is_ignored) {
+        if !entry.is_dir()
+            && !entry.is_symlink()
+            && !parts.iter().copied().any(UnpackBudget::is_ignored)
+        {
             total = total.saturating_add(entry.size());
             listed.push((index, parts.join("/"), entry.size()));
         }
@@ -87,7 +101,9 @@ pub(crate) fn entries(path: &str, bytes: &[u8], budget: &mut UnpackBudget) -> Re
     budget.take(archive.len(), total).context("the archive is refused")?;
     let read = |(index, name, size): (usize, String, u64)| {
         let mut bytes = Vec::new();
-        let read = archive.by_index(index).and_then(|entry| Ok(entry.take(size + 1).read_to_end(&mut bytes)?));
+        let read = archive
+            .by_index(index)
+            .and_then(|entry| Ok(entry.take(size + 1).read_to_end(&mut bytes)?));
         let bytes = match read {
             Ok(length) if length as u64 == size => Ok(bytes),
             Ok(_) => Err("the file has another size than its archive says".to_owned()),

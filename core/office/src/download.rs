@@ -52,13 +52,16 @@ impl<'a> StudentFiles<'a> {
 /// Groups `files` by student, sorted by the [`Author`] parsed from their paths.
 pub fn by_student<'a>(files: &[&'a File]) -> Vec<StudentFiles<'a>> {
     let paths: Vec<Vec<_>> = files.iter().map(|file| file.path.split('/').collect()).collect();
-    let is_shared = |depth: &usize| paths.iter().all(|path| path.len() > depth + 1 && path[*depth] == paths[0][*depth]);
+    let is_shared = |depth: &usize| {
+        paths.iter().all(|path| path.len() > depth + 1 && path[*depth] == paths[0][*depth])
+    };
     let shared_depth = (0..paths.first().map_or(0, Vec::len)).take_while(is_shared).count();
     let mut students = BTreeMap::new();
     for (file, path) in files.iter().zip(&paths) {
         // A parent folder of the download may match the Canvas pattern by accident.
         let from_course_system = |(depth, part): (usize, &&str)| {
-            let in_canvas = || parse_canvas(part).filter(|_| depth + 1 == path.len() || part.ends_with(".zip"));
+            let in_canvas =
+                || parse_canvas(part).filter(|_| depth + 1 == path.len() || part.ends_with(".zip"));
             Some((depth, parse_moodle(part).or_else(in_canvas)?))
         };
         let from_top_level = || {
@@ -67,8 +70,13 @@ pub fn by_student<'a>(files: &[&'a File]) -> Vec<StudentFiles<'a>> {
             let stem = part.rsplit_once('.').filter(|_| is_file).map_or(part, |(stem, _)| stem);
             (shared_depth, Author::named(stem))
         };
-        let (depth, author) = path.iter().enumerate().find_map(from_course_system).unwrap_or_else(from_top_level);
-        let new = || StudentFiles { path: path[..=depth].join("/"), author: author.clone(), files: Vec::new() };
+        let (depth, author) =
+            path.iter().enumerate().find_map(from_course_system).unwrap_or_else(from_top_level);
+        let new = || StudentFiles {
+            path: path[..=depth].join("/"),
+            author: author.clone(),
+            files: Vec::new(),
+        };
         students.entry(author.clone()).or_insert_with(new).files.push(*file);
     }
     students.into_values().collect()
@@ -101,11 +109,22 @@ pub fn submissions_csv(files: &[File]) -> Result<String> {
     writer.write_record(["Name", "ID", "Moodle participant", "Answer", "Not read"])?;
     for StudentFiles { author, files, .. } in by_student(&files.iter().collect::<Vec<_>>()) {
         for file in files {
-            let (text, error) = file
-                .decode_text()
-                .map_or_else(|error| (String::new(), format!("{error:#}")), |text| (text, String::new()));
-            writer.write_record([&author.name, &author.id, &author.moodle_participant, &text, &error])?;
-            ensure!(writer.get_ref().len() <= TEXT_MAX, "the files have more than {} MB of text", TEXT_MAX / 1_000_000);
+            let (text, error) = file.decode_text().map_or_else(
+                |error| (String::new(), format!("{error:#}")),
+                |text| (text, String::new()),
+            );
+            writer.write_record([
+                &author.name,
+                &author.id,
+                &author.moodle_participant,
+                &text,
+                &error,
+            ])?;
+            ensure!(
+                writer.get_ref().len() <= TEXT_MAX,
+                "the files have more than {} MB of text",
+                TEXT_MAX / 1_000_000
+            );
         }
     }
     Ok(String::from_utf8(writer.into_inner()?)?)

@@ -32,9 +32,9 @@ impl File {
 
     /// Returns whether the file name has one of `extensions`, ignoring ASCII case.
     pub fn has_extension(&self, extensions: &[&str]) -> bool {
-        self.name()
-            .rsplit_once('.')
-            .is_some_and(|(_, actual)| extensions.iter().any(|extension| extension.eq_ignore_ascii_case(actual)))
+        self.name().rsplit_once('.').is_some_and(|(_, actual)| {
+            extensions.iter().any(|extension| extension.eq_ignore_ascii_case(actual))
+        })
     }
 
     /// Decodes the content as text. A workbook becomes CSV.
@@ -51,14 +51,20 @@ impl File {
 /// # Errors
 /// Returns an error if the bytes cannot be converted to text. The message describes what they appear to be.
 pub fn class_text(bytes: &[u8]) -> Result<String> {
-    if is_archive(bytes) { submissions_csv(&unpack("", bytes, &mut UnpackBudget::default())?) } else { text(bytes) }
+    if is_archive(bytes) {
+        submissions_csv(&unpack("", bytes, &mut UnpackBudget::default())?)
+    } else {
+        text(bytes)
+    }
 }
 
 fn text(bytes: &[u8]) -> Result<String> {
     ensure!(bytes.len() <= TEXT_MAX, "the file has more than {} MB", TEXT_MAX / 1_000_000);
     match archive::office_part(bytes) {
         Some("xl/workbook.xml") => return workbook::to_csv(bytes),
-        Some(_) => anyhow::bail!("the file is an office document: expected plain text, CSV or xlsx"),
+        Some(_) => {
+            anyhow::bail!("the file is an office document: expected plain text, CSV or xlsx")
+        }
         None => {}
     }
     let in_gbk = || Some(decode_text(decode_gbk(bytes)?.as_bytes()).ok()?.into_owned());
@@ -67,5 +73,10 @@ fn text(bytes: &[u8]) -> Result<String> {
 
 fn decode_gbk(bytes: &[u8]) -> Option<String> {
     let is_utf8 = std::str::from_utf8(bytes).is_ok();
-    Some(encoding_rs::GB18030.decode_without_bom_handling_and_without_replacement(bytes).filter(|_| !is_utf8)?.into())
+    Some(
+        encoding_rs::GB18030
+            .decode_without_bom_handling_and_without_replacement(bytes)
+            .filter(|_| !is_utf8)?
+            .into(),
+    )
 }

@@ -13,14 +13,18 @@ const HEADER_ROWS: usize = 10;
 /// The maximum number of sheets that are compared.
 const SHEETS_MAX: usize = 100;
 /// Groups of column headings. The header of an operation history has a word from each group.
-const HISTORY_HEADINGS: [&[&str]; 3] =
-    [&["client", "process", "thread", "session"], &["operation", "op", "f", "action"], &["value", "val"]];
+const HISTORY_HEADINGS: [&[&str]; 3] = [
+    &["client", "process", "thread", "session"],
+    &["operation", "op", "f", "action"],
+    &["value", "val"],
+];
 /// Operations that mark the second column of a history without a header.
 const OPERATIONS: [&str; 7] = ["read", "write", "cas", "get", "put", "enqueue", "push"];
 /// The number of columns in a history without a header.
 const HISTORY_WIDTH: usize = 6;
 /// Words in the tab or header of a list of students.
-const NAME_HEADINGS: [&str; 8] = ["name", "names", "student", "students", "roster", "姓名", "学生", "名单"];
+const NAME_HEADINGS: [&str; 8] =
+    ["name", "names", "student", "students", "roster", "姓名", "学生", "名单"];
 
 /// The content that a caller looks for.
 #[derive(Clone, Copy)]
@@ -52,14 +56,17 @@ pub struct WorkbookTable {
 pub fn read_table(bytes: &[u8], content: TableContent) -> Result<Option<WorkbookTable>> {
     if archive::office_part(bytes) != Some("xl/workbook.xml") {
         // A download that was cut off lacks the directory at the archive's end.
-        if bytes.starts_with(b"PK\x03\x04") && bytes.windows(SHEET_FOLDER.len()).any(|part| part == SHEET_FOLDER) {
+        if bytes.starts_with(b"PK\x03\x04")
+            && bytes.windows(SHEET_FOLDER.len()).any(|part| part == SHEET_FOLDER)
+        {
             zip::ZipArchive::new(Cursor::new(bytes)).context("the workbook is damaged")?;
         }
         return Ok(None);
     }
     let mut sheets = workbook::read_sheets(bytes)?;
     sheets.retain(|sheet| !sheet.csv.trim().is_empty());
-    let sheet = sheets.iter().take(SHEETS_MAX).min_by_key(|sheet| Reverse(likeness(sheet, content)));
+    let sheet =
+        sheets.iter().take(SHEETS_MAX).min_by_key(|sheet| Reverse(likeness(sheet, content)));
     let sheet = sheet.context("the workbook has no visible sheet with cells")?;
     Ok(Some(WorkbookTable {
         text: to_text(&sheet.csv, content)?,
@@ -88,8 +95,11 @@ fn likeness(sheet: &workbook::Sheet, content: TableContent) -> [bool; 3] {
 }
 
 fn is_history(csv: &str) -> bool {
-    let is_header = |row: &[String]| HISTORY_HEADINGS.iter().all(|words| row.iter().any(|cell| has_word(cell, words)));
-    let is_operation = |row: Vec<String>| row.len() == HISTORY_WIDTH && OPERATIONS.contains(&row[1].as_str());
+    let is_header = |row: &[String]| {
+        HISTORY_HEADINGS.iter().all(|words| row.iter().any(|cell| has_word(cell, words)))
+    };
+    let is_operation =
+        |row: Vec<String>| row.len() == HISTORY_WIDTH && OPERATIONS.contains(&row[1].as_str());
     first_rows(csv).any(|row| row.len() >= HISTORY_HEADINGS.len() && is_header(&row))
         || first_rows(csv).next().is_some_and(is_operation)
 }
@@ -121,10 +131,17 @@ fn split_unquoted(text: &str, separator: char) -> impl Iterator<Item = &str> {
 
 /// Writes rows of equal width, without the empty columns to the left of the table.
 fn to_text(csv: &str, content: TableContent) -> Result<String> {
-    let start = rows(csv).filter_map(|row| row.iter().position(|cell| !cell.is_empty())).min().unwrap_or_default();
+    let start = rows(csv)
+        .filter_map(|row| row.iter().position(|cell| !cell.is_empty()))
+        .min()
+        .unwrap_or_default();
     let end = rows(csv).map(|row| row.len()).max().unwrap_or_default();
     let quote = |cell: &String| {
-        if cell.contains([',', '"']) { format!("\"{}\"", cell.replace('"', "\"\"")) } else { cell.clone() }
+        if cell.contains([',', '"']) {
+            format!("\"{}\"", cell.replace('"', "\"\""))
+        } else {
+            cell.clone()
+        }
     };
     let mut text = String::new();
     for mut row in rows(csv) {
@@ -136,7 +153,11 @@ fn to_text(csv: &str, content: TableContent) -> Result<String> {
             text += &row[start..].iter().map(quote).collect::<Vec<_>>().join(",");
         }
         text.push('\n');
-        ensure!(text.len() <= TEXT_MAX, "the workbook has more than {} MB of text", TEXT_MAX / 1_000_000);
+        ensure!(
+            text.len() <= TEXT_MAX,
+            "the workbook has more than {} MB of text",
+            TEXT_MAX / 1_000_000
+        );
     }
     Ok(text)
 }

@@ -24,7 +24,9 @@ pub(crate) fn to_csv(bytes: &[u8]) -> Result<String> {
     if sheets.len() == 1 {
         return Ok(sheets.remove(0).csv);
     }
-    let with_name = |Sheet { name, csv }| format!("{SHEET_MARKER}{}\n{csv}", name.replace(char::is_control, " "));
+    let with_name = |Sheet { name, csv }| {
+        format!("{SHEET_MARKER}{}\n{csv}", name.replace(char::is_control, " "))
+    };
     Ok(sheets.into_iter().map(with_name).collect())
 }
 
@@ -35,7 +37,8 @@ pub(crate) fn read_sheets(bytes: &[u8]) -> Result<Vec<Sheet>> {
         part.bytes.map_err(|error| anyhow!("the workbook is damaged: {error}"))?;
     }
     let mut workbook = Xlsx::new(Cursor::new(bytes)).context("the workbook is damaged")?;
-    let visible = workbook.sheets_metadata().iter().filter(|sheet| sheet.visible == SheetVisible::Visible);
+    let visible =
+        workbook.sheets_metadata().iter().filter(|sheet| sheet.visible == SheetVisible::Visible);
     let mut sheets = Vec::new();
     let mut earlier_length = 0;
     for name in visible.map(|sheet| sheet.name.clone()).collect::<Vec<_>>() {
@@ -51,11 +54,22 @@ pub(crate) fn read_sheets(bytes: &[u8]) -> Result<Vec<Sheet>> {
             }
             let (next_row, next_column) = cell.get_position();
             let rows = next_row.saturating_sub(row) as usize;
-            let columns = if rows > 0 { next_column } else { next_column.saturating_sub(column) } as usize;
-            let length =
-                [earlier_length, text.len(), rows, columns, value.len()].into_iter().fold(0, usize::saturating_add);
-            ensure!(length <= TEXT_MAX, "the workbook has more than {} MB of text", TEXT_MAX / 1_000_000);
-            text += &format!("{}{}\"{}\"", "\n".repeat(rows), ",".repeat(columns), value.replace('"', "\"\""));
+            let columns =
+                if rows > 0 { next_column } else { next_column.saturating_sub(column) } as usize;
+            let length = [earlier_length, text.len(), rows, columns, value.len()]
+                .into_iter()
+                .fold(0, usize::saturating_add);
+            ensure!(
+                length <= TEXT_MAX,
+                "the workbook has more than {} MB of text",
+                TEXT_MAX / 1_000_000
+            );
+            text += &format!(
+                "{}{}\"{}\"",
+                "\n".repeat(rows),
+                ",".repeat(columns),
+                value.replace('"', "\"\"")
+            );
             row = next_row;
             column = next_column;
         }
@@ -69,7 +83,9 @@ pub(crate) fn read_sheets(bytes: &[u8]) -> Result<Vec<Sheet>> {
 fn format_cell(cell: &Data) -> String {
     match cell {
         // Excel counts in days, so a value below 1 is a time of day without a date.
-        Data::DateTime(time) if time.is_duration() || time.as_f64() < 1.0 => format_duration(time.as_f64()),
+        Data::DateTime(time) if time.is_duration() || time.as_f64() < 1.0 => {
+            format_duration(time.as_f64())
+        }
         Data::DateTime(time) => format_date(time),
         _ => cell.to_string(),
     }
@@ -80,13 +96,22 @@ fn format_duration(days: f64) -> String {
     let sign = if days < 0.0 { "-" } else { "" };
     let millis = (days.abs() * MILLIS_PER_DAY).round() as u64;
     let seconds = millis / 1000;
-    format!("{sign}{}:{:02}:{:02}{}", seconds / 3600, seconds / 60 % 60, seconds % 60, format_fraction(millis % 1000))
+    format!(
+        "{sign}{}:{:02}:{:02}{}",
+        seconds / 3600,
+        seconds / 60 % 60,
+        seconds % 60,
+        format_fraction(millis % 1000)
+    )
 }
 
 /// Formats a date as `2027-01-31 09:05:00`. Midnight keeps its time, so that all cells of a column have one form.
 fn format_date(time: &ExcelDateTime) -> String {
     let (year, month, day, hour, minute, second, millis) = time.to_ymd_hms_milli();
-    format!("{year:04}-{month:02}-{day:02} {hour:02}:{minute:02}:{second:02}{}", format_fraction(millis.into()))
+    format!(
+        "{year:04}-{month:02}-{day:02} {hour:02}:{minute:02}:{second:02}{}",
+        format_fraction(millis.into())
+    )
 }
 
 fn format_fraction(millis: u64) -> String {

@@ -141,12 +141,15 @@ impl Class {
             return Err(too_long());
         }
         if found.iter().all(|found| found.code.is_empty()) {
-            let message = lang
-                .pick("the text holds no completion code: one begins with SY1.", "没有找到完成码，完成码以 SY1. 开头");
+            let message = lang.pick(
+                "the text holds no completion code: one begins with SY1.",
+                "没有找到完成码，完成码以 SY1. 开头",
+            );
             return Err(message.to_owned());
         }
         let has_submission = |found: &&FoundCode| !found.code.is_empty() || found.is_unreadable;
-        let submitters: BTreeSet<_> = found.iter().filter(has_submission).map(|found| found.student).gather();
+        let submitters: BTreeSet<_> =
+            found.iter().filter(has_submission).map(|found| found.student).gather();
         let mut entries = Vec::new();
         let mut seen = BTreeSet::new();
         let mut verdicts = BTreeMap::new();
@@ -158,15 +161,19 @@ impl Class {
                 continue;
             }
             let exercise = name_in(&code).unwrap_or_default();
-            let custom = custom_exercises.iter().find(|custom| custom.is_custom() && custom.name() == exercise);
-            let title = custom.map_or("", |custom| custom.file().title.translate(lang.code())).to_owned();
+            let custom = custom_exercises
+                .iter()
+                .find(|custom| custom.is_custom() && custom.name() == exercise);
+            let title =
+                custom.map_or("", |custom| custom.file().title.translate(lang.code())).to_owned();
             let given_to = exercise::student_in(&code).unwrap_or_default();
             let identity = &roster.students()[student];
             let name = match identity.label() {
                 "" => lang.pick(format!("line {line}"), format!("第 {line} 行")),
                 label => label.to_owned(),
             };
-            let mut replay = || *verdicts.entry(code.clone()).or_insert_with(|| verdict(&code, custom));
+            let mut replay =
+                || *verdicts.entry(code.clone()).or_insert_with(|| verdict(&code, custom));
             let verdict = match roster.ownership(student, &given_to) {
                 _ if is_unreadable => CodeVerdict::NotRead,
                 Ownership::Classmate => CodeVerdict::OtherStudent,
@@ -192,12 +199,19 @@ impl Class {
             });
         }
         // A puzzle has a handful of solutions, so its codes are equal in any class.
-        let codes: Vec<_> =
-            entries.iter().map(|entry| if is_puzzle_code(&entry.code) { "" } else { &entry.code }).collect();
+        let codes: Vec<_> = entries
+            .iter()
+            .map(|entry| if is_puzzle_code(&entry.code) { "" } else { &entry.code })
+            .collect();
         for (group, entry) in identical_groups(&codes).into_iter().zip(&mut entries) {
             entry.identical = group;
         }
-        Ok(Self { lang, entries, duplicate_groups: roster.duplicate_groups().to_vec(), notes: notes.messages(lang) })
+        Ok(Self {
+            lang,
+            entries,
+            duplicate_groups: roster.duplicate_groups().to_vec(),
+            notes: notes.messages(lang),
+        })
     }
 
     /// Returns the guesses about sheets, rows and ids that the teacher should check.
@@ -223,20 +237,36 @@ fn find_codes(attempts: Vec<Attempt>, notes: &mut Notes) -> (Vec<FoundCode>, Ros
     let mut found = Vec::new();
     let mut rows = Vec::new();
     for Attempt { line, student, origin, answers, read_error } in attempts {
-        let mut codes: Vec<_> = answers.iter().flat_map(|answer| pasted::codes_in_answer(answer)).collect();
-        let holds_class = origin == Origin::File && answers.iter().any(|file| is_class_table(file, &pasted::has_code));
+        let mut codes: Vec<_> =
+            answers.iter().flat_map(|answer| pasted::codes_in_answer(answer)).collect();
+        let holds_class = origin == Origin::File
+            && answers.iter().any(|file| is_class_table(file, &pasted::has_code));
         if holds_class {
             notes.add(Note::ClassTableAsSubmission, student.label());
         }
         let is_unreadable = holds_class || read_error.is_some();
-        let code_ids = codes.iter().filter(|_| !is_unreadable).filter_map(|code| exercise::student_in(code)).collect();
+        let code_ids = codes
+            .iter()
+            .filter(|_| !is_unreadable)
+            .filter_map(|code| exercise::student_in(code))
+            .collect();
         let row = rows.len();
-        rows.push(RosterRow { student, origin, code_ids, answer_count: usize::from(!codes.is_empty()) });
+        rows.push(RosterRow {
+            student,
+            origin,
+            code_ids,
+            answer_count: usize::from(!codes.is_empty()),
+        });
         if codes.is_empty() {
             codes.push(String::new());
         }
         // `student` holds the row index until the roster has matched all rows.
-        found.extend(codes.into_iter().map(|code| FoundCode { line, student: row, code, is_unreadable }));
+        found.extend(codes.into_iter().map(|code| FoundCode {
+            line,
+            student: row,
+            code,
+            is_unreadable,
+        }));
     }
     let roster = Roster::new(rows, notes);
     for code in &mut found {

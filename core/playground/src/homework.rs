@@ -137,17 +137,23 @@ impl Homework {
         let defaults = Settings::from(self.settings.rules);
         let reverted = [
             ("next_burst", Settings { next_burst: defaults.next_burst, ..current.clone() }),
-            ("preempted_to_back", Settings { preempted_to_back: defaults.preempted_to_back, ..current.clone() }),
+            (
+                "preempted_to_back",
+                Settings { preempted_to_back: defaults.preempted_to_back, ..current.clone() },
+            ),
             ("levels", Settings { levels: defaults.levels, ..current.clone() }),
         ];
         let set = self.sheets.first().map(|sheet| &sheet.set);
-        let unread_by = |method: Method| set.map(|set| set.config(method).unread_queue_params()).unwrap_or_default();
-        let methods: Vec<_> = self.methods.iter().map(|method| (method, unread_by(*method))).collect();
+        let unread_by = |method: Method| {
+            set.map(|set| set.config(method).unread_queue_params()).unwrap_or_default()
+        };
+        let methods: Vec<_> =
+            self.methods.iter().map(|method| (method, unread_by(*method))).collect();
         let is_unused = |(name, other): &(_, Settings)| {
             other != current
-                && methods
-                    .iter()
-                    .all(|(method, unread)| unread.contains(name) || method.policy(other) == method.policy(current))
+                && methods.iter().all(|(method, unread)| {
+                    unread.contains(name) || method.policy(other) == method.policy(current)
+                })
         };
         reverted.into_iter().filter(is_unused).map(|(name, _)| name).collect()
     }
@@ -163,13 +169,16 @@ impl Homework {
         let (jobs, io) = read_jobs(&rows, lang)?;
         let methods = options.methods(&jobs)?;
         let settings = options.settings()?;
-        let mut search = VariantSearch::new(JobSet { jobs, io, settings: settings.clone() }, &methods, seed)
-            .ok_or_else(|| {
-                lang.pick(
-                    format!("a Gantt chart has more than {BARS_MAX} bars: choose a larger quantum"),
-                    format!("甘特图超过 {BARS_MAX} 段，请加大时间片"),
-                )
-            })?;
+        let mut search =
+            VariantSearch::new(JobSet { jobs, io, settings: settings.clone() }, &methods, seed)
+                .ok_or_else(|| {
+                    lang.pick(
+                        format!(
+                            "a Gantt chart has more than {BARS_MAX} bars: choose a larger quantum"
+                        ),
+                        format!("甘特图超过 {BARS_MAX} 段，请加大时间片"),
+                    )
+                })?;
         let mut sheets = Vec::new();
         let names = options.names()?;
         let has_header = names.len() > 1 && crate::class::starts_with_header(&options.students);
@@ -181,7 +190,12 @@ impl Homework {
                 )
             })?;
             // A header line in the student list still uses up a variant and a number, so that answers match the sheets that an earlier version printed.
-            sheets.extend((found > 0 || !has_header).then_some(Sheet { number: found + 1, student, set, solutions }));
+            sheets.extend((found > 0 || !has_header).then_some(Sheet {
+                number: found + 1,
+                student,
+                set,
+                solutions,
+            }));
         }
         let title = match options.title.trim() {
             "" => lang.pick("CPU scheduling", "处理机调度").to_owned(),
@@ -221,11 +235,14 @@ impl Homework {
                     "priority": job.priority, "deadline": job.deadline.map(|deadline| deadline.as_secs_f64()),
                 })
             };
-            let answer =
-                |(method, solution): (&Method, &Solution)| answer_json(*method, &sheet.set.jobs, &solution.schedule);
+            let answer = |(method, solution): (&Method, &Solution)| {
+                answer_json(*method, &sheet.set.jobs, &solution.schedule)
+            };
             let answers: Value = self.methods.iter().zip(&sheet.solutions).map(answer).collect();
             let mut jobs: Vec<_> = sheet.set.jobs.iter().map(job).collect();
-            for (job, row) in jobs.iter_mut().zip(table::rows_of(&sheet.set)).filter(|_| sheet.set.has_io()) {
+            for (job, row) in
+                jobs.iter_mut().zip(table::rows_of(&sheet.set)).filter(|_| sheet.set.has_io())
+            {
                 job["bursts"] = row[Column::Burst.index()].as_str().into();
             }
             json!({ "sheet": sheet.number, "student": sheet.student, "jobs": jobs, "answers": answers })
@@ -242,8 +259,9 @@ fn answer_json(method: Method, jobs: &[Job], schedule: &Schedule) -> Value {
         })
     };
     let bars = schedule.bars.iter();
-    let gantt: Value =
-        bars.map(|bar| json!([bar.start.as_secs_f64(), bar.end.as_secs_f64(), jobs[bar.job].name])).collect();
+    let gantt: Value = bars
+        .map(|bar| json!([bar.start.as_secs_f64(), bar.end.as_secs_f64(), jobs[bar.job].name]))
+        .collect();
     let mean = json!({
         "turnaround": schedule.mean(|times| times.turnaround), "weighted_turnaround": mean_weighted_turnaround(jobs, schedule),
         "wait": schedule.mean(|times| times.waiting),
@@ -258,7 +276,10 @@ fn weighted_turnaround(job: &Job, times: &Times) -> f64 {
 }
 
 fn mean_weighted_turnaround(jobs: &[Job], schedule: &Schedule) -> f64 {
-    jobs.iter().zip(&schedule.times).map(|(job, times)| weighted_turnaround(job, times)).sum::<f64>()
+    jobs.iter()
+        .zip(&schedule.times)
+        .map(|(job, times)| weighted_turnaround(job, times))
+        .sum::<f64>()
         / jobs.len() as f64
 }
 
@@ -273,15 +294,18 @@ impl HomeworkOptions {
                 format!("没有调度算法 {unknown:?}，应为 {keys}"),
             ));
         }
-        let is_chosen = |method: &Method| self.policies.iter().any(|key| Method::from_key(key) == Some(*method));
+        let is_chosen = |method: &Method| {
+            self.policies.iter().any(|key| Method::from_key(key) == Some(*method))
+        };
         let methods: Vec<_> = Method::ALL.into_iter().filter(is_chosen).collect();
         if let Some(method) = methods.iter().find(|method| !method.discipline().suits(jobs)) {
             let column = if method.has_priorities() { Column::Priority } else { Column::Deadline };
             let name = method.name(self.lang);
             let column = paper::heading(column, self.lang);
-            return Err(self
-                .lang
-                .pick(format!("{name} needs the column {column}"), format!("{name}需要“{column}”一列")));
+            return Err(self.lang.pick(
+                format!("{name} needs the column {column}"),
+                format!("{name}需要“{column}”一列"),
+            ));
         }
         if methods.is_empty() {
             Err(self.lang.pick("choose at least one policy", "请至少选择一种调度算法").to_owned())
@@ -292,21 +316,35 @@ impl HomeworkOptions {
 
     fn settings(&self) -> Result<Settings, String> {
         let quantum = table::micros(&self.quantum.to_string()).filter(|quantum| *quantum > 0);
-        let quantum =
-            quantum.ok_or(self.lang.pick("the quantum must be a number above 0", "时间片必须是大于 0 的数"))?;
+        let quantum = quantum.ok_or(
+            self.lang.pick("the quantum must be a number above 0", "时间片必须是大于 0 的数"),
+        )?;
         let switch = table::micros(&self.context_switch.to_string());
-        let switch = switch.ok_or(self.lang.pick("a context switch takes 0 or more", "切换开销不能小于 0"))?;
+        let switch = switch
+            .ok_or(self.lang.pick("a context switch takes 0 or more", "切换开销不能小于 0"))?;
         let levels = Level::parse_all(&self.levels).ok_or(self.lang.pick(
             "expected 1 to 8 levels, each a quantum, fcfs or sjf, such as 1 2 fcfs",
             "应有 1 到 8 级，每级写时间片、fcfs 或 sjf，例如 1 2 fcfs",
         ))?;
         let Self { preempted_first, larger_first, next_burst, preempted_to_back, .. } = *self;
-        let rules = Rules { quantum: Duration(quantum), arrival_first: !preempted_first, larger_first };
-        Ok(Settings { rules, context_switch: Duration(switch), next_burst, preempted_to_back, levels })
+        let rules =
+            Rules { quantum: Duration(quantum), arrival_first: !preempted_first, larger_first };
+        Ok(Settings {
+            rules,
+            context_switch: Duration(switch),
+            next_burst,
+            preempted_to_back,
+            levels,
+        })
     }
 
     fn names(&self) -> Result<Vec<String>, String> {
-        let lines = self.students.lines().map(str::trim).filter(|line| !line.is_empty()).take(SHEETS_MAX + 1);
+        let lines = self
+            .students
+            .lines()
+            .map(str::trim)
+            .filter(|line| !line.is_empty())
+            .take(SHEETS_MAX + 1);
         let mut names: Vec<String> =
             lines.map(|line| line.replace('\t', " ").chars().take(NAME_MAX).collect()).collect();
         if names.is_empty() {
@@ -315,7 +353,10 @@ impl HomeworkOptions {
         if (1..=SHEETS_MAX).contains(&names.len()) {
             Ok(names)
         } else {
-            Err(self.lang.pick(format!("expected 1 to {SHEETS_MAX} sheets"), format!("份数应为 1 到 {SHEETS_MAX}")))
+            Err(self.lang.pick(
+                format!("expected 1 to {SHEETS_MAX} sheets"),
+                format!("份数应为 1 到 {SHEETS_MAX}"),
+            ))
         }
     }
 }
@@ -343,6 +384,9 @@ fn read_jobs(rows: &[Row], lang: Lang) -> Result<(Vec<Job>, Vec<Vec<IoBurst>>), 
     if (2..=JOBS_MAX).contains(&rows.len()) {
         Ok((reading.jobs.into_iter().map(|(_, job)| job).collect(), io))
     } else {
-        Err(lang.pick(format!("expected a table of 2 to {JOBS_MAX} jobs"), format!("表中应有 2 到 {JOBS_MAX} 个作业")))
+        Err(lang.pick(
+            format!("expected a table of 2 to {JOBS_MAX} jobs"),
+            format!("表中应有 2 到 {JOBS_MAX} 个作业"),
+        ))
     }
 }

@@ -129,8 +129,15 @@ impl Default for Rules {
 
 impl Discipline {
     /// All disciplines, in the usual textbook order.
-    pub const ALL: [Self; 7] =
-        [Self::Fcfs, Self::Sjf, Self::Srtf, Self::RoundRobin, Self::Priority, Self::PreemptivePriority, Self::Edf];
+    pub const ALL: [Self; 7] = [
+        Self::Fcfs,
+        Self::Sjf,
+        Self::Srtf,
+        Self::RoundRobin,
+        Self::Priority,
+        Self::PreemptivePriority,
+        Self::Edf,
+    ];
 
     /// Returns the discipline's identifier in links and tests.
     pub fn key(self) -> &'static str {
@@ -148,7 +155,9 @@ impl Discipline {
     /// Returns whether the discipline applies to `jobs`. Some need at least one priority or deadline.
     pub fn suits(self, jobs: &[Job]) -> bool {
         match self {
-            Self::Priority | Self::PreemptivePriority => jobs.iter().any(|job| job.priority.is_some()),
+            Self::Priority | Self::PreemptivePriority => {
+                jobs.iter().any(|job| job.priority.is_some())
+            }
             Self::Edf => jobs.iter().any(|job| job.deadline.is_some()),
             _ => true,
         }
@@ -180,10 +189,13 @@ impl Plan {
 
     /// Recovers the plan from which `scenario` was built, if there is one. A scenario records only the rules that its discipline uses, so the others come from `rules`.
     pub fn from_scenario(scenario: &Scenario, rules: Rules) -> Option<Self> {
-        let (set, Method::Basic(discipline)) = JobSet::from_config(&scenario.clone().into(), rules.into())? else {
+        let (set, Method::Basic(discipline)) =
+            JobSet::from_config(&scenario.clone().into(), rules.into())?
+        else {
             return None;
         };
-        Some(Self { jobs: set.jobs, discipline, rules: set.settings.rules }).filter(|plan| plan.scenario() == *scenario)
+        Some(Self { jobs: set.jobs, discipline, rules: set.settings.rules })
+            .filter(|plan| plan.scenario() == *scenario)
     }
 
     /// The older name of [`Self::from_scenario`].
@@ -203,7 +215,8 @@ impl Plan {
 impl Schedule {
     /// Returns the time at which the last job completes.
     pub fn end(&self) -> Time {
-        let ends = self.times.iter().map(|times| times.end).chain(self.bars.last().map(|bar| bar.end));
+        let ends =
+            self.times.iter().map(|times| times.end).chain(self.bars.last().map(|bar| bar.end));
         ends.max().unwrap_or_default()
     }
 

@@ -10,7 +10,8 @@ pub use switchyard_cluster as cluster;
 pub use switchyard_consensus as consensus;
 pub use switchyard_import as import;
 pub use switchyard_policies::{
-    admit, balance, batch, detect, guard, heal, partition, place, predict, queue, retry, scale, script, standby,
+    admit, balance, batch, detect, guard, heal, partition, place, predict, queue, retry, scale,
+    script, standby,
 };
 pub use switchyard_scenario as scenario;
 pub use switchyard_session::{builtin, causality, cost, exercise, export, link, race, session};

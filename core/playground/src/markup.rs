@@ -54,7 +54,9 @@ pub(crate) fn row(selector: &'static str, cells: &[String]) -> Markup {
 impl fmt::Display for Markup {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Text(text) => f.write_str(&text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;")),
+            Self::Text(text) => {
+                f.write_str(&text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;"))
+            }
             Self::Element { tag, class, children } => {
                 match *class {
                     "" => write!(f, "<{tag}>")?,

@@ -36,11 +36,16 @@ pub fn least_wait(jobs: &[Job]) -> Option<Vec<Time>> {
     fronts[0].push(Partial::default());
     for subset in 0..fronts.len() - 1 {
         for partial in std::mem::take(&mut fronts[subset]) {
-            for (index, job) in jobs.iter().enumerate().filter(|(index, _)| subset & 1 << index == 0) {
+            for (index, job) in
+                jobs.iter().enumerate().filter(|(index, _)| subset & 1 << index == 0)
+            {
                 let start = partial.end.max(job.release);
                 let waited = partial.waited + start.since(job.release);
                 let order = partial.order << 4 | index as u64;
-                add_to_front(&mut fronts[subset | 1 << index], Partial { end: start + job.length, waited, order });
+                add_to_front(
+                    &mut fronts[subset | 1 << index],
+                    Partial { end: start + job.length, waited, order },
+                );
             }
         }
     }
@@ -55,7 +60,8 @@ pub fn least_wait(jobs: &[Job]) -> Option<Vec<Time>> {
 }
 
 fn add_to_front(front: &mut Vec<Partial>, new: Partial) {
-    let dominates = |left: &Partial, right: &Partial| left.end <= right.end && left.waited <= right.waited;
+    let dominates =
+        |left: &Partial, right: &Partial| left.end <= right.end && left.waited <= right.waited;
     if !front.iter().any(|old| dominates(old, &new)) {
         front.retain(|old| !dominates(&new, old));
         front.push(new);
@@ -67,7 +73,10 @@ mod tests {
     use super::*;
 
     fn jobs(pairs: &[(u64, u64)]) -> Vec<Job> {
-        pairs.iter().map(|&(release, length)| Job { release: Time(release), length: Duration(length) }).collect()
+        pairs
+            .iter()
+            .map(|&(release, length)| Job { release: Time(release), length: Duration(length) })
+            .collect()
     }
 
     /// Returns the minimum total wait by trying all orders, on a machine that is free from `free_at`.
@@ -91,10 +100,15 @@ mod tests {
     #[test]
     fn least_wait_matches_brute_force() {
         for seed in 0..200_u64 {
-            let draw = |index: u64| ((seed * 14 + index + 1).pow(2).wrapping_mul(0x9e37_79b9_7f4a_7c15)) >> 40;
-            let jobs = jobs(&(0..6).map(|job| (draw(job) % 20, 1 + draw(job + 7) % 9)).collect::<Vec<_>>());
+            let draw = |index: u64| {
+                ((seed * 14 + index + 1).pow(2).wrapping_mul(0x9e37_79b9_7f4a_7c15)) >> 40
+            };
+            let jobs = jobs(
+                &(0..6).map(|job| (draw(job) % 20, 1 + draw(job + 7) % 9)).collect::<Vec<_>>(),
+            );
             let starts = least_wait(&jobs).unwrap();
-            let waited: u64 = starts.iter().zip(&jobs).map(|(start, job)| start.since(job.release).0).sum();
+            let waited: u64 =
+                starts.iter().zip(&jobs).map(|(start, job)| start.since(job.release).0).sum();
             assert_eq!(waited, brute_force_wait(&jobs, Time::ZERO), "{jobs:?}");
         }
     }

@@ -40,10 +40,14 @@ const PACKING_QUEUES: [&str; 4] = ["easy", "conservative", "drf", "max_min"];
 impl PictureKind {
     /// Returns the picture kind for `scenario`, from the first rule that applies.
     pub fn from_scenario(scenario: &Scenario) -> Self {
-        let scripted = |predicate: fn(&Input) -> bool| scenario.script.iter().any(|step| predicate(&step.input));
+        let scripted = |predicate: fn(&Input) -> bool| {
+            scenario.script.iter().any(|step| predicate(&step.input))
+        };
         if scenario.compare.is_some() {
             Self::Cluster
-        } else if scenario.autoscale.is_some() || scripted(|input| matches!(input, Input::Update(_))) {
+        } else if scenario.autoscale.is_some()
+            || scripted(|input| matches!(input, Input::Update(_)))
+        {
             Self::Autoscale
         } else if scenario.data.is_some() {
             Self::Ring
@@ -81,18 +85,27 @@ impl PictureKind {
 
 fn kind_from_batch(scenario: &Scenario) -> PictureKind {
     let is_packed = scenario.batch.as_ref().is_some_and(|batch| {
-        !batch.queues.is_empty() || batch.jobs.iter().flat_map(|job| &job.stages).any(|stage| stage.gang > 1)
+        !batch.queues.is_empty()
+            || batch.jobs.iter().flat_map(|job| &job.stages).any(|stage| stage.gang > 1)
     });
     if is_packed { PictureKind::Packing } else { PictureKind::Job }
 }
 
 fn kind_from_replication(scenario: &Scenario) -> PictureKind {
     let is_about_logs = |input: &Input| {
-        matches!(input, Input::LyingDisk { .. } | Input::CorruptDisk { .. } | Input::Snapshot(_) | Input::FillDisk(_))
+        matches!(
+            input,
+            Input::LyingDisk { .. }
+                | Input::CorruptDisk { .. }
+                | Input::Snapshot(_)
+                | Input::FillDisk(_)
+        )
     };
     if scenario.control.as_ref().is_some_and(|control| control.key() == "paxos") {
         PictureKind::Paxos
-    } else if !scenario.logs.is_empty() || scenario.script.iter().any(|step| is_about_logs(&step.input)) {
+    } else if !scenario.logs.is_empty()
+        || scenario.script.iter().any(|step| is_about_logs(&step.input))
+    {
         PictureKind::Logs
     } else if scenario.control.as_ref().is_some_and(compacts_early) {
         PictureKind::Logs
@@ -117,8 +130,10 @@ fn kind_from_policies(scenario: &Scenario) -> PictureKind {
         || policies.retry.is_some()
         || !policies.guard.is_empty()
         || !policies.admit.is_empty();
-    let has_sizes = sources.iter().any(|source| source.cpu.is_some()) || tasks().any(|task| task.cpu.is_some());
-    let is_bag_of_tasks = sources.iter().all(|source| source.arrivals.is_none() && source.clients.is_none());
+    let has_sizes =
+        sources.iter().any(|source| source.cpu.is_some()) || tasks().any(|task| task.cpu.is_some());
+    let is_bag_of_tasks =
+        sources.iter().all(|source| source.arrivals.is_none() && source.clients.is_none());
     let is_crashed = scenario.script.iter().any(|step| matches!(step.input, Input::Crash(_)));
     let has_regions = scenario.nodes.iter().any(|node| node.region.is_some());
     if scenario.services.iter().any(|service| service.fails.is_some()) {

@@ -86,7 +86,8 @@ impl Family for Admit {
     ];
 }
 
-const RATE: Param = Param::real("rate", 1e-6, 1e9, 100.0, "Long-term rate, in attempts per second.");
+const RATE: Param =
+    Param::real("rate", 1e-6, 1e9, 100.0, "Long-term rate, in attempts per second.");
 
 fn reject_if(refused: bool, reason: Failure) -> Result<f64, Failure> {
     if refused { Err(reason) } else { Ok(0.0) }
@@ -96,7 +97,11 @@ fn reject_if(refused: bool, reason: Failure) -> Result<f64, Failure> {
 #[cfg(test)]
 fn admission_pattern(policy: &str, arrivals: &[(u64, u32, i32)]) -> String {
     let mut rule = crate::testing::build_policy::<Admit>(policy);
-    let arrivals =
-        arrivals.iter().map(|&(ms, queue, priority)| Arrival { now: Time(ms * 1_000), queue, priority, draw: 0.5 });
+    let arrivals = arrivals.iter().map(|&(ms, queue, priority)| Arrival {
+        now: Time(ms * 1_000),
+        queue,
+        priority,
+        draw: 0.5,
+    });
     arrivals.map(|arrival| if rule.admit(&arrival).is_ok() { '+' } else { '-' }).collect()
 }

@@ -219,7 +219,8 @@ impl Family for Balance {
     type Object = dyn Balancer;
     const NAME: &'static str = "balance";
     const ABBREVIATIONS: &'static [(&'static str, &'static str)] = &[("rr", "round_robin")];
-    const SCRIPTED: Option<&'static ScriptSupport<dyn Balancer>> = Some(&crate::script::balance::SCRIPTED);
+    const SCRIPTED: Option<&'static ScriptSupport<dyn Balancer>> =
+        Some(&crate::script::balance::SCRIPTED);
     const TABLE: &'static [Entry<dyn Balancer>] = &[
         round_robin::ENTRY,
         random::ENTRY,

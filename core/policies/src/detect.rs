@@ -178,7 +178,11 @@ impl StatusLog {
     }
 
     fn changes_of(&self, member: usize) -> Vec<(Time, Status)> {
-        self.0.iter().filter(|(subject, ..)| *subject == member).map(|&(_, at, status)| (at, status)).collect()
+        self.0
+            .iter()
+            .filter(|(subject, ..)| *subject == member)
+            .map(|&(_, at, status)| (at, status))
+            .collect()
     }
 }
 
@@ -200,7 +204,8 @@ impl Family for Detection {
 
 const HEARTBEAT: Param = Param::millis("heartbeat", 1, 1_000, "Interval between heartbeats.");
 const PERIOD: Param = Param::millis("period", 1, 1_000, "How often each member contacts another.");
-const WINDOW: Param = Param::integer("window", 1, 100_000, 1_000, "How many heartbeats are remembered.");
+const WINDOW: Param =
+    Param::integer("window", 1, 100_000, 1_000, "How many heartbeats are remembered.");
 
 /// A sliding window of the last `size` samples in microseconds, with exact sums.
 #[derive(Clone, Default)]
@@ -230,6 +235,8 @@ impl Window {
 
     /// Returns the population standard deviation.
     fn deviation(&self) -> f64 {
-        (self.squares as f64 / self.samples.len().max(1) as f64 - self.mean() * self.mean()).max(0.0).sqrt()
+        (self.squares as f64 / self.samples.len().max(1) as f64 - self.mean() * self.mean())
+            .max(0.0)
+            .sqrt()
     }
 }

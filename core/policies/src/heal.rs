@@ -142,9 +142,15 @@ pub fn replay(
 /// Returns the second and name of each remedy within 100 seconds. There are five workers, and worker i has 3 × i tasks.
 #[cfg(test)]
 fn remedy_log(policy: &str, signals: &[(u64, Signal)]) -> String {
-    let signals: Vec<_> = signals.iter().map(|&(second, signal)| (Time(second * 1_000_000), signal)).collect();
+    let signals: Vec<_> =
+        signals.iter().map(|&(second, signal)| (Time(second * 1_000_000), signal)).collect();
     let loads = [0, 1, 2, 3, 4].map(|node| (NodeId(node), 3 * u32::from(node)));
-    let remedies = replay(&mut *crate::testing::build_policy::<Heal>(policy), &loads, &signals, Time(100_000_000));
+    let remedies = replay(
+        &mut *crate::testing::build_policy::<Heal>(policy),
+        &loads,
+        &signals,
+        Time(100_000_000),
+    );
     let describe = |(at, remedy): &(Time, Remedy)| {
         format!("{} {}", at.0 / 1_000_000, format!("{remedy:?}").split(' ').next().unwrap())
     };

@@ -58,11 +58,24 @@ pub struct Layout {
 
 impl Layout {
     /// Creates a layout of `shards` shards over `members`, which get equal ranges or `points` ring points each.
-    pub fn new(partitioner: Partitioner, [shards, points]: [u32; 2], seed: u64, members: Vec<NodeId>) -> Self {
+    pub fn new(
+        partitioner: Partitioner,
+        [shards, points]: [u32; 2],
+        seed: u64,
+        members: Vec<NodeId>,
+    ) -> Self {
         let count = members.len() as u64;
         let starts = (0..count).map(|index| (index * u64::from(shards) / count) as u32).collect();
-        let mut layout =
-            Self { partitioner, shards, points, seed, members, starts, ring: Ring::default(), zones: Vec::new() };
+        let mut layout = Self {
+            partitioner,
+            shards,
+            points,
+            seed,
+            members,
+            starts,
+            ring: Ring::default(),
+            zones: Vec::new(),
+        };
         layout.make_ring();
         layout
     }
@@ -97,7 +110,9 @@ impl Layout {
     pub fn join(&mut self, node: NodeId) {
         let widest = (0..self.members.len()).max_by_key(|index| self.range_width(*index));
         let (index, start) = match widest.filter(|_| self.partitioner == Partitioner::Ranges) {
-            Some(widest) => (widest + 1, self.starts[widest] + self.range_width(widest).div_ceil(2)),
+            Some(widest) => {
+                (widest + 1, self.starts[widest] + self.range_width(widest).div_ceil(2))
+            }
             None => (self.members.len(), self.starts.last().copied().unwrap_or(0)),
         };
         self.members.insert(index, node);
@@ -110,7 +125,8 @@ impl Layout {
         let Some(index) = self.members.iter().position(|member| *member == node) else { return };
         if self.partitioner == Partitioner::Ranges {
             let has_next = index + 1 < self.members.len();
-            let goes_to_next = has_next && (index == 0 || self.range_width(index + 1) < self.range_width(index - 1));
+            let goes_to_next = has_next
+                && (index == 0 || self.range_width(index + 1) < self.range_width(index - 1));
             self.starts.remove(index + usize::from(goes_to_next));
             self.members.remove(index);
         } else {
@@ -128,12 +144,19 @@ impl Layout {
         let mut holders = Vec::new();
         for replica in 0..replica_count {
             let zone = |node: &NodeId| self.zones.get(node.index()).copied().unwrap_or(0);
-            let replicas_in_zone = |node: &NodeId| holders.iter().filter(|holder| zone(holder) == zone(node)).count();
+            let replicas_in_zone =
+                |node: &NodeId| holders.iter().filter(|holder| zone(holder) == zone(node)).count();
             let others = self.members.iter().filter(|node| !holders.contains(*node));
-            let fewest = if self.zones.is_empty() { replica } else { others.map(replicas_in_zone).min().unwrap_or(0) };
-            let is_candidate = |node: &NodeId| !holders.contains(node) && replicas_in_zone(node) == fewest;
-            let probe_from =
-                |first: usize| (first..first + count).map(|index| self.members[index % count]).find(is_candidate);
+            let fewest = if self.zones.is_empty() {
+                replica
+            } else {
+                others.map(replicas_in_zone).min().unwrap_or(0)
+            };
+            let is_candidate =
+                |node: &NodeId| !holders.contains(node) && replicas_in_zone(node) == fewest;
+            let probe_from = |first: usize| {
+                (first..first + count).map(|index| self.members[index % count]).find(is_candidate)
+            };
             holders.extend(match self.partitioner {
                 Partitioner::Ring => self.ring.walk(hash).find(is_candidate),
                 Partitioner::Rendezvous => self
@@ -143,12 +166,17 @@ impl Layout {
                     .filter(is_candidate)
                     .max_by_key(|node| self.hash(1 + u32::from(node.0), shard)),
                 Partitioner::Jump => {
-                    let bucket = |attempt: u64| jump(xxh64(&hash.to_le_bytes(), attempt), count as u32) as usize;
-                    let mut tries = (replica as u64..TRIES).map(|attempt| self.members[bucket(attempt)]);
+                    let bucket = |attempt: u64| {
+                        jump(xxh64(&hash.to_le_bytes(), attempt), count as u32) as usize
+                    };
+                    let mut tries =
+                        (replica as u64..TRIES).map(|attempt| self.members[bucket(attempt)]);
                     tries.find(is_candidate).or_else(|| probe_from(bucket(0)))
                 }
                 Partitioner::Modulo => probe_from((hash % count as u64) as usize),
-                Partitioner::Ranges => probe_from(self.starts.partition_point(|start| *start <= shard) - 1),
+                Partitioner::Ranges => {
+                    probe_from(self.starts.partition_point(|start| *start <= shard) - 1)
+                }
             });
         }
         holders
@@ -167,8 +195,10 @@ impl Layout {
         if self.partitioner == Partitioner::Ring {
             let mut points = Vec::new();
             for &node in &self.members {
-                points
-                    .extend((0..self.points).map(|point| Point { at: self.hash(1 + u32::from(node.0), point), node }));
+                points.extend(
+                    (0..self.points)
+                        .map(|point| Point { at: self.hash(1 + u32::from(node.0), point), node }),
+                );
             }
             self.ring = Ring::new(points);
         }

@@ -79,7 +79,12 @@ pub trait Placer: Send {
     fn prepare(&mut self, _graph_info: &TaskGraphInfo) {}
 
     /// Returns the next task to dispatch and its node, or `None` if no waiting task can or should start now. `waiting` holds at most [`Placer::window`] tasks, in queue order. It is called repeatedly until nothing more is dispatched.
-    fn place(&mut self, cx: &mut Context, waiting: &[Request], nodes: &[NodeState]) -> Option<Placement>;
+    fn place(
+        &mut self,
+        cx: &mut Context,
+        waiting: &[Request],
+        nodes: &[NodeState],
+    ) -> Option<Placement>;
 
     /// Returns the scoring profile if the rule follows kube-scheduler, so that its decisions can be explained in full.
     fn profile(&self) -> Option<Profile> {
@@ -103,7 +108,8 @@ pub type PlacePolicy = Policy<Place>;
 impl Family for Place {
     type Object = dyn Placer;
     const NAME: &'static str = "place";
-    const SCRIPTED: Option<&'static ScriptSupport<dyn Placer>> = Some(&crate::script::place::SCRIPTED);
+    const SCRIPTED: Option<&'static ScriptSupport<dyn Placer>> =
+        Some(&crate::script::place::SCRIPTED);
     const TABLE: &'static [Entry<dyn Placer>] = &[
         balancer::ENTRY,
         first_fit::ENTRY,
@@ -133,6 +139,10 @@ impl NodeState {
 
     /// Returns the time that this node needs for `work`.
     pub fn time_for(&self, work: Duration) -> Duration {
-        Duration((u128::from(work.0) * 1_000).div_ceil(u128::from(self.speed.max(1))).min(u128::from(u64::MAX)) as u64)
+        Duration(
+            (u128::from(work.0) * 1_000)
+                .div_ceil(u128::from(self.speed.max(1)))
+                .min(u128::from(u64::MAX)) as u64,
+        )
     }
 }

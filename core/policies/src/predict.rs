@@ -54,8 +54,13 @@ pub type PredictPolicy = Policy<Predict>;
 impl Family for Predict {
     type Object = dyn Predictor;
     const NAME: &'static str = "predict";
-    const TABLE: &'static [Entry<dyn Predictor>] =
-        &[exact::ENTRY, estimate::ENTRY, exponential_average::ENTRY, percentile::ENTRY, least_squares::ENTRY];
+    const TABLE: &'static [Entry<dyn Predictor>] = &[
+        exact::ENTRY,
+        estimate::ENTRY,
+        exponential_average::ENTRY,
+        percentile::ENTRY,
+        least_squares::ENTRY,
+    ];
 }
 
 /// Rounds `micros` to a valid task length, from one microsecond to `LONGEST`.
@@ -69,7 +74,8 @@ mod tests {
     use super::*;
 
     pub(super) fn build_predictor(policy: &str) -> Box<dyn Predictor> {
-        let policy = PredictPolicy::new(policy).unwrap_or_else(|| serde_json::from_str(policy).unwrap());
+        let policy =
+            PredictPolicy::new(policy).unwrap_or_else(|| serde_json::from_str(policy).unwrap());
         policy.build()
     }
 

@@ -218,7 +218,10 @@ pub trait QueueDiscipline: Send {
     /// Records the candidates of the decision for `head`: that task, then the first few others. It is a trait method so that it is compiled with each discipline's own `any` and `key`.
     #[doc(hidden)]
     fn explain(&self, now: Time, head: &Item, candidates: &mut Vec<Candidate>) {
-        candidates.push(Candidate { verdict: Verdict::Chosen, ..Candidate::task(head.task, self.key(now, head)) });
+        candidates.push(Candidate {
+            verdict: Verdict::Chosen,
+            ..Candidate::task(head.task, self.key(now, head))
+        });
         if self.len() == 1 {
             return;
         }
@@ -330,7 +333,8 @@ impl Family for Queue {
     const ABBREVIATIONS: &'static [(&'static str, &'static str)] = &[("rr", "round_robin")];
     const LATER_PARAMS: &'static [&'static str] =
         &["next_burst", "larger_first", "preempted_to_back", "fcfs_levels", "sjf_levels"];
-    const SCRIPTED: Option<&'static ScriptSupport<dyn QueueDiscipline>> = Some(&crate::script::queue::SCRIPTED);
+    const SCRIPTED: Option<&'static ScriptSupport<dyn QueueDiscipline>> =
+        Some(&crate::script::queue::SCRIPTED);
     const TABLE: &'static [Entry<dyn QueueDiscipline>] = &[
         fcfs::ENTRY,
         sjf::ENTRY,

@@ -39,13 +39,15 @@ pub struct Turn {
 }
 
 impl Schedule {
-    const ONCE: Self = Self { attempts: 1, hedge: None, base: 0.0, cap: 0.0, factor: 1.0, rule: |_, _| 0.0 };
+    const ONCE: Self =
+        Self { attempts: 1, hedge: None, base: 0.0, cap: 0.0, factor: 1.0, rule: |_, _| 0.0 };
     /// A schedule that retries immediately, up to the largest allowed number of attempts.
     pub(crate) const ENDLESS: Self = Self { attempts: ATTEMPTS_MAX, ..Self::ONCE };
 
     /// Returns the delay before a retry, or `None` if the attempts are used up or the retry would not start within `time_left`.
     pub fn delay(&self, turn: Turn, time_left: f64) -> Option<f64> {
-        Some((self.rule)(self, turn)).filter(|delay| turn.retry < self.attempts && *delay < time_left)
+        Some((self.rule)(self, turn))
+            .filter(|delay| turn.retry < self.attempts && *delay < time_left)
     }
 
     /// Creates a schedule from the parameters in [`BACKOFF`], of which `cap` and `factor` may be absent.
@@ -69,12 +71,21 @@ impl Schedule {
 }
 
 const ATTEMPTS_MAX: u32 = 1_000;
-const ATTEMPTS: Param =
-    Param::integer("attempts", 1, ATTEMPTS_MAX as i64, 3, "Maximum attempts per request, including the first.");
+const ATTEMPTS: Param = Param::integer(
+    "attempts",
+    1,
+    ATTEMPTS_MAX as i64,
+    3,
+    "Maximum attempts per request, including the first.",
+);
 const BASE: Param = Param::millis("base", 0, 100, "Base delay of the first retry.");
 const CAP: Param = Param::millis("cap", 0, 20_000, "Maximum delay.");
-const BACKOFF: &[Param] =
-    &[ATTEMPTS, BASE, CAP, Param::real("factor", 1.0, 100.0, 2.0, "Factor on the delay per retry.")];
+const BACKOFF: &[Param] = &[
+    ATTEMPTS,
+    BASE,
+    CAP,
+    Param::real("factor", 1.0, 100.0, 2.0, "Factor on the delay per retry."),
+];
 const BROOKER: &str = "Brooker: Exponential Backoff and Jitter (AWS Architecture Blog, 2015)";
 
 /// The family of retry policies.
@@ -86,7 +97,8 @@ pub type RetryPolicy = Policy<Retry>;
 impl Family for Retry {
     type Object = Schedule;
     const NAME: &'static str = "retry";
-    const SCRIPTED: Option<&'static ScriptSupport<Schedule>> = Some(&crate::script::retry::SCRIPTED);
+    const SCRIPTED: Option<&'static ScriptSupport<Schedule>> =
+        Some(&crate::script::retry::SCRIPTED);
     const TABLE: &'static [Entry<Schedule>] = &[
         none::ENTRY,
         fixed::ENTRY,

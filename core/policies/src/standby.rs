@@ -61,11 +61,11 @@ pub type StandbyPolicy = Policy<Standby>;
 impl Family for Standby {
     type Object = Spare;
     const NAME: &'static str = "standby";
-    const TABLE: &'static [Entry<Spare>] = &[cold::ENTRY, warm::ENTRY, hot::ENTRY, active_active::ENTRY];
+    const TABLE: &'static [Entry<Spare>] =
+        &[cold::ENTRY, warm::ENTRY, hot::ENTRY, active_active::ENTRY];
 }
 
-const TRIVEDI: &str =
-    "Trivedi: Probability and Statistics with Reliability, Queuing and Computer Science Applications, ch. 8";
+const TRIVEDI: &str = "Trivedi: Probability and Statistics with Reliability, Queuing and Computer Science Applications, ch. 8";
 
 const fn takeover(default_ms: u64) -> Param {
     Param::millis("takeover", 0, default_ms, "Failover time, including detection.")

@@ -165,7 +165,12 @@ pub struct Speculation {
 
 impl Default for Speculation {
     fn default() -> Self {
-        Self { every: Duration::from_secs(3), min_age: Duration::from_secs(60), slow: 0.25, copies: 0.1 }
+        Self {
+            every: Duration::from_secs(3),
+            min_age: Duration::from_secs(60),
+            slow: 0.25,
+            copies: 0.1,
+        }
     }
 }
 

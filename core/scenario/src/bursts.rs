@@ -29,12 +29,14 @@ impl Bursts {
     pub fn parse(text: &str, parse_time: impl Fn(&str) -> Option<Duration>) -> Option<Self> {
         let mut bursts = Self::default();
         let (first, mut rest) = split(text, ['(', '（']);
-        let cpu = |text: &str| if text.is_empty() { Some(Duration::ZERO) } else { parse_time(text) };
+        let cpu =
+            |text: &str| if text.is_empty() { Some(Duration::ZERO) } else { parse_time(text) };
         bursts.push_cpu(cpu(first)?);
         while let Some(text) = rest {
             let (io, after) = split(text, [')', '）']);
             let (device, length) = parse_time(io).map(|length| ("", length)).or_else(|| {
-                io.rsplit_once(' ').and_then(|(device, length)| Some((device.trim(), parse_time(length)?)))
+                io.rsplit_once(' ')
+                    .and_then(|(device, length)| Some((device.trim(), parse_time(length)?)))
             })?;
             let (next, remainder) = split(after?, ['(', '（']);
             bursts.push_io(length, device);
@@ -54,18 +56,22 @@ impl Bursts {
         let mut parts = Vec::new();
         let mut work_done = Duration::ZERO;
         for IoBurst { after, length, device } in &self.io {
-            parts.extend((*after > work_done).then(|| format_time(after.saturating_sub(work_done))));
+            parts
+                .extend((*after > work_done).then(|| format_time(after.saturating_sub(work_done))));
             parts.push(format!("({})", [device, " ", &format_time(*length)].concat().trim_start()));
             work_done = *after;
         }
-        parts.extend((self.work > work_done).then(|| format_time(self.work.saturating_sub(work_done))));
+        parts.extend(
+            (self.work > work_done).then(|| format_time(self.work.saturating_sub(work_done))),
+        );
         parts.join(" ")
     }
 }
 
 /// Splits `text` at the first of `delimiters` into the trimmed part before it and the rest, if any.
 fn split(text: &str, delimiters: [char; 2]) -> (&str, Option<&str>) {
-    text.split_once(delimiters).map_or((text.trim(), None), |(before, after)| (before.trim(), Some(after)))
+    text.split_once(delimiters)
+        .map_or((text.trim(), None), |(before, after)| (before.trim(), Some(after)))
 }
 
 #[cfg(test)]
@@ -75,10 +81,16 @@ mod tests {
     #[test]
     fn bursts_round_trip_and_must_alternate() {
         let round_trip = |text| {
-            Some(Bursts::parse(text, |value| value.parse().ok().map(Duration))?.text(|value| value.0.to_string()))
+            Some(
+                Bursts::parse(text, |value| value.parse().ok().map(Duration))?
+                    .text(|value| value.0.to_string()),
+            )
         };
         assert_eq!(round_trip("3(2)2").as_deref(), Some("3 (2) 2"));
-        assert_eq!(round_trip("（输入 2）3 ( output  4 )").as_deref(), Some("(输入 2) 3 (output 4)"));
+        assert_eq!(
+            round_trip("（输入 2）3 ( output  4 )").as_deref(),
+            Some("(输入 2) 3 (output 4)")
+        );
         assert_eq!(round_trip("3 (0) 2").as_deref(), Some("5"));
         for invalid in ["3 2", "3 (2", "3 (2) (1) 4", "3 (disk) 1", "3) 2"] {
             assert_eq!(round_trip(invalid), None, "{invalid}");

@@ -82,9 +82,14 @@ impl Additions {
     /// Returns the calls of `scenario.workload[index]`, whether they were written as a list or as a single class name.
     #[doc(hidden)]
     pub fn calls(&self, scenario: &Scenario, index: usize) -> Vec<Call> {
-        let listed =
-            self.workload.get(index).map(|additions| additions.calls.clone()).filter(|calls| !calls.is_empty());
-        listed.unwrap_or_else(|| scenario.workload[index].calls.as_deref().map(Call::to).into_iter().collect())
+        let listed = self
+            .workload
+            .get(index)
+            .map(|additions| additions.calls.clone())
+            .filter(|calls| !calls.is_empty());
+        listed.unwrap_or_else(|| {
+            scenario.workload[index].calls.as_deref().map(Call::to).into_iter().collect()
+        })
     }
 }
 
@@ -107,8 +112,13 @@ pub struct CallGraph {
 impl CallGraph {
     pub fn new(scenario: &Scenario, additions: &Additions) -> Result<Self, Problem> {
         // A call goes to the first source of its class.
-        let sources: BTreeMap<_, _> =
-            scenario.workload.iter().enumerate().rev().map(|(index, source)| (source.class.as_str(), index)).collect();
+        let sources: BTreeMap<_, _> = scenario
+            .workload
+            .iter()
+            .enumerate()
+            .rev()
+            .map(|(index, source)| (source.class.as_str(), index))
+            .collect();
         let resolve = |call: &Call| match sources.get(call.class.as_str()) {
             None => Err(format!("there is no class {:?}", call.class)),
             Some(&index) if scenario.workload[index].service.is_none() => {
@@ -120,7 +130,9 @@ impl CallGraph {
         for index in 0..scenario.workload.len() {
             let calls = additions.calls(scenario, index);
             let stages = Call::stages(&calls).map(|stage| stage.iter().map(resolve).collect());
-            graph.stages.push(stages.collect::<Result<_, String>>().map_err(|message| problem(index, message))?);
+            graph.stages.push(
+                stages.collect::<Result<_, String>>().map_err(|message| problem(index, message))?,
+            );
         }
         graph.sort(scenario)?;
         graph.check_size().map(|()| graph)
@@ -135,7 +147,8 @@ impl CallGraph {
     fn sort(&mut self, scenario: &Scenario) -> Result<(), Problem> {
         let mut caller_counts = vec![0_usize; self.stages.len()];
         self.stages.iter().flatten().flatten().for_each(|(callee, _)| caller_counts[*callee] += 1);
-        let mut ready: Vec<_> = (0..caller_counts.len()).rev().filter(|source| caller_counts[*source] == 0).collect();
+        let mut ready: Vec<_> =
+            (0..caller_counts.len()).rev().filter(|source| caller_counts[*source] == 0).collect();
         while let Some(source) = ready.pop() {
             self.order.push(source);
             for &(callee, _) in self.stages[source].iter().flatten().rev() {
@@ -148,12 +161,18 @@ impl CallGraph {
         let Some(first) = unsorted.clone().next() else { return Ok(()) };
         // Every unsorted source has an unsorted caller, so following the callers must end in a cycle.
         let mut caller_of = vec![0; caller_counts.len()];
-        unsorted.by_ref().for_each(|source| self.callees(source).for_each(|(callee, _)| caller_of[callee] = source));
+        unsorted.by_ref().for_each(|source| {
+            self.callees(source).for_each(|(callee, _)| caller_of[callee] = source)
+        });
         let start = (0..caller_counts.len()).fold(first, |source, _| caller_of[source]);
-        let cycle =
-            std::iter::successors(Some(caller_of[start]), |source| (*source != start).then(|| caller_of[*source]));
-        let mut classes: Vec<_> =
-            [start].into_iter().chain(cycle).map(|source| scenario.workload[source].class.as_str()).collect();
+        let cycle = std::iter::successors(Some(caller_of[start]), |source| {
+            (*source != start).then(|| caller_of[*source])
+        });
+        let mut classes: Vec<_> = [start]
+            .into_iter()
+            .chain(cycle)
+            .map(|source| scenario.workload[source].class.as_str())
+            .collect();
         classes.reverse();
         Err(problem(start, format!("the calls form a cycle: {}", classes.join(" → "))))
     }
@@ -166,7 +185,9 @@ impl CallGraph {
                 let count = fan_outs[source];
                 return Err(problem(
                     source,
-                    format!("one request leads to up to {count} calls: expected at most {FAN_OUT_MAX}"),
+                    format!(
+                        "one request leads to up to {count} calls: expected at most {FAN_OUT_MAX}"
+                    ),
                 ));
             }
             if self.depths[source] + 1 >= LAYERS_MAX && fan_outs[source] > 0 {

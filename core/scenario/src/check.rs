@@ -71,14 +71,19 @@ impl Problem {
 
     #[cold]
     fn within_dyn(mut self, outer: &dyn fmt::Display) -> Self {
-        self.path = if self.path.is_empty() { outer.to_string() } else { format!("{outer}.{}", self.path) };
+        self.path =
+            if self.path.is_empty() { outer.to_string() } else { format!("{outer}.{}", self.path) };
         self
     }
 }
 
 impl fmt::Display for Problem {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if self.path.is_empty() { f.write_str(&self.message) } else { write!(f, "{}: {}", self.path, self.message) }
+        if self.path.is_empty() {
+            f.write_str(&self.message)
+        } else {
+            write!(f, "{}: {}", self.path, self.message)
+        }
     }
 }
 
@@ -93,7 +98,10 @@ impl Scenario {
     /// Returns an error for the first invalid setting, with its path.
     pub fn check(&self) -> Result<(), Problem> {
         if self.version != VERSION {
-            return Err(Problem::new("version", format!("this program reads format version {VERSION} only")));
+            return Err(Problem::new(
+                "version",
+                format!("this program reads format version {VERSION} only"),
+            ));
         }
         if self.until.is_some_and(|until| until == Time::ZERO || until.0 > LONGEST) {
             return Err(Problem::new("until", "a run ends after its start, and within 285 years"));
@@ -124,11 +132,13 @@ impl Scenario {
         self.check_graph()?;
         self.check_faults()?;
         resilience::check(self, &names)?;
-        let check_steps =
-            |steps| script::check(self, steps, names.clone(), controls.clone(), &largest, &regions, tasks);
+        let check_steps = |steps| {
+            script::check(self, steps, names.clone(), controls.clone(), &largest, &regions, tasks)
+        };
         check_steps(&self.script).map_err(|problem| problem.within("script"))?;
         for (index, alarm) in self.alarms.iter().enumerate() {
-            check_steps(&alarm.then).map_err(|problem| problem.within("then").within(index).within("alarms"))?;
+            check_steps(&alarm.then)
+                .map_err(|problem| problem.within("then").within(index).within("alarms"))?;
         }
         self.check_expectations()
     }
@@ -138,11 +148,17 @@ impl Scenario {
             let fail = |message: String| Err(Problem::new("", message).within(name).within("logs"));
             if !controls.contains(name) {
                 let candidates: Vec<_> = controls.iter().map(String::as_str).collect();
-                return fail(format!("there is no control node {name:?}{}", hint(name, &candidates)));
+                return fail(format!(
+                    "there is no control node {name:?}{}",
+                    hint(name, &candidates)
+                ));
             } else if terms.len() > LOG_MAX {
                 return fail(format!("{} entries: expected at most {LOG_MAX}", terms.len()));
-            } else if !terms.iter().all(|term| (1..=1_000_000).contains(term)) || !terms.is_sorted() {
-                return fail("expected terms from 1 on, none smaller than the one before".to_owned());
+            } else if !terms.iter().all(|term| (1..=1_000_000).contains(term)) || !terms.is_sorted()
+            {
+                return fail(
+                    "expected terms from 1 on, none smaller than the one before".to_owned(),
+                );
             }
         }
         Ok(())
@@ -150,14 +166,20 @@ impl Scenario {
 
     fn check_graph(&self) -> CheckResult {
         self.graph().map(drop).map_err(|(source, task, message)| {
-            Problem::new("after", message).within(task).within("tasks").within(source).within("workload")
+            Problem::new("after", message)
+                .within(task)
+                .within("tasks")
+                .within(source)
+                .within("workload")
         })
     }
 
     fn check_faults(&self) -> CheckResult {
         let Some(faults) = &self.faults else { return Ok(()) };
         let fail = |path: &str, message: &str| Err(Problem::new(format!("faults.{path}"), message));
-        if let Some((name, _)) = faults.random.named().iter().find(|(_, rate)| !(0.0..=100.0).contains(rate)) {
+        if let Some((name, _)) =
+            faults.random.named().iter().find(|(_, rate)| !(0.0..=100.0).contains(rate))
+        {
             return fail(&format!("random.{name}"), "expected 0 to 100 faults per second");
         }
         if faults.until == Time::ZERO || faults.until.0 > LONGEST {
@@ -185,7 +207,11 @@ impl Scenario {
 
     fn check_sizes(&self) -> CheckResult {
         let check_len = |path: &str, len: usize, max: usize| {
-            if len > max { Err(Problem::new(path, format!("{len} entries: expected at most {max}"))) } else { Ok(()) }
+            if len > max {
+                Err(Problem::new(path, format!("{len} entries: expected at most {max}")))
+            } else {
+                Ok(())
+            }
         };
         check_len("workload", self.workload.len(), SOURCES)?;
         check_len("services", self.services.len(), SERVICES)?;
@@ -209,13 +235,19 @@ impl Scenario {
             let add_path = |problem: Problem| problem.within(index).within("nodes");
             spec.check().map_err(add_path)?;
             if names.len() + usize::from(spec.count) > NODES {
-                return Err(add_path(Problem::new("count", format!("more than {NODES} nodes in all"))));
+                return Err(add_path(Problem::new(
+                    "count",
+                    format!("more than {NODES} nodes in all"),
+                )));
             }
             let first = names.len();
             spec.name_into(&mut names);
             for name in &names[first..] {
                 if !seen.insert(name.clone()) {
-                    return Err(add_path(Problem::new("name", format!("two nodes are called {name:?}"))));
+                    return Err(add_path(Problem::new(
+                        "name",
+                        format!("two nodes are called {name:?}"),
+                    )));
                 }
             }
         }
@@ -230,11 +262,15 @@ impl Scenario {
         }
         // Lost messages are sent again until one arrives: at 1 none ever would.
         parts::check_range("loss", network.loss, 0.0, 0.9).map_err(add_path)?;
-        parts::check_range("bandwidth", network.bandwidth.unwrap_or(1.0), 0.001, 1e12).map_err(add_path)?;
+        parts::check_range("bandwidth", network.bandwidth.unwrap_or(1.0), 0.001, 1e12)
+            .map_err(add_path)?;
         for (from, row) in &network.regions {
-            regions.check_used(from).map_err(|problem| problem.within(from).within("network.regions"))?;
+            regions
+                .check_used(from)
+                .map_err(|problem| problem.within(from).within("network.regions"))?;
             for (to, latency) in row {
-                let add_path = |problem: Problem| problem.within(to).within(from).within("network.regions");
+                let add_path =
+                    |problem: Problem| problem.within(to).within(from).within("network.regions");
                 regions.check_used(to).map_err(add_path)?;
                 let reverse = network.regions.get(to).and_then(|row| row.get(from));
                 if reverse.is_some_and(|reverse| reverse != latency) {
@@ -249,7 +285,8 @@ impl Scenario {
             let add_path = |problem: Problem| problem.within(region).within("network.places");
             regions.check_used(region).map_err(add_path)?;
             parts::check_range("latitude", coordinates.latitude, -90.0, 90.0).map_err(add_path)?;
-            parts::check_range("longitude", coordinates.longitude, -180.0, 180.0).map_err(add_path)?;
+            parts::check_range("longitude", coordinates.longitude, -180.0, 180.0)
+                .map_err(add_path)?;
         }
         regions.check("region", network.region.as_deref(), RegionRule::Any).map_err(add_path)
     }
@@ -264,11 +301,13 @@ impl Scenario {
         }
         let count = plan.nodes();
         let names: Vec<_> = (1..=count).map(|number| format!("n{number}")).collect();
-        if let Some(name) = workers
-            .iter()
-            .find(|name| names.contains(name) || count > 0 && ["gateway", super::LEADER].contains(&name.as_str()))
-        {
-            return fail("nodes", format!("a worker is called {name:?}, as a control node or the gateway is"));
+        if let Some(name) = workers.iter().find(|name| {
+            names.contains(name) || count > 0 && ["gateway", super::LEADER].contains(&name.as_str())
+        }) {
+            return fail(
+                "nodes",
+                format!("a worker is called {name:?}, as a control node or the gateway is"),
+            );
         }
         if self.network.control.len() > count {
             let listed = self.network.control.len();
@@ -283,23 +322,33 @@ impl Scenario {
     fn check_policies(&self) -> CheckResult {
         let add_path = |problem: Problem| problem.within("policies");
         if let Some(detect) = &self.policies.detect {
-            let fail = |path: &str, message: &str| Err(Problem::new(path, message).within("policies.detect"));
+            let fail = |path: &str, message: &str| {
+                Err(Problem::new(path, message).within("policies.detect"))
+            };
             if detect.heartbeat.is_zero() {
                 return fail("heartbeat", "expected a length of time above 0");
             }
             if detect.timeout <= detect.heartbeat {
-                return fail("timeout", "expected more than one heartbeat, or every node is declared dead");
+                return fail(
+                    "timeout",
+                    "expected more than one heartbeat, or every node is declared dead",
+                );
             }
         }
-        self.policies.check_place_policy(&self.policies.place).map_err(|problem| add_path(problem.within("place")))
+        self.policies
+            .check_place_policy(&self.policies.place)
+            .map_err(|problem| add_path(problem.within("place")))
     }
 
     fn check_expectations(&self) -> CheckResult {
         for (name, bounds) in &self.expect {
-            let fail = |message: String| Err(Problem::new("", message).within(name).within("expect"));
+            let fail =
+                |message: String| Err(Problem::new("", message).within(name).within("expect"));
             if let Err(message) = self.has_metric(name) {
                 // A single word can only be a metric name. Several words are a condition, so report that parser's error.
-                match ExpectationTarget::parse(name).and_then(|subject| subject.check(&self.names())) {
+                match ExpectationTarget::parse(name)
+                    .and_then(|subject| subject.check(&self.names()))
+                {
                     Err(error) if name.trim().contains(' ') => return fail(error.to_string()),
                     Err(_) => return fail(message),
                     Ok(()) => {}
@@ -311,7 +360,9 @@ impl Scenario {
                     return fail("expected finite bounds".to_owned());
                 }
                 (Some(min), Some(max)) if min > max => {
-                    return fail(format!("min {min} is above max {max}: nothing lies between them"));
+                    return fail(format!(
+                        "min {min} is above max {max}: nothing lies between them"
+                    ));
                 }
                 _ => {}
             }
@@ -327,7 +378,8 @@ impl Policies {
         if policy.index() == 0 || self.binding == Binding::Late {
             return Ok(());
         }
-        let reason = "chooses among nodes with room, so tasks must wait until one has: say binding: late";
+        let reason =
+            "chooses among nodes with room, so tasks must wait until one has: say binding: late";
         Err(Problem::new("", format!("{} {reason}", policy.key())))
     }
 }

@@ -24,7 +24,11 @@ pub struct Compare {
 
 impl Default for Compare {
     fn default() -> Self {
-        Self { with: Vec::new(), probe: Duration::from_millis(10), timeout: Duration::from_millis(100) }
+        Self {
+            with: Vec::new(),
+            probe: Duration::from_millis(10),
+            timeout: Duration::from_millis(100),
+        }
     }
 }
 
@@ -32,7 +36,9 @@ impl super::Scenario {
     /// Returns the control planes to compare, starting with the scenario's main one. The list is empty if the scenario names no others.
     pub fn compared(&self) -> Vec<ControlPolicy> {
         let others = self.compare.as_ref().map_or(&[][..], |compare| &compare.with);
-        let Some(current) = self.control.as_ref().filter(|_| !others.is_empty()) else { return Vec::new() };
+        let Some(current) = self.control.as_ref().filter(|_| !others.is_empty()) else {
+            return Vec::new();
+        };
         std::iter::once(current.clone())
             .chain(others.iter().map(|other| other.clone().with_settings_of(current)))
             .collect()
@@ -48,7 +54,8 @@ impl super::Scenario {
         };
         let compare = self.compare.clone().or((!others.is_empty()).then(Compare::default));
         let compare = compare.map(|compare| Compare { with: others.to_vec(), ..compare });
-        let mut scenario = Self { control: Some(control), compare, summary: String::new(), ..self.clone() };
+        let mut scenario =
+            Self { control: Some(control), compare, summary: String::new(), ..self.clone() };
         scenario.expect.clear();
         for abilities in protocols.iter().filter_map(ControlPolicy::abilities) {
             scenario.script.retain(|step| step.input.is_supported(abilities).is_ok());
@@ -57,8 +64,12 @@ impl super::Scenario {
                 faults.random.corrupt_disk = 0.0;
             }
         }
-        if !others.is_empty() && !scenario.script.iter().any(|step| matches!(step.input, Input::Timeout(_))) {
-            scenario.script.insert(0, Step { at: Time::ZERO, input: Input::Timeout("n1".to_owned()) });
+        if !others.is_empty()
+            && !scenario.script.iter().any(|step| matches!(step.input, Input::Timeout(_)))
+        {
+            scenario
+                .script
+                .insert(0, Step { at: Time::ZERO, input: Input::Timeout("n1".to_owned()) });
         }
         scenario
     }

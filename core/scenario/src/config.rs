@@ -138,9 +138,13 @@ impl RunConfig {
     /// Combines a scenario with its additions. Use [`RunConfig::check`] to verify that they are consistent.
     pub fn new(mut scenario: Scenario, additions: Additions) -> Self {
         for (source, added) in scenario.workload.iter_mut().zip(&additions.workload) {
-            source.calls = added.calls.first().map(|call| call.class.clone()).or(source.calls.take());
-            source.service =
-                added.service.as_ref().map(|time| Distribution::Fixed(time.mean())).or(source.service.take());
+            source.calls =
+                added.calls.first().map(|call| call.class.clone()).or(source.calls.take());
+            source.service = added
+                .service
+                .as_ref()
+                .map(|time| Distribution::Fixed(time.mean()))
+                .or(source.service.take());
             if added.patience.is_some() && !source.has_clients() {
                 source.clients = Some(1);
             }
@@ -188,7 +192,10 @@ impl Additions {
 
     /// Returns the service name and the class of each source that has `served_by`.
     #[doc(hidden)]
-    pub fn served_classes<'a>(&'a self, scenario: &'a Scenario) -> impl Iterator<Item = (&'a String, &'a String)> {
+    pub fn served_classes<'a>(
+        &'a self,
+        scenario: &'a Scenario,
+    ) -> impl Iterator<Item = (&'a String, &'a String)> {
         let sources = self.workload.iter().zip(&scenario.workload);
         sources.filter_map(|(added, source)| Some((added.served_by.as_ref()?, &source.class)))
     }
@@ -205,7 +212,10 @@ impl Additions {
 
     /// Returns the I/O bursts of the task at index `task` in the source at index `source`.
     pub fn io_bursts(&self, source: usize, task: usize) -> &[IoBurst] {
-        self.workload.get(source).and_then(|source| source.tasks.get(task)).map_or(&[], |task| &task.io_bursts)
+        self.workload
+            .get(source)
+            .and_then(|source| source.tasks.get(task))
+            .map_or(&[], |task| &task.io_bursts)
     }
 
     /// Removes trailing default entries from the lists, so that equivalent configurations compare equal.
@@ -237,7 +247,8 @@ impl Serialize for Document<'_> {
             return self.scenario.serialize(serializer);
         }
         let texts = [serde_json::to_string(self.scenario), serde_json::to_string(self.additions)];
-        let [scenario, additions] = texts.map(|json| escape_json(&json.expect("both have text keys")).into_owned());
+        let [scenario, additions] =
+            texts.map(|json| escape_json(&json.expect("both have text keys")).into_owned());
         let mut root = parse_trusted(&scenario);
         tree::ROOT.merge(&mut root, parse_trusted(&additions));
         root.serialize(serializer)

@@ -1,26 +1,33 @@
 //! A service's placement rules in the kube-scheduler's types.
 
-use crate::{Expression, NodeAffinityPolicy, NodeTaintsPolicy, ServiceSpec, TaintEffect, Unsatisfied};
+use crate::{
+    Expression, NodeAffinityPolicy, NodeTaintsPolicy, ServiceSpec, TaintEffect, Unsatisfied,
+};
 use switchyard_algorithms::kube::{
-    Effect, Invalid, NodeAffinity, NodePolicy, NodeTerm, Operator, PodTemplate, PodTerm, Requirement, Selector,
-    SpreadConstraint, Taint, Toleration, TolerationOperator, Weighted, WhenUnsatisfiable,
+    Effect, Invalid, NodeAffinity, NodePolicy, NodeTerm, Operator, PodTemplate, PodTerm,
+    Requirement, Selector, SpreadConstraint, Taint, Toleration, TolerationOperator, Weighted,
+    WhenUnsatisfiable,
 };
 
 /// Converts the placement rules of `spec` into a pod template with no other fields set. A spread constraint without labels uses `service_selector`.
 ///
 /// # Errors
 /// Returns an error if a label key is empty, or if its values are not valid for the operator.
-pub fn pod_template(spec: &ServiceSpec, service_selector: &Selector) -> Result<PodTemplate, Invalid> {
+pub fn pod_template(
+    spec: &ServiceSpec,
+    service_selector: &Selector,
+) -> Result<PodTemplate, Invalid> {
     let affinity = &spec.affinity;
     let required = affinity.node.required.iter().map(|expressions| node_term(expressions));
     let required: Vec<NodeTerm> = required.collect::<Result<_, _>>()?;
-    let preferred = affinity
-        .node
-        .preferred
-        .iter()
-        .map(|preference| Ok(Weighted { weight: preference.weight.into(), term: node_term(&preference.labels)? }));
-    let terms = |rules: &crate::PodAffinity| rules.required.iter().map(pod_term).collect::<Result<_, _>>();
-    let preferences = |rules: &crate::PodAffinity| rules.preferred.iter().map(preference).collect::<Result<_, _>>();
+    let preferred = affinity.node.preferred.iter().map(|preference| {
+        Ok(Weighted { weight: preference.weight.into(), term: node_term(&preference.labels)? })
+    });
+    let terms =
+        |rules: &crate::PodAffinity| rules.required.iter().map(pod_term).collect::<Result<_, _>>();
+    let preferences = |rules: &crate::PodAffinity| {
+        rules.preferred.iter().map(preference).collect::<Result<_, _>>()
+    };
     Ok(PodTemplate {
         node_selector: spec.node_selector.clone(),
         node_affinity: NodeAffinity {
@@ -32,7 +39,11 @@ pub fn pod_template(spec: &ServiceSpec, service_selector: &Selector) -> Result<P
         anti_affinity: terms(&affinity.anti)?,
         preferred_affinity: preferences(&affinity.pod)?,
         preferred_anti_affinity: preferences(&affinity.anti)?,
-        spread: spec.spread.iter().map(|constraint| spread(constraint, service_selector)).collect::<Result<_, _>>()?,
+        spread: spec
+            .spread
+            .iter()
+            .map(|constraint| spread(constraint, service_selector))
+            .collect::<Result<_, _>>()?,
         ..PodTemplate::default()
     })
 }
@@ -92,13 +103,19 @@ fn pod_term(term: &crate::PodTerm) -> Result<PodTerm, Invalid> {
 }
 
 fn preference(preference: &crate::PodPreference) -> Result<Weighted<PodTerm>, Invalid> {
-    let crate::PodPreference { weight, labels, topology, match_label_keys, mismatch_label_keys } = preference.clone();
-    let term = pod_term(&crate::PodTerm { labels, topology, match_label_keys, mismatch_label_keys })?;
+    let crate::PodPreference { weight, labels, topology, match_label_keys, mismatch_label_keys } =
+        preference.clone();
+    let term =
+        pod_term(&crate::PodTerm { labels, topology, match_label_keys, mismatch_label_keys })?;
     Ok(Weighted { weight: weight.into(), term })
 }
 
-fn spread(spread: &crate::Spread, service_selector: &Selector) -> Result<SpreadConstraint, Invalid> {
-    let selector = spread.labels.as_deref().map_or_else(|| Ok(service_selector.clone()), selector)?;
+fn spread(
+    spread: &crate::Spread,
+    service_selector: &Selector,
+) -> Result<SpreadConstraint, Invalid> {
+    let selector =
+        spread.labels.as_deref().map_or_else(|| Ok(service_selector.clone()), selector)?;
     Ok(SpreadConstraint {
         max_skew: u32::from(spread.max_skew),
         topology_key: spread.topology.clone(),

@@ -221,7 +221,15 @@ impl Default for NodeScaling {
         let Rule { threshold, unneeded, delay_after_add } = Rule::default();
         let every = Duration::from_secs(10);
         let expander = Expander::default();
-        Self { every, expander, threshold, unneeded, delay_after_add, consolidate: false, at_once: 0.1 }
+        Self {
+            every,
+            expander,
+            threshold,
+            unneeded,
+            delay_after_add,
+            consolidate: false,
+            at_once: 0.1,
+        }
     }
 }
 

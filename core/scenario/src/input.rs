@@ -244,7 +244,11 @@ impl Input {
     pub fn needs_clients(&self) -> bool {
         matches!(
             self,
-            Self::SetClient(_) | Self::SetRetry(_) | Self::SetGuard(_) | Self::SetAdmit(_) | Self::SetErrors(_)
+            Self::SetClient(_)
+                | Self::SetRetry(_)
+                | Self::SetGuard(_)
+                | Self::SetAdmit(_)
+                | Self::SetErrors(_)
         )
     }
 
@@ -254,13 +258,18 @@ impl Input {
     /// Returns an error that names the missing feature if the protocol does not support the input.
     pub fn is_supported(&self, abilities: Abilities) -> Result<(), &'static str> {
         match self {
-            Self::SetReplicas { .. } | Self::AddLearner(_) | Self::Promote(_) | Self::RemoveMember(_)
+            Self::SetReplicas { .. }
+            | Self::AddLearner(_)
+            | Self::Promote(_)
+            | Self::RemoveMember(_)
                 if !abilities.membership =>
             {
                 Err("unsupported: the members of this protocol are fixed")
             }
             Self::CorruptDisk { .. } if !abilities.corruption => Err(NO_CORRUPTION),
-            Self::Transfer(_) if !abilities.transfer => Err("unsupported: this protocol has no transfer of leadership"),
+            Self::Transfer(_) if !abilities.transfer => {
+                Err("unsupported: this protocol has no transfer of leadership")
+            }
             _ => Ok(()),
         }
     }

@@ -37,7 +37,10 @@ mod step;
 mod steps;
 mod write;
 
-pub use batch::{Batch, BatchJob, BatchQueue, BatchStage, Blocks, Checkpoints, GangAdmission, Speculation, Stragglers};
+pub use batch::{
+    Batch, BatchJob, BatchQueue, BatchStage, Blocks, Checkpoints, GangAdmission, Speculation,
+    Stragglers,
+};
 #[doc(hidden)]
 pub use bursts::Bursts;
 pub use calls::Call;
@@ -50,17 +53,17 @@ pub use compare::Compare;
 pub use config::{Additions, IoBurst, RunConfig, SourceAdditions, TaskAdditions};
 pub use disks::Disks;
 pub use elastic::{
-    Autoscale, Data, Horizontal, NodeScaling, Pace, PacePolicy, PaceSelect, Pool, Predictive, ScaleMetric, Scheduled,
-    Spot,
+    Autoscale, Data, Horizontal, NodeScaling, Pace, PacePolicy, PaceSelect, Pool, Predictive,
+    ScaleMetric, Scheduled, Spot,
 };
 pub use faults::{FaultRates, Faults};
 pub use input::{
-    ALL, All, CLIENT, CONTROL, ChangeWay, DirectedLink, FOLLOWER, GATEWAY, Impair, Input, LEADER, OTHERS, ReadWay,
-    Rollout, Slow, Step,
+    ALL, All, CLIENT, CONTROL, ChangeWay, DirectedLink, FOLLOWER, GATEWAY, Impair, Input, LEADER,
+    OTHERS, ReadWay, Rollout, Slow, Step,
 };
 pub use metric::{
-    BATCH_FIGURES, BATCH_METRICS, DISK_FIGURES, DISK_METRICS, ELASTIC_FIGURES, ELASTIC_METRICS, FIGURES,
-    RESILIENCE_FIGURES, RESILIENCE_METRICS, RUN_METRICS,
+    BATCH_FIGURES, BATCH_METRICS, DISK_FIGURES, DISK_METRICS, ELASTIC_FIGURES, ELASTIC_METRICS,
+    FIGURES, RESILIENCE_FIGURES, RESILIENCE_METRICS, RUN_METRICS,
 };
 pub use notes::Note;
 pub use policies::Policies;
@@ -77,10 +80,11 @@ pub use selector::{NodeGroup, Selector};
 #[doc(hidden)]
 pub use service::is_default;
 pub use service::{
-    Affinity, Amounts, Budget, Condition, EvictionDelay, Expression, Fails, Failure, HOSTNAME, Health, Image, Match,
-    NodeAffinity, NodeAffinityPolicy, NodePreference, NodeTaintsPolicy, Operator, PodAffinity, PodPreference, PodTerm,
-    Portion, REGION, Restart, RestartPolicy, ServiceKind, ServiceSpec, Spread, Taint, TaintEffect, Toleration,
-    TolerationOperator, Unhealthy, Unsatisfied, UpdateStrategy,
+    Affinity, Amounts, Budget, Condition, EvictionDelay, Expression, Fails, Failure, HOSTNAME,
+    Health, Image, Match, NodeAffinity, NodeAffinityPolicy, NodePreference, NodeTaintsPolicy,
+    Operator, PodAffinity, PodPreference, PodTerm, Portion, REGION, Restart, RestartPolicy,
+    ServiceKind, ServiceSpec, Spread, Taint, TaintEffect, Toleration, TolerationOperator,
+    Unhealthy, Unsatisfied, UpdateStrategy,
 };
 pub use shared::Shared;
 pub use switchyard_base::dist::{Arrivals, Distribution, Keys, ServiceTime};
@@ -282,7 +286,8 @@ impl Scenario {
     /// Returns whether `other` differs at most in title and summary, which may be corrected after a copy was stored.
     #[doc(hidden)]
     pub fn runs_like(&self, other: &Self) -> bool {
-        Self { title: other.title.clone(), summary: other.summary.clone(), ..self.clone() } == *other
+        Self { title: other.title.clone(), summary: other.summary.clone(), ..self.clone() }
+            == *other
     }
 }
 
@@ -613,7 +618,8 @@ impl Scenario {
         if tasks().all(|task| task.after.is_empty()) {
             return Ok(None);
         }
-        let vertices: Vec<_> = tasks().map(|task| (task.name.as_deref(), &task.after[..])).collect();
+        let vertices: Vec<_> =
+            tasks().map(|task| (task.name.as_deref(), &task.after[..])).collect();
         Graph::new(&vertices).map(Some).map_err(|error| {
             let mut task_index = error.vertex;
             for (source_index, source) in self.workload.iter().enumerate() {

@@ -49,13 +49,21 @@ pub const RUN_METRICS: &[&str] = &[
 pub use self::RUN_METRICS as FIGURES;
 
 /// Metrics of completed tasks, with the prefix `all.` or `classes.NAME.`.
-const SUMMARY: &[&str] = &["tasks", "due", "late", "max_lateness", "mean_tardiness", "weighted_turnaround", "fairness"];
+const SUMMARY: &[&str] =
+    &["tasks", "due", "late", "max_lateness", "mean_tardiness", "weighted_turnaround", "fairness"];
 /// Task metrics that are distributions. Each must be followed by one of `STATISTICS`.
 const DISTRIBUTIONS: &[&str] = &["response", "wait", "turnaround", "slowdown"];
 const STATISTICS: &[&str] = &["mean", "p50", "p90", "p95", "p99", "p999", "max"];
 /// Metrics of the probe client, with the prefix `probe.`.
-const PROBE: &[&str] =
-    &["answered", "longest_outage", "total_outage", "messages", "disk_writes", "round_trips", "lost"];
+const PROBE: &[&str] = &[
+    "answered",
+    "longest_outage",
+    "total_outage",
+    "messages",
+    "disk_writes",
+    "round_trips",
+    "lost",
+];
 /// Metrics of runs with clients, a detector, healing rules or redundancy, grouped by prefix. A full name is `prefix.metric`.
 pub const RESILIENCE_METRICS: [(&str, &[&str]); 4] = [
     (
@@ -88,7 +96,20 @@ pub const RESILIENCE_METRICS: [(&str, &[&str]); 4] = [
             "withheld",
         ],
     ),
-    ("availability", &["measured", "formula", "nines", "downtime", "outages", "mttr", "failovers", "rpo", "price"]),
+    (
+        "availability",
+        &[
+            "measured",
+            "formula",
+            "nines",
+            "downtime",
+            "outages",
+            "mttr",
+            "failovers",
+            "rpo",
+            "price",
+        ],
+    ),
 ];
 
 /// The older name of [`RESILIENCE_METRICS`].
@@ -122,8 +143,10 @@ pub const BATCH_METRICS: [(&str, &[&str]); 1] =
 /// The older name of [`BATCH_METRICS`].
 pub use self::BATCH_METRICS as BATCH_FIGURES;
 /// Metrics of runs with `disks`, grouped by prefix. A full name is `prefix.metric`.
-pub const DISK_METRICS: [(&str, &[&str]); 1] =
-    [("disks", &["corrupted", "repaired", "truncated", "down", "discarded_results", "wrong_results", "broken"])];
+pub const DISK_METRICS: [(&str, &[&str]); 1] = [(
+    "disks",
+    &["corrupted", "repaired", "truncated", "down", "discarded_results", "wrong_results", "broken"],
+)];
 
 /// The older name of [`DISK_METRICS`].
 pub use self::DISK_METRICS as DISK_FIGURES;
@@ -132,8 +155,16 @@ const JOB: &[&str] = &["wait", "turnaround", "held"];
 /// Metrics of one batch queue, with the prefix `queues.NAME.`.
 const QUEUE: &[&str] = &["guaranteed", "share", "starved"];
 /// Metrics of one horizontal autoscaler, with the prefix `autoscalers.SERVICE.`.
-const AUTOSCALER: &[&str] =
-    &["replicas", "peak", "mean_replicas", "changes", "reversals", "cpu.target", "cpu.lower", "cpu.upper"];
+const AUTOSCALER: &[&str] = &[
+    "replicas",
+    "peak",
+    "mean_replicas",
+    "changes",
+    "reversals",
+    "cpu.target",
+    "cpu.lower",
+    "cpu.upper",
+];
 /// Metrics of the clients of one class, with the prefix `layers.NAME.`.
 const LAYER: &[&str] = &["requests", "attempts", "answered", "failed", "amplification"];
 /// Metrics of one worker, with the prefix `workers.NAME.`.
@@ -163,19 +194,28 @@ impl Scenario {
                 check_one_of("class", class, self.classes())?;
                 check_summary(rest)
             }
-            ["probe", metric] if self.compare.is_some() => check_one_of("metric", metric, PROBE.to_vec()),
+            ["probe", metric] if self.compare.is_some() => {
+                check_one_of("metric", metric, PROBE.to_vec())
+            }
             ["probe", "latency", statistic] if self.compare.is_some() => {
                 check_one_of("statistic", statistic, STATISTICS.to_vec())
             }
-            ["clients" | "requests", "latency", statistic] => check_one_of("statistic", statistic, STATISTICS.to_vec()),
-            ["control", "failover", statistic] => check_one_of("statistic", statistic, STATISTICS.to_vec()),
-            ["failures", reason] => check_one_of("metric", reason, Failure::ALL.map(|entry| entry.1).to_vec()),
-            ["layers", class, metric] => {
-                check_one_of("class", class, self.classes()).and(check_one_of("metric", metric, LAYER.to_vec()))
+            ["clients" | "requests", "latency", statistic] => {
+                check_one_of("statistic", statistic, STATISTICS.to_vec())
             }
-            ["alarms", alarm, "fired"] => {
-                check_one_of("alarm", alarm, self.alarms.iter().map(|alarm| alarm.name.as_str()).collect())
+            ["control", "failover", statistic] => {
+                check_one_of("statistic", statistic, STATISTICS.to_vec())
             }
+            ["failures", reason] => {
+                check_one_of("metric", reason, Failure::ALL.map(|entry| entry.1).to_vec())
+            }
+            ["layers", class, metric] => check_one_of("class", class, self.classes())
+                .and(check_one_of("metric", metric, LAYER.to_vec())),
+            ["alarms", alarm, "fired"] => check_one_of(
+                "alarm",
+                alarm,
+                self.alarms.iter().map(|alarm| alarm.name.as_str()).collect(),
+            ),
             [prefix, metric]
                 if let Some((_, candidates)) = RESILIENCE_METRICS
                     .iter()
@@ -188,7 +228,11 @@ impl Scenario {
             }
             ["autoscalers", service, ref rest @ ..] => {
                 let scalers = self.autoscale.iter().flat_map(|autoscale| &autoscale.services);
-                check_one_of("service", service, scalers.map(|scaler| scaler.service.as_str()).collect())?;
+                check_one_of(
+                    "service",
+                    service,
+                    scalers.map(|scaler| scaler.service.as_str()).collect(),
+                )?;
                 check_one_of("metric", &rest.join("."), AUTOSCALER.to_vec())
             }
             ["jobs", job, metric] if let Some(batch) = &self.batch => {
@@ -196,7 +240,11 @@ impl Scenario {
                 check_metric("jobs.", metric, JOB)
             }
             ["queues", queue, metric] if let Some(batch) = &self.batch => {
-                check_one_of("queue", queue, batch.queues.iter().map(|queue| queue.name.as_str()).collect())?;
+                check_one_of(
+                    "queue",
+                    queue,
+                    batch.queues.iter().map(|queue| queue.name.as_str()).collect(),
+                )?;
                 check_metric("queues.", metric, QUEUE)
             }
             ["workers", worker, metric] => {
@@ -205,14 +253,27 @@ impl Scenario {
                 check_one_of("metric of a node", metric, WORKER.to_vec())
             }
             ["services", service, metric] => {
-                check_one_of("service", service, self.services.iter().map(|service| service.name.as_str()).collect())?;
+                check_one_of(
+                    "service",
+                    service,
+                    self.services.iter().map(|service| service.name.as_str()).collect(),
+                )?;
                 check_one_of("metric of a service", metric, SERVICE.to_vec())
             }
             _ => {
-                let examples =
-                    ["all.turnaround.mean", "classes.NAME.wait.p90", "workers.NAME.utilisation", "services.NAME.ready"];
+                let examples = [
+                    "all.turnaround.mean",
+                    "classes.NAME.wait.p90",
+                    "workers.NAME.utilisation",
+                    "services.NAME.ready",
+                ];
                 // These are listed separately, because they are read from the simulation itself and not from a view of it.
-                let from_world = ["tally.interrupted", "control.failovers", "control.failover.max", "control.reads"];
+                let from_world = [
+                    "tally.interrupted",
+                    "control.failovers",
+                    "control.failover.max",
+                    "control.reads",
+                ];
                 check_metric("", name, &[RUN_METRICS, &from_world, &examples].concat())
             }
         }
@@ -245,13 +306,16 @@ impl NodeSpec {
 fn check_summary(rest: &[&str]) -> Result<(), String> {
     match rest {
         [metric] if SUMMARY.contains(metric) => Ok(()),
-        [stat, statistic] if DISTRIBUTIONS.contains(stat) => check_one_of("statistic", statistic, STATISTICS.to_vec()),
-        [metric, ..] => check_one_of("metric of tasks", metric, [DISTRIBUTIONS, SUMMARY].concat()).and_then(|()| {
-            Err(format!(
-                "{metric} has several statistics: write {metric}.mean, or another of {}",
-                STATISTICS.join(", ")
-            ))
-        }),
+        [stat, statistic] if DISTRIBUTIONS.contains(stat) => {
+            check_one_of("statistic", statistic, STATISTICS.to_vec())
+        }
+        [metric, ..] => check_one_of("metric of tasks", metric, [DISTRIBUTIONS, SUMMARY].concat())
+            .and_then(|()| {
+                Err(format!(
+                    "{metric} has several statistics: write {metric}.mean, or another of {}",
+                    STATISTICS.join(", ")
+                ))
+            }),
         [] => Err("expected a metric after the dot, such as turnaround.mean".to_owned()),
     }
 }
@@ -276,5 +340,9 @@ fn check_metric(group: &str, word: &str, candidates: &[&str]) -> Result<(), Stri
 fn describe_unknown(kind: &str, word: &str, mut listed: Vec<&str>, candidates: &[&str]) -> String {
     listed.dedup();
     listed.truncate(crate::check::LISTED_NAMES_MAX);
-    format!("there is no {kind} {word:?}: expected one of {}{}", listed.join(", "), hint(word, candidates))
+    format!(
+        "there is no {kind} {word:?}: expected one of {}{}",
+        listed.join(", "),
+        hint(word, candidates)
+    )
 }

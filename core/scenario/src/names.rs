@@ -34,7 +34,11 @@ impl Scenario {
                 _ => {}
             }
         }
-        let tasks = self.workload.iter().flat_map(|source| &source.tasks).filter_map(|task| task.name.clone());
+        let tasks = self
+            .workload
+            .iter()
+            .flat_map(|source| &source.tasks)
+            .filter_map(|task| task.name.clone());
         let validator: MetricValidator = Box::new(|name| self.has_metric(name));
         Names { workers, control, tasks: tasks.collect(), figures: Some(validator) }
     }

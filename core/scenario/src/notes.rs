@@ -45,7 +45,11 @@ impl Note {
 
 impl fmt::Display for Note {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if self.path.is_empty() { f.write_str(&self.reason) } else { write!(f, "{}: {}", self.path, self.reason) }
+        if self.path.is_empty() {
+            f.write_str(&self.reason)
+        } else {
+            write!(f, "{}: {}", self.path, self.reason)
+        }
     }
 }
 
@@ -66,13 +70,24 @@ impl Scenario {
 impl RunConfig {
     /// Returns notes like [`Scenario::notes`], but also covers the keys in `additions`.
     pub fn notes(&self) -> Vec<Note> {
-        Context::new(&self.scenario, &self.additions, &self.scenario.policies, self.scenario.steps()).notes()
+        Context::new(
+            &self.scenario,
+            &self.additions,
+            &self.scenario.policies,
+            self.scenario.steps(),
+        )
+        .notes()
     }
 
     /// Returns the parameters of the queue discipline that are set but never read.
     #[doc(hidden)]
     pub fn unread_queue_params(&self) -> Vec<&'static str> {
-        let cx = Context::new(&self.scenario, &self.additions, &self.scenario.policies, std::iter::empty());
+        let cx = Context::new(
+            &self.scenario,
+            &self.additions,
+            &self.scenario.policies,
+            std::iter::empty(),
+        );
         let queue = policies::PolicyUse::new("policies.queue", &self.scenario.policies.queue);
         policies::unread_params(&cx, &queue).map(|(param, _)| param).collect()
     }
@@ -81,12 +96,14 @@ impl RunConfig {
     #[doc(hidden)]
     pub fn notes_at(&self, now: Time, inputs: &[Step]) -> Vec<Note> {
         let scenario = &self.scenario;
-        let mut past: Vec<_> = scenario.script.iter().chain(inputs).filter(|step| step.at <= now).collect();
+        let mut past: Vec<_> =
+            scenario.script.iter().chain(inputs).filter(|step| step.at <= now).collect();
         Step::sort_by_time(&mut past);
         let mut policies = scenario.policies.clone();
         past.iter().for_each(|step| _ = policies.set(&step.input));
         let others = scenario.script_steps(inputs).filter(|(_, input)| !input.sets_policy());
-        Context::new(scenario, &self.additions, &policies, others.chain(scenario.alarm_steps())).notes()
+        Context::new(scenario, &self.additions, &policies, others.chain(scenario.alarm_steps()))
+            .notes()
     }
 }
 
@@ -120,10 +137,15 @@ impl<'a> Context<'a> {
         steps: impl Iterator<Item = (StepPath, &'a Input)>,
     ) -> Self {
         let steps: Vec<_> = steps.collect();
-        let has_step = |predicate: fn(&Input) -> bool| steps.iter().any(|(_, input)| predicate(input));
-        let has_tasks = !scenario.workload.is_empty() || has_step(|input| matches!(input, Input::Submit(_)));
-        let has_clients = scenario.has_clients() || policies.has_clients() || has_step(Input::needs_clients);
-        let does_io = |source: &crate::Source| source.io.is_some() || source.tasks.iter().any(|task| task.io.is_some());
+        let has_step =
+            |predicate: fn(&Input) -> bool| steps.iter().any(|(_, input)| predicate(input));
+        let has_tasks =
+            !scenario.workload.is_empty() || has_step(|input| matches!(input, Input::Submit(_)));
+        let has_clients =
+            scenario.has_clients() || policies.has_clients() || has_step(Input::needs_clients);
+        let does_io = |source: &crate::Source| {
+            source.io.is_some() || source.tasks.iter().any(|task| task.io.is_some())
+        };
         let has_io = scenario.workload.iter().any(does_io)
             || additions.workload.iter().any(|source| !source.tasks.is_empty())
             || has_step(|input| matches!(input, Input::Submit(task) if task.io.is_some()));

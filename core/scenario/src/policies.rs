@@ -134,7 +134,9 @@ impl Policies {
 
     /// Returns whether any of the policies requires simulated clients that wait for responses.
     pub(super) fn has_clients(&self) -> bool {
-        self.client.is_some() || self.retry.is_some() || !(self.guard.is_empty() && self.admit.is_empty())
+        self.client.is_some()
+            || self.retry.is_some()
+            || !(self.guard.is_empty() && self.admit.is_empty())
     }
 
     /// Returns the inputs that set each of these policies.
@@ -279,7 +281,10 @@ struct PeekedMap<A> {
 impl<'de, A: MapAccess<'de>> MapAccess<'de> for PeekedMap<A> {
     type Error = A::Error;
 
-    fn next_key_seed<K: DeserializeSeed<'de>>(&mut self, seed: K) -> Result<Option<K::Value>, A::Error> {
+    fn next_key_seed<K: DeserializeSeed<'de>>(
+        &mut self,
+        seed: K,
+    ) -> Result<Option<K::Value>, A::Error> {
         match self.first.take() {
             Some(key) => seed.deserialize(StrDeserializer::new(key)).map(Some),
             None => self.rest.next_key_seed(seed),

@@ -40,7 +40,9 @@ impl fmt::Display for ScenarioError {
             (0, true) => f.write_str(&self.message),
             (0, false) => write!(f, "{}: {}", self.path, self.message),
             (line, true) => write!(f, "line {line}, column {}: {}", self.column, self.message),
-            (line, false) => write!(f, "line {line}, column {}, {}: {}", self.column, self.path, self.message),
+            (line, false) => {
+                write!(f, "line {line}, column {}, {}: {}", self.column, self.path, self.message)
+            }
         }
     }
 }
@@ -75,7 +77,8 @@ impl Scenario {
     /// # Errors
     /// Returns an error if the text is not valid YAML or does not match the scenario's types.
     pub fn read(text: &str) -> Result<Self, ScenarioError> {
-        read_with(&mut parse_tree(&repair_yaml(text))?, &[], Keys::Released).map(|config| config.scenario)
+        read_with(&mut parse_tree(&repair_yaml(text))?, &[], Keys::Released)
+            .map(|config| config.scenario)
     }
 
     /// Parses a scenario like [`Scenario::parse`], applying `overrides`: pairs of a path such as `nodes.0.count` and a YAML value.
@@ -83,13 +86,15 @@ impl Scenario {
     /// # Errors
     /// Returns an error if the text or an override is invalid. An error in an override has a path but no line.
     pub fn parse_with(text: &str, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        read_and_check(parse_tree(&repair_yaml(text))?, overrides, Keys::Released).map(|config| config.scenario)
+        read_and_check(parse_tree(&repair_yaml(text))?, overrides, Keys::Released)
+            .map(|config| config.scenario)
     }
 
     /// Parses a scenario like [`Scenario::parse_with`], but accepts a text longer than [`TEXT_LIMIT`].
     #[doc(hidden)]
     pub fn parse_long(text: &str, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        read_and_check(yaml::parse_long(&repair_yaml(text))?, overrides, Keys::Released).map(|config| config.scenario)
+        read_and_check(yaml::parse_long(&repair_yaml(text))?, overrides, Keys::Released)
+            .map(|config| config.scenario)
     }
 
     /// Returns a copy of this scenario with `overrides` applied, as in [`Scenario::parse_with`].
@@ -135,7 +140,9 @@ impl RunConfig {
     /// Returns whether `text` deserialises as a scenario file, without validating it.
     #[doc(hidden)]
     pub fn is_readable(text: &str) -> bool {
-        parse_tree(&repair_yaml(text)).and_then(|mut root| read_with(&mut root, &[], Keys::All)).is_ok()
+        parse_tree(&repair_yaml(text))
+            .and_then(|mut root| read_with(&mut root, &[], Keys::All))
+            .is_ok()
     }
 
     /// Returns this configuration with `overrides` applied, as in [`Scenario::changed`].
@@ -154,7 +161,11 @@ enum Keys {
     All,
 }
 
-fn apply_overrides(mut config: RunConfig, overrides: &[(&str, &str)], keys: Keys) -> Result<RunConfig, ScenarioError> {
+fn apply_overrides(
+    mut config: RunConfig,
+    overrides: &[(&str, &str)],
+    keys: Keys,
+) -> Result<RunConfig, ScenarioError> {
     // Set the task lists aside if possible, so that they skip the round trip through JSON.
     let keeps_tasks = overrides.iter().all(|(path, _)| !path.starts_with("workload"));
     let take = |source: &mut Source| std::mem::take(&mut source.tasks);
@@ -164,16 +175,23 @@ fn apply_overrides(mut config: RunConfig, overrides: &[(&str, &str)], keys: Keys
     });
     let json = serde_json::to_string(&config).expect("scenarios have text keys");
     let json = escape_json(&json);
-    let changed = read_with(&mut yaml::parse_trusted(&json), overrides, keys).and_then(|mut config| {
-        if let Some((tasks, additions)) = set_aside {
-            config.scenario.workload.iter_mut().zip(tasks).for_each(|(source, tasks)| source.tasks = tasks);
-            config.additions.workload = additions;
-        }
-        config
-            .check()
-            .map_err(|Problem { path, message }| ScenarioError { path, ..ScenarioError::without_position(message) })?;
-        Ok(config)
-    });
+    let changed =
+        read_with(&mut yaml::parse_trusted(&json), overrides, keys).and_then(|mut config| {
+            if let Some((tasks, additions)) = set_aside {
+                config
+                    .scenario
+                    .workload
+                    .iter_mut()
+                    .zip(tasks)
+                    .for_each(|(source, tasks)| source.tasks = tasks);
+                config.additions.workload = additions;
+            }
+            config.check().map_err(|Problem { path, message }| ScenarioError {
+                path,
+                ..ScenarioError::without_position(message)
+            })?;
+            Ok(config)
+        });
     changed.map_err(|error| ScenarioError { line: 0, column: 0, ..error })
 }
 
@@ -188,14 +206,22 @@ fn read_and_check<'a>(
     Ok(config)
 }
 
-fn locate_problem(Problem { path, message }: Problem, root: &Node, overrides: &[(&str, &str)]) -> ScenarioError {
+fn locate_problem(
+    Problem { path, message }: Problem,
+    root: &Node,
+    overrides: &[(&str, &str)],
+) -> ScenarioError {
     let replaced = overrides.iter().any(|(override_path, _)| covers(override_path, &path));
     let Mark { line, column } = if replaced { Mark::default() } else { root.mark_at(&path) };
     ScenarioError { line, column, path, message }
 }
 
 /// Applies `overrides` to a YAML tree and deserialises it.
-fn read_with<'a>(root: &mut Node<'a>, overrides: &[(&str, &'a str)], keys: Keys) -> Result<RunConfig, ScenarioError> {
+fn read_with<'a>(
+    root: &mut Node<'a>,
+    overrides: &[(&str, &'a str)],
+    keys: Keys,
+) -> Result<RunConfig, ScenarioError> {
     for (path, value) in overrides {
         set(root, path, value)?;
     }
@@ -207,8 +233,10 @@ fn read_with<'a>(root: &mut Node<'a>, overrides: &[(&str, &'a str)], keys: Keys)
     })?;
     let Some(added) = added else { return Ok(scenario.into()) };
     if keys == Keys::Released {
-        let Pair { key, key_mark, .. } = ROOT.first_added_key(&added).expect("a split takes at least one key");
-        let message = format!("{key} is not supported here in this form: read the scenario as a RunConfig");
+        let Pair { key, key_mark, .. } =
+            ROOT.first_added_key(&added).expect("a split takes at least one key");
+        let message =
+            format!("{key} is not supported here in this form: read the scenario as a RunConfig");
         return Err(ReadError::at(*key_mark, message).into());
     }
     let additions = Additions::deserialize(Reader(&added))?.trimmed();
@@ -258,18 +286,25 @@ fn parse_tree(text: &str) -> Result<Node<'_>, ScenarioError> {
 /// Migrates a tree to the current format version. Only version 1 exists so far, so this only checks the version.
 fn migrate(root: &Node) -> Result<(), ReadError> {
     if !matches!(root.value, Value::Map(_)) {
-        return Err(ReadError::at(root.mark, "a scenario was expected: a map that begins with version: 1"));
+        return Err(ReadError::at(
+            root.mark,
+            "a scenario was expected: a map that begins with version: 1",
+        ));
     }
     let Some(version) = root.get("version") else {
-        return Err(ReadError::at(root.mark, "\"version\" is missing: a scenario begins with version: 1"));
+        return Err(ReadError::at(
+            root.mark,
+            "\"version\" is missing: a scenario begins with version: 1",
+        ));
     };
     match version.value {
         Value::Unsigned(number) if number == u64::from(VERSION) => Ok(()),
         Value::Text(ref text) if text.trim() == VERSION.to_string() => Ok(()),
-        _ => {
-            Err(ReadError::at(version.mark, format!("this program reads format version {VERSION} only"))
-                .within("version"))
-        }
+        _ => Err(ReadError::at(
+            version.mark,
+            format!("this program reads format version {VERSION} only"),
+        )
+        .within("version")),
     }
 }
 
@@ -280,13 +315,18 @@ fn normalise_path(path: &str) -> String {
 
 /// Returns whether `path` equals `override_path` or lies below it.
 fn covers(override_path: &str, path: &str) -> bool {
-    path.strip_prefix(&normalise_path(override_path)).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
+    path.strip_prefix(&normalise_path(override_path))
+        .is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
 }
 
 /// Writes the YAML `value` at `path`, creating any missing maps along the path.
 fn set<'a>(root: &mut Node<'a>, path: &str, value: &'a str) -> Result<(), ScenarioError> {
-    let to_error = |message: String| ScenarioError { path: short(path), ..ScenarioError::without_position(message) };
-    let mut value = yaml::parse(value).map_err(|error| to_error(format!("{:?}: {error}", short(value))))?;
+    let to_error = |message: String| ScenarioError {
+        path: short(path),
+        ..ScenarioError::without_position(message)
+    };
+    let mut value =
+        yaml::parse(value).map_err(|error| to_error(format!("{:?}: {error}", short(value))))?;
     clear_positions(&mut value);
     let dotted = normalise_path(path);
     let mut rest = dotted.as_str();
@@ -320,8 +360,10 @@ fn set<'a>(root: &mut Node<'a>, path: &str, value: &'a str) -> Result<(), Scenar
                 let Some((index, remainder)) = step else {
                     let segment = rest.split('.').next().unwrap_or(rest);
                     let count = items.len();
-                    let message =
-                        format!("{:?} is not an index in a list of {count}: indexes start at 0", short(segment));
+                    let message = format!(
+                        "{:?} is not an index in a list of {count}: indexes start at 0",
+                        short(segment)
+                    );
                     return Err(to_error(message));
                 };
                 rest = remainder;

@@ -9,17 +9,23 @@ use switchyard_base::yaml;
 #[doc(hidden)]
 pub fn repair_yaml(text: &str) -> Cow<'_, str> {
     let is_json = text.trim_start().starts_with(['{', '[']);
-    if let Some(escaped) = is_json.then(|| escape_json(text)).filter(|text| matches!(text, Cow::Owned(_))) {
+    if let Some(escaped) =
+        is_json.then(|| escape_json(text)).filter(|text| matches!(text, Cow::Owned(_)))
+    {
         return Cow::Owned(repair_yaml(&escaped).into_owned());
     }
     let indent_len = |line: &str| line.len() - line.trim_start_matches([' ', '\t']).len();
-    let has_tabs = text.contains('\t') && text.lines().any(|line| line[..indent_len(line)].contains('\t'));
+    let has_tabs =
+        text.contains('\t') && text.lines().any(|line| line[..indent_len(line)].contains('\t'));
     let has_fence = text.trim_start().starts_with(FENCE);
-    if !(has_tabs || has_fence || text.contains(NO_BREAK) || is_json && text.contains("//")) || yaml::is_yaml(text) {
+    if !(has_tabs || has_fence || text.contains(NO_BREAK) || is_json && text.contains("//"))
+        || yaml::is_yaml(text)
+    {
         return Cow::Borrowed(text);
     }
     let text = strip_fence(text).replace(NO_BREAK, " ");
-    let replace_tabs = has_tabs && is_tab_width_irrelevant(text.lines().map(|line| (line, &line[..indent_len(line)])));
+    let replace_tabs = has_tabs
+        && is_tab_width_irrelevant(text.lines().map(|line| (line, &line[..indent_len(line)])));
     let mut clean = String::with_capacity(text.len());
     for line in text.split_inclusive('\n') {
         let (indentation, rest) = line.split_at(indent_len(line));
@@ -35,14 +41,17 @@ pub fn repair_yaml(text: &str) -> Cow<'_, str> {
 
 /// Escapes the characters that JSON strings may contain literally but YAML strings may not.
 pub(crate) fn escape_json(json: &str) -> Cow<'_, str> {
-    let needs_escape =
-        |ch: char| matches!(ch, '\u{7f}'..='\u{84}' | '\u{86}'..='\u{9f}' | '\u{feff}' | '\u{fffe}' | '\u{ffff}');
+    let needs_escape = |ch: char| matches!(ch, '\u{7f}'..='\u{84}' | '\u{86}'..='\u{9f}' | '\u{feff}' | '\u{fffe}' | '\u{ffff}');
     if !json.contains(needs_escape) {
         return Cow::Borrowed(json);
     }
     let mut text = String::with_capacity(json.len() + 64);
     for ch in json.chars() {
-        if needs_escape(ch) { text.push_str(&format!("\\u{:04x}", u32::from(ch))) } else { text.push(ch) }
+        if needs_escape(ch) {
+            text.push_str(&format!("\\u{:04x}", u32::from(ch)))
+        } else {
+            text.push(ch)
+        }
     }
     Cow::Owned(text)
 }

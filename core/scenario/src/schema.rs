@@ -1,8 +1,8 @@
 //! The JSON Schema of scenarios, for editors and other programs. It is derived from the types, except where the file syntax differs from the type (`Portion`, `Image`, `Step`).
 
 use super::{
-    Additions, Call, Distribution, EvictionDelay, Image, Input, Portion, RunConfig, Scenario, ServiceTime,
-    SourceAdditions, Step, TaskAdditions,
+    Additions, Call, Distribution, EvictionDelay, Image, Input, Portion, RunConfig, Scenario,
+    ServiceTime, SourceAdditions, Step, TaskAdditions,
 };
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde_json::{Value, json};
@@ -11,8 +11,9 @@ use switchyard_base::clock::{Duration, Time};
 
 /// Returns the JSON Schema of a scenario file for this version of the program.
 pub fn schema() -> Value {
-    let mut schema =
-        schemars::generate::SchemaSettings::draft2020_12().into_generator().into_root_schema_for::<RunConfig>();
+    let mut schema = schemars::generate::SchemaSettings::draft2020_12()
+        .into_generator()
+        .into_root_schema_for::<RunConfig>();
     schema.insert("title".to_owned(), json!("Switchyard scenario"));
     let version = schema.pointer_mut("/properties/version").expect("a scenario has a version");
     *version = json!({"description": "Format version, always 1.", "const": super::VERSION});
@@ -38,7 +39,9 @@ impl JsonSchema for RunConfig {
 
 fn add_properties(properties: Option<&mut Value>, additions: &Schema) {
     let properties = properties.and_then(Value::as_object_mut).expect("a struct has properties");
-    properties.extend(additions.get("properties").and_then(Value::as_object).cloned().unwrap_or_default());
+    properties.extend(
+        additions.get("properties").and_then(Value::as_object).cloned().unwrap_or_default(),
+    );
 }
 
 /// Returns the schema of a source's `calls`: a single class name (the released form), or a list of calls.
@@ -49,7 +52,8 @@ pub(super) fn calls(generator: &mut SchemaGenerator) -> Schema {
 
 /// Returns the schema of a source's `service`: a `Distribution` (the released form), or a `ServiceTime`.
 pub(super) fn service(generator: &mut SchemaGenerator) -> Schema {
-    let forms = [generator.subschema_for::<Distribution>(), generator.subschema_for::<ServiceTime>()];
+    let forms =
+        [generator.subschema_for::<Distribution>(), generator.subschema_for::<ServiceTime>()];
     json_schema!({"anyOf": [forms[0], forms[1], {"type": "null"}]})
 }
 
@@ -134,14 +138,19 @@ impl JsonSchema for Step {
         let mut at = generator.subschema_for::<Time>().to_value();
         at["description"] = json!("Time of the step.");
         let mut schema = Input::json_schema(generator);
-        let inputs = schema.get_mut("oneOf").and_then(Value::as_array_mut).expect("an enum has its variants");
+        let inputs = schema
+            .get_mut("oneOf")
+            .and_then(Value::as_array_mut)
+            .expect("an enum has its variants");
         for input in inputs {
             input["properties"]["at"] = at.clone();
             input["required"].as_array_mut().expect("a variant requires its key").push(json!("at"));
         }
         schema.insert(
             "description".to_owned(),
-            json!("Script step: a time `at` and exactly one action, such as `{at: 12s, crash: w3}`."),
+            json!(
+                "Script step: a time `at` and exactly one action, such as `{at: 12s, crash: w3}`."
+            ),
         );
         schema
     }

@@ -59,9 +59,10 @@ impl Prerequisite {
                 as_override: ("policies.place", "balancer"),
                 apply: |policies| policies.place = Policies::default().place,
             },
-            Role::Place => {
-                Self { as_override: ("policies.binding", "late"), apply: |policies| policies.binding = Binding::Late }
-            }
+            Role::Place => Self {
+                as_override: ("policies.binding", "late"),
+                apply: |policies| policies.binding = Binding::Late,
+            },
             _ => return None,
         })
     }
@@ -92,7 +93,9 @@ impl Scenario {
     pub fn scripted(&self, role: Role, script: Script) -> Self {
         let mut scenario = self.clone();
         scenario.policies.set_script(role, script);
-        scenario.script.retain(|step| step.input.replaced_role().is_none_or(|(replaced, _)| replaced != role));
+        scenario
+            .script
+            .retain(|step| step.input.replaced_role().is_none_or(|(replaced, _)| replaced != role));
         scenario.expect.clear();
         if role == Role::Retry {
             scenario.workload.iter_mut().for_each(|source| source.retry = None);
@@ -102,7 +105,8 @@ impl Scenario {
 
     /// Returns whether a script for `role` would have any decision to make in this scenario.
     pub fn suits(&self, role: Role) -> bool {
-        let scales = self.autoscale.as_ref().is_some_and(|autoscale| !autoscale.services.is_empty());
+        let scales =
+            self.autoscale.as_ref().is_some_and(|autoscale| !autoscale.services.is_empty());
         let has_choice = self.nodes.iter().map(|node| u64::from(node.count)).sum::<u64>() > 1;
         let decides = match role {
             Role::Queue => true,
@@ -132,9 +136,9 @@ impl Scenario {
         policies: &'a Policies,
         steps: impl Iterator<Item = (StepPath, &'a Input)>,
     ) -> impl Iterator<Item = (String, Role, &'a Script)> {
-        let initial = Role::ALL
-            .into_iter()
-            .filter_map(|role| policies.script(role).map(|script| (format!("policies.{}", role.key()), role, script)));
+        let initial = Role::ALL.into_iter().filter_map(|role| {
+            policies.script(role).map(|script| (format!("policies.{}", role.key()), role, script))
+        });
         let from_sources = self.workload.iter().enumerate().filter_map(|(index, source)| {
             let script = source.retry.as_ref()?.script()?;
             Some((format!("workload.{index}.retry"), Role::Retry, script))

@@ -3,14 +3,15 @@
 //! The name of a node always means that node, so callers look for one first.
 
 use super::{
-    ALL, CONTROL, DirectedLink, FOLLOWER, GATEWAY, HOSTNAME, Impair, Input, LEADER, NodeSpec, OTHERS, REGION, Scenario,
-    Slow, TimedCondition,
+    ALL, CONTROL, DirectedLink, FOLLOWER, GATEWAY, HOSTNAME, Impair, Input, LEADER, NodeSpec,
+    OTHERS, REGION, Scenario, Slow, TimedCondition,
 };
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::order::Gather as _;
 
 /// Short aliases for Kubernetes label keys, as in `switchyard cluster`.
-const LABEL_ALIASES: [(&str, &str); 2] = [("zone", "topology.kubernetes.io/zone"), ("region", REGION)];
+const LABEL_ALIASES: [(&str, &str); 2] =
+    [("zone", "topology.kubernetes.io/zone"), ("region", REGION)];
 
 #[derive(Clone, Copy)]
 #[doc(hidden)]
@@ -32,8 +33,12 @@ pub struct NodeGroup {
 
 impl NodeGroup {
     pub fn from_spec(spec: &NodeSpec) -> Self {
-        let needs_alias = |name: &&String| spec.count == 1 && !name.ends_with(|last: char| last.is_ascii_digit());
-        Self { name: spec.name.clone(), alias: spec.name.as_ref().filter(needs_alias).map(|name| format!("{name}1")) }
+        let needs_alias =
+            |name: &&String| spec.count == 1 && !name.ends_with(|last: char| last.is_ascii_digit());
+        Self {
+            name: spec.name.clone(),
+            alias: spec.name.as_ref().filter(needs_alias).map(|name| format!("{name}1")),
+        }
     }
 
     fn is_named(&self, name: &str) -> bool {
@@ -44,10 +49,15 @@ impl NodeGroup {
 impl<'a> Selector<'a> {
     /// Parses a selector. Returns `None` for control node names and reserved words such as `leader` and `gateway`.
     pub fn parse(text: &'a str) -> Option<Self> {
-        let is_control = text.strip_prefix('n').is_some_and(|number| number.parse::<usize>().is_ok());
+        let is_control =
+            text.strip_prefix('n').is_some_and(|number| number.parse::<usize>().is_ok());
         match text.split_once('=') {
             Some((key, value)) => Some(Self::Label(key.trim(), value.trim())),
-            None if is_control || [LEADER, FOLLOWER, OTHERS, GATEWAY, CONTROL, ALL].contains(&text) => None,
+            None if is_control
+                || [LEADER, FOLLOWER, OTHERS, GATEWAY, CONTROL, ALL].contains(&text) =>
+            {
+                None
+            }
             None => Some(Self::Name(text)),
         }
     }
@@ -72,11 +82,19 @@ impl<'a> Selector<'a> {
         matches!(self, Self::Name(name) if region == Some(name))
     }
 
-    fn matches_with<'b>(self, group: &NodeGroup, value_of: &dyn Fn(&str) -> Option<&'b str>) -> bool {
+    fn matches_with<'b>(
+        self,
+        group: &NodeGroup,
+        value_of: &dyn Fn(&str) -> Option<&'b str>,
+    ) -> bool {
         match self {
             Self::Label(key, value) => {
-                let long =
-                    || LABEL_ALIASES.iter().find(|(short, _)| *short == key).and_then(|(_, long)| value_of(long));
+                let long = || {
+                    LABEL_ALIASES
+                        .iter()
+                        .find(|(short, _)| *short == key)
+                        .and_then(|(_, long)| value_of(long))
+                };
                 value_of(key).or_else(long) == Some(value)
             }
             Self::Name(name) => group.is_named(name) || value_of(REGION) == Some(name),
@@ -90,15 +108,23 @@ impl Scenario {
     /// # Errors
     /// Returns the first of `texts` that matches no worker, if there is one.
     #[doc(hidden)]
-    pub fn select_workers<'t>(&self, names: &[String], texts: &'t [String]) -> Result<BTreeSet<usize>, &'t String> {
+    pub fn select_workers<'t>(
+        &self,
+        names: &[String],
+        texts: &'t [String],
+    ) -> Result<BTreeSet<usize>, &'t String> {
         // Each text that is not the name of a worker costs a pass over the workers.
         let mut unresolved: BTreeSet<&String> = texts.iter().gather();
-        let mut selected: BTreeSet<usize> = (0..names.len()).filter(|index| unresolved.remove(&names[*index])).gather();
+        let mut selected: BTreeSet<usize> =
+            (0..names.len()).filter(|index| unresolved.remove(&names[*index])).gather();
         for text in texts.iter().filter(|text| unresolved.remove(text)) {
             let selector = Selector::parse(text).ok_or(text)?;
-            let specs = self.nodes.iter().flat_map(|spec| std::iter::repeat_n(spec, spec.count.into()));
-            let mut found =
-                specs.enumerate().filter(|(index, spec)| selector.matches_node(&names[*index], spec)).peekable();
+            let specs =
+                self.nodes.iter().flat_map(|spec| std::iter::repeat_n(spec, spec.count.into()));
+            let mut found = specs
+                .enumerate()
+                .filter(|(index, spec)| selector.matches_node(&names[*index], spec))
+                .peekable();
             found.peek().ok_or(text)?;
             selected.extend(found.map(|(index, _)| index));
         }
@@ -139,6 +165,9 @@ impl Input {
     #[doc(hidden)]
     pub fn applies_to_any_node(&self) -> bool {
         matches!(self, Self::Crash(_) | Self::Restart(_) | Self::Pause(_) | Self::Resume(_))
-            || matches!(self, Self::Isolate(_) | Self::Partition(_) | Self::Cut(_) | Self::Impair(_))
+            || matches!(
+                self,
+                Self::Isolate(_) | Self::Partition(_) | Self::Cut(_) | Self::Impair(_)
+            )
     }
 }

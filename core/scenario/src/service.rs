@@ -13,9 +13,9 @@ pub use eviction::EvictionDelay;
 pub use health::{Fails, Failure, Health, Restart, RestartPolicy, Unhealthy};
 pub use image::Image;
 pub use placement::{
-    Affinity, Expression, HOSTNAME, Match, NodeAffinity, NodeAffinityPolicy, NodePreference, NodeTaintsPolicy,
-    Operator, PodAffinity, PodPreference, PodTerm, REGION, Spread, Taint, TaintEffect, Toleration, TolerationOperator,
-    Unsatisfied,
+    Affinity, Expression, HOSTNAME, Match, NodeAffinity, NodeAffinityPolicy, NodePreference,
+    NodeTaintsPolicy, Operator, PodAffinity, PodPreference, PodTerm, REGION, Spread, Taint,
+    TaintEffect, Toleration, TolerationOperator, Unsatisfied,
 };
 pub use update::{Budget, Portion, UpdateStrategy};
 
@@ -172,14 +172,20 @@ impl Default for ServiceSpec {
 impl super::Scenario {
     /// Returns whether any containers reserve CPU. Reserved CPU counts as busy even when unused, so the utilisation of such a run shows reservations.
     pub fn reserves_cpu(&self) -> bool {
-        self.services.iter().any(|service| service.requests.cpu.or(service.limits.cpu).is_some_and(|cpu| cpu > 0.0))
+        self.services
+            .iter()
+            .any(|service| service.requests.cpu.or(service.limits.cpu).is_some_and(|cpu| cpu > 0.0))
     }
 }
 
 impl ServiceSpec {
     /// Returns the extended resources, such as GPUs, that each container holds: its requests, or its limits if it has no such requests.
     pub fn extended(&self) -> &BTreeMap<String, u64> {
-        if self.requests.extended.is_empty() { &self.limits.extended } else { &self.requests.extended }
+        if self.requests.extended.is_empty() {
+            &self.limits.extended
+        } else {
+            &self.requests.extended
+        }
     }
 
     /// Returns whether a health check, startup probe or readiness probe affects when a container is ready.

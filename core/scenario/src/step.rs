@@ -1,8 +1,8 @@
 //! Reading and writing a step of the script: a map with `at` and exactly one input.
 
 use super::{
-    All, ChangeWay, Client, DirectedLink, Errors, Impair, Input, NodeSpec, ReadWay, Rollout, Slow, Step, Submit,
-    TimedCondition,
+    All, ChangeWay, Client, DirectedLink, Errors, Impair, Input, NodeSpec, ReadWay, Rollout, Slow,
+    Step, Submit, TimedCondition,
 };
 use serde::de::{self, Deserialize, Deserializer};
 use serde::ser::{Serialize, SerializeMap, Serializer};
@@ -163,7 +163,10 @@ impl<'de> Deserialize<'de> for Step {
             fields.slow_disk.map(|SlowDisk { node, sync }| Input::SlowDisk { node, sync }),
             fields.lying_disk.map(|LyingDisk { node, writes }| Input::LyingDisk { node, writes }),
             fields.snapshot.map(Input::Snapshot),
-            fields.set_replicas.map(|SetReplicas { voters, way: method }| Input::SetReplicas { voters, way: method }),
+            fields.set_replicas.map(|SetReplicas { voters, way: method }| Input::SetReplicas {
+                voters,
+                way: method,
+            }),
             fields.split_vote.map(Input::SplitVote),
             fields.align_timers.map(Input::AlignTimers),
             fields.spread_timers.map(Input::SpreadTimers),
@@ -200,8 +203,12 @@ impl<'de> Deserialize<'de> for Step {
         .flatten();
         match (inputs.next(), inputs.next()) {
             (Some(input), None) => Ok(Self { at: fields.at, input }),
-            (None, _) => Err(de::Error::custom("a step needs something to do beside `at`, such as crash: w1")),
-            (Some(_), Some(_)) => Err(de::Error::custom("a step does one thing: write two steps with the same `at`")),
+            (None, _) => Err(de::Error::custom(
+                "a step needs something to do beside `at`, such as crash: w1",
+            )),
+            (Some(_), Some(_)) => {
+                Err(de::Error::custom("a step does one thing: write two steps with the same `at`"))
+            }
         }
     }
 }
@@ -239,11 +246,17 @@ impl Serialize for Step {
                 map.serialize_entry("slow_disk", &SlowDisk { node: node.clone(), sync: *sync })?;
             }
             Input::LyingDisk { node, writes } => {
-                map.serialize_entry("lying_disk", &LyingDisk { node: node.clone(), writes: *writes })?;
+                map.serialize_entry(
+                    "lying_disk",
+                    &LyingDisk { node: node.clone(), writes: *writes },
+                )?;
             }
             Input::Snapshot(node) => map.serialize_entry("snapshot", node)?,
             Input::SetReplicas { voters, way: method } => {
-                map.serialize_entry("set_replicas", &SetReplicas { voters: voters.clone(), way: *method })?;
+                map.serialize_entry(
+                    "set_replicas",
+                    &SetReplicas { voters: voters.clone(), way: *method },
+                )?;
             }
             Input::SplitVote(all) => map.serialize_entry("split_vote", all)?,
             Input::AlignTimers(all) => map.serialize_entry("align_timers", all)?,
@@ -254,7 +267,10 @@ impl Serialize for Step {
             Input::Read(node) => map.serialize_entry("read", node)?,
             Input::Update(rollout) => map.serialize_entry("update", rollout)?,
             Input::Scale { service, replicas } => {
-                map.serialize_entry("scale", &Scale { service: service.clone(), replicas: *replicas })?;
+                map.serialize_entry(
+                    "scale",
+                    &Scale { service: service.clone(), replicas: *replicas },
+                )?;
             }
             Input::Drain(node) => map.serialize_entry("drain", node)?,
             Input::Uncordon(node) => map.serialize_entry("uncordon", node)?,
@@ -279,7 +295,10 @@ impl Serialize for Step {
             Input::Warn(value) => map.serialize_entry("warn", value)?,
             Input::Cancel(value) => map.serialize_entry("cancel", value)?,
             Input::CorruptDisk { node, back } => {
-                map.serialize_entry("corrupt_disk", &CorruptDisk { node: node.clone(), back: *back })?;
+                map.serialize_entry(
+                    "corrupt_disk",
+                    &CorruptDisk { node: node.clone(), back: *back },
+                )?;
             }
             Input::CorruptResults(node) => map.serialize_entry("corrupt_results", node)?,
         }

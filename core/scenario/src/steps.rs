@@ -28,12 +28,18 @@ impl Scenario {
     }
 
     /// Returns the steps of the script, followed by the user's `inputs`.
-    pub(super) fn script_steps<'a>(&'a self, inputs: &'a [Step]) -> impl Iterator<Item = (StepPath, &'a Input)> {
+    pub(super) fn script_steps<'a>(
+        &'a self,
+        inputs: &'a [Step],
+    ) -> impl Iterator<Item = (StepPath, &'a Input)> {
         numbered(None, self.script.iter().chain(inputs))
     }
 
     pub(super) fn alarm_steps(&self) -> impl Iterator<Item = (StepPath, &Input)> {
-        self.alarms.iter().enumerate().flat_map(|(index, alarm)| numbered(Some(index), alarm.then.iter()))
+        self.alarms
+            .iter()
+            .enumerate()
+            .flat_map(|(index, alarm)| numbered(Some(index), alarm.then.iter()))
     }
 }
 

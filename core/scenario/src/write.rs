@@ -39,7 +39,9 @@ pub fn to_yaml(data: &impl Serialize) -> String {
 /// Serialises `data` as YAML on a single line.
 #[doc(hidden)]
 pub fn to_inline_yaml(data: &impl Serialize) -> String {
-    format_flow_style(&parse_trusted(&escape_json(&serde_json::to_string(data).expect("plain data has text keys"))))
+    format_flow_style(&parse_trusted(&escape_json(
+        &serde_json::to_string(data).expect("plain data has text keys"),
+    )))
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -121,9 +123,13 @@ fn is_leaf(node: &Node) -> bool {
 /// Returns whether `node` may be written on one line: a map of leaves, a single-entry map with a simple value such as `{round_robin: {quantum: 1s}}`, or a list of leaves that are not strings.
 fn is_simple(node: &Node) -> bool {
     match &node.value {
-        Value::Map(pairs) if pairs.len() == 1 => is_leaf(&pairs[0].node) || is_simple(&pairs[0].node),
+        Value::Map(pairs) if pairs.len() == 1 => {
+            is_leaf(&pairs[0].node) || is_simple(&pairs[0].node)
+        }
         Value::Map(pairs) => pairs.iter().all(|pair| is_leaf(&pair.node)),
-        Value::List(items) => items.iter().all(|item| is_leaf(item) && !matches!(item.value, Value::Text(_))),
+        Value::List(items) => {
+            items.iter().all(|item| is_leaf(item) && !matches!(item.value, Value::Text(_)))
+        }
         _ => true,
     }
 }
@@ -136,10 +142,13 @@ fn format_flow_style(node: &Node) -> String {
         Value::Negative(value) => value.to_string(),
         Value::Real(value) => format_float(*value),
         Value::Text(value) => format_string(value),
-        Value::List(items) => format!("[{}]", items.iter().map(format_flow_style).collect::<Vec<_>>().join(", ")),
+        Value::List(items) => {
+            format!("[{}]", items.iter().map(format_flow_style).collect::<Vec<_>>().join(", "))
+        }
         Value::Map(pairs) => {
-            let pairs =
-                pairs.iter().map(|pair| format!("{}: {}", format_string(&pair.key), format_flow_style(&pair.node)));
+            let pairs = pairs.iter().map(|pair| {
+                format!("{}: {}", format_string(&pair.key), format_flow_style(&pair.node))
+            });
             format!("{{{}}}", pairs.collect::<Vec<_>>().join(", "))
         }
     }

@@ -20,8 +20,7 @@ pub const METHODS: [(&str, usize); 10] = [
 ];
 
 /// Name prefixes of Rhai's other methods that may mutate a list or map.
-const MUTATORS: &str =
-    "append,pad,clear,truncate,chop,reverse,splice,split,for_each,dedup,sort,order,drain,retain,mixin,fill_with,call";
+const MUTATORS: &str = "append,pad,clear,truncate,chop,reverse,splice,split,for_each,dedup,sort,order,drain,retain,mixin,fill_with,call";
 
 /// An expression's use of a variable: it follows `depth` keys and then performs `action`.
 #[derive(Clone, Copy)]
@@ -47,7 +46,8 @@ pub fn find(ast: &AST, state: &[String]) -> Accesses {
     let script_functions: Vec<_> = ast.iter_functions().map(|function| function.name).collect();
     let mut accesses = Accesses::new();
     ast.walk(&mut |path: &[ASTNode]| {
-        if let [parents @ .., ASTNode::Expr(variable @ Expr::Variable(identifier, _, position))] = path
+        if let [parents @ .., ASTNode::Expr(variable @ Expr::Variable(identifier, _, position))] =
+            path
             && state.iter().any(|name| *name == *identifier.1)
             && let Some(access) = classify(variable, &identifier.1, parents, &script_functions)
         {
@@ -65,11 +65,20 @@ pub fn accessed_variable<'a>(node: ASTNode<'a>) -> Option<(&'a str, Position)> {
         ASTNode::Stmt(Stmt::Assignment(assignment)) => &assignment.1.lhs,
         _ => return None,
     };
-    if let Expr::Variable(identifier, _, position) = expression { Some((&identifier.1, *position)) } else { None }
+    if let Expr::Variable(identifier, _, position) = expression {
+        Some((&identifier.1, *position))
+    } else {
+        None
+    }
 }
 
 /// Returns how `variable` is accessed, or `None` if it must be loaded whole. `script_functions` names the script's functions, which shadow Rhai's.
-fn classify(variable: &Expr, name: &str, parents: &[ASTNode], script_functions: &[&str]) -> Option<Access> {
+fn classify(
+    variable: &Expr,
+    name: &str,
+    parents: &[ASTNode],
+    script_functions: &[&str],
+) -> Option<Access> {
     let (operand, parents, (depth, method)) = match parents {
         [outer @ .., ASTNode::Expr(chain @ (Expr::Index(parts, ..) | Expr::Dot(parts, ..)))]
             if std::ptr::eq(&parts.lhs, variable) =>
@@ -83,36 +92,50 @@ fn classify(variable: &Expr, name: &str, parents: &[ASTNode], script_functions: 
         }
         _ => (variable, parents, (0, None)),
     };
-    let is_implemented =
-        |name: &str, count: usize| METHODS.contains(&(name, count)) && !script_functions.contains(&name);
+    let is_implemented = |name: &str, count: usize| {
+        METHODS.contains(&(name, count)) && !script_functions.contains(&name)
+    };
     let action = match (method, parents.last()) {
         (Some(method), _) if is_implemented(&method.name, method.args.len()) => Action::Method,
         (Some(method), _) => {
             let mut mutators = MUTATORS.split(',').chain(METHODS.map(|(name, _)| name));
             (!mutators.any(|prefix| method.name.starts_with(prefix))).then_some(Action::Read)?
         }
-        (None, Some(ASTNode::Stmt(Stmt::Assignment(assignment)))) if std::ptr::eq(&assignment.1.lhs, operand) => {
-            let is_add = assignment.0.get_op_assignment_info().is_some_and(|(_, _, _, syntax, ..)| syntax == "+=");
-            if is_add && (depth > 0 || is_independent(&assignment.1.rhs, name)) { Action::Add } else { Action::Assign }
+        (None, Some(ASTNode::Stmt(Stmt::Assignment(assignment))))
+            if std::ptr::eq(&assignment.1.lhs, operand) =>
+        {
+            let is_add = assignment
+                .0
+                .get_op_assignment_info()
+                .is_some_and(|(_, _, _, syntax, ..)| syntax == "+=");
+            if is_add && (depth > 0 || is_independent(&assignment.1.rhs, name)) {
+                Action::Add
+            } else {
+                Action::Assign
+            }
         }
         // `key in map` is `contains(map, key)`.
-        (None, Some(ASTNode::Expr(Expr::FnCall(call, _)) | ASTNode::Stmt(Stmt::FnCall(call, _))))
-            if ["contains", "len"].contains(&&*call.name)
-                && std::ptr::eq(&call.args[0], operand)
-                && is_implemented(&call.name, call.args.len() - 1)
-                && call.args[1..].iter().all(|argument| is_independent(argument, name)) =>
+        (
+            None,
+            Some(ASTNode::Expr(Expr::FnCall(call, _)) | ASTNode::Stmt(Stmt::FnCall(call, _))),
+        ) if ["contains", "len"].contains(&&*call.name)
+            && std::ptr::eq(&call.args[0], operand)
+            && is_implemented(&call.name, call.args.len() - 1)
+            && call.args[1..].iter().all(|argument| is_independent(argument, name)) =>
         {
             Action::Method
         }
         _ => Action::Read,
     };
-    (depth > 0 || matches!(action, Action::Add | Action::Method)).then_some(Access { depth, action })
+    (depth > 0 || matches!(action, Action::Add | Action::Method))
+        .then_some(Access { depth, action })
 }
 
 /// Returns the rest of a chain of keys and methods, if more than one follows.
 fn next_link(chain: &Expr) -> Option<&Expr> {
     let (Expr::Index(parts, flags, _) | Expr::Dot(parts, flags, _)) = chain else { return None };
-    let continues = matches!(parts.rhs, Expr::Index(..) | Expr::Dot(..)) && !flags.intersects(ASTFlags::BREAK);
+    let continues =
+        matches!(parts.rhs, Expr::Index(..) | Expr::Dot(..)) && !flags.intersects(ASTFlags::BREAK);
     continues.then_some(&parts.rhs)
 }
 
@@ -122,7 +145,9 @@ fn follow(mut chain: &Expr) -> (usize, Option<&FnCallExpr>) {
     loop {
         let next = next_link(chain);
         let step = match (chain, next) {
-            (Expr::Dot(..), Some(Expr::Index(parts, ..) | Expr::Dot(parts, ..))) => Some(&parts.lhs),
+            (Expr::Dot(..), Some(Expr::Index(parts, ..) | Expr::Dot(parts, ..))) => {
+                Some(&parts.lhs)
+            }
             (Expr::Dot(parts, ..), None) => Some(&parts.rhs),
             _ => None,
         };
@@ -139,7 +164,9 @@ fn follow(mut chain: &Expr) -> (usize, Option<&FnCallExpr>) {
 fn is_independent(operand: &Expr, name: &str) -> bool {
     operand.walk(&mut Vec::new(), &mut |path: &[ASTNode]| match path.last() {
         Some(ASTNode::Expr(Expr::Variable(identifier, ..))) => identifier.1 != name,
-        Some(ASTNode::Expr(Expr::FnCall(call, _)) | ASTNode::Stmt(Stmt::FnCall(call, _))) => !call.capture_parent_scope,
+        Some(ASTNode::Expr(Expr::FnCall(call, _)) | ASTNode::Stmt(Stmt::FnCall(call, _))) => {
+            !call.capture_parent_scope
+        }
         Some(ASTNode::Stmt(Stmt::BreakLoop(..))) => false,
         _ => true,
     })

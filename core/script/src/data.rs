@@ -42,16 +42,18 @@ pub fn to_dynamic(datum: Datum) -> Dynamic {
         Datum::Real(number) => number.into(),
         Datum::Text(text) => text.into(),
         Datum::List(list) => Dynamic::from_array(list.into_iter().map(to_dynamic).collect()),
-        Datum::Map(map) => {
-            Dynamic::from_map(map.into_iter().map(|(key, value)| (key.into(), to_dynamic(value))).collect())
-        }
+        Datum::Map(map) => Dynamic::from_map(
+            map.into_iter().map(|(key, value)| (key.into(), to_dynamic(value))).collect(),
+        ),
         Datum::Record(record, fields) => Dynamic::from(SharedRecord(Rc::new((record, fields)))),
     }
 }
 
 /// Converts a value that leaves the interpreter to a `Datum`.
 pub fn to_datum(value: &Dynamic) -> Result<Datum, Fault> {
-    datum(value).ok_or_else(|| Fault::new(0, "a function or a range can be neither returned nor kept as state"))
+    datum(value).ok_or_else(|| {
+        Fault::new(0, "a function or a range can be neither returned nor kept as state")
+    })
 }
 
 fn datum(value: &Dynamic) -> Option<Datum> {
@@ -64,7 +66,10 @@ fn datum(value: &Dynamic) -> Option<Datum> {
     } else if let Some(list) = value.read_lock::<Array>() {
         list.iter().map(datum).collect::<Option<_>>().map(Datum::List)
     } else if let Some(map) = value.read_lock::<Map>() {
-        map.iter().map(|(key, value)| Some((key.to_string(), datum(value)?))).collect::<Option<_>>().map(Datum::Map)
+        map.iter()
+            .map(|(key, value)| Some((key.to_string(), datum(value)?)))
+            .collect::<Option<_>>()
+            .map(Datum::Map)
     } else if let Some(record) = value.read_lock::<SharedRecord>() {
         Some(Datum::Record(record.0.0, record.0.1.clone()))
     } else {
@@ -96,7 +101,9 @@ fn entry_count(value: &Dynamic, depth: usize) -> Option<u64> {
         value
             .read_lock::<Map>()?
             .iter()
-            .map(|(key, entry)| Some(2 + key.len() as u64 / BYTES_PER_ENTRY + entry_count(entry, depth)?))
+            .map(|(key, entry)| {
+                Some(2 + key.len() as u64 / BYTES_PER_ENTRY + entry_count(entry, depth)?)
+            })
             .sum()
     } else if value.is_string() {
         Some(value.read_lock::<ImmutableString>()?.len() as u64 / BYTES_PER_ENTRY)

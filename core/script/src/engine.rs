@@ -11,7 +11,10 @@ use switchyard_base::interpreter::Fault;
 /// Disabled symbols. `this` and `curry` access values without being charged for their size, `**` uses the host's `powf`, and `try` could swallow an error that must stop the script.
 const DISABLED: [&str; 7] = ["this", "curry", "eval", "Fn", "try", "**", "**="];
 
-#[expect(deprecated, reason = "Rhai marks its callbacks as volatile in this way; its version is pinned")]
+#[expect(
+    deprecated,
+    reason = "Rhai marks its callbacks as volatile in this way; its version is pinned"
+)]
 pub fn new() -> Engine {
     // The seed can only be set once, and all threads set the same value.
     let _ = rhai::config::hashing::set_hashing_seed(Some([1, 2, 3, 4]));
@@ -26,8 +29,13 @@ pub fn new() -> Engine {
         .set_max_expr_depths(48, 48)
         .set_max_variables(256)
         .set_max_functions(256);
-    engine.set_max_string_size(ENTRIES_MAX).set_max_array_size(ENTRIES_MAX).set_max_map_size(ENTRIES_MAX);
-    engine.on_progress(|_| context::with(|context| context.spend(1)).is_err().then_some(Dynamic::UNIT));
+    engine
+        .set_max_string_size(ENTRIES_MAX)
+        .set_max_array_size(ENTRIES_MAX)
+        .set_max_map_size(ENTRIES_MAX);
+    engine.on_progress(|_| {
+        context::with(|context| context.spend(1)).is_err().then_some(Dynamic::UNIT)
+    });
     engine.register_debugger(
         |_, debugger| debugger,
         |mut cx, event, node, _, position| {
@@ -67,7 +75,8 @@ pub fn new() -> Engine {
 /// Notifies a state variable's `StateProxy` of how `node`, which is about to run, will access it.
 fn announce(node: ASTNode, scope: &mut Scope) {
     if let Some((name, position)) = access::accessed_variable(node)
-        && let Some(access) = context::with(|context| context.tables.as_ref()?.accesses.get(&position).copied())
+        && let Some(access) =
+            context::with(|context| context.tables.as_ref()?.accesses.get(&position).copied())
         && let Some(mut proxy) = scope.get_mut(name).and_then(Dynamic::write_lock::<StateProxy>)
     {
         proxy.announce(access);
@@ -77,7 +86,9 @@ fn announce(node: ASTNode, scope: &mut Scope) {
 /// Replaces a `StateProxy` with the variable's full value for the rest of the call, if the proxy cannot handle this use.
 fn load(variable: Option<&mut Dynamic>) -> Result<(), Box<EvalAltResult>> {
     let Some(variable) = variable else { return Ok(()) };
-    let loaded = variable.write_lock::<StateProxy>().map(|mut proxy| context::with(|context| proxy.load(context)));
+    let loaded = variable
+        .write_lock::<StateProxy>()
+        .map(|mut proxy| context::with(|context| proxy.load(context)));
     if let Some(value) = loaded.transpose()?.flatten() {
         *variable = value;
     }
@@ -85,12 +96,16 @@ fn load(variable: Option<&mut Dynamic>) -> Result<(), Box<EvalAltResult>> {
 }
 
 /// Charges the copying cost of a variable, and returns the top-level constant `name` if there is no such local variable.
-fn use_variable(name: &str, local: Option<&Dynamic>) -> Result<Option<Dynamic>, Box<EvalAltResult>> {
+fn use_variable(
+    name: &str,
+    local: Option<&Dynamic>,
+) -> Result<Option<Dynamic>, Box<EvalAltResult>> {
     context::with(|context| {
         context.unread_argument.take_if(|unread| *unread == name);
         let tables = context.tables.as_ref().filter(|_| local.is_none());
-        let constant =
-            tables.and_then(|tables| tables.constants.iter().rfind(|(constant_name, _)| constant_name == name));
+        let constant = tables.and_then(|tables| {
+            tables.constants.iter().rfind(|(constant_name, _)| constant_name == name)
+        });
         let constant = constant.map(|(_, value)| value);
         let cost = local.or(constant).map_or(Some(0), data::copy_cost);
         let cost = cost.ok_or_else(|| to_rhai_error(Fault::new(0, NESTED_TOO_DEEPLY)))?;

@@ -26,7 +26,8 @@ const NAMES: &str = "abs,min,max,sqrt,exp,ln,log2,log10,sin,cos,pow,floor,ceil,r
 
 const POWER_ADVICE: &str = "a power is written pow(x, y)";
 pub const NESTED_TOO_DEEPLY: &str = "lists and maps are nested too deeply";
-pub const STATE_IS_READ_ONLY: &str = "the state cannot be changed here; a queue changes it in fn enqueued(task, now)";
+pub const STATE_IS_READ_ONLY: &str =
+    "the state cannot be changed here; a queue changes it in fn enqueued(task, now)";
 
 pub fn too_large(max: u64) -> Fault {
     Fault::new(0, format!("the state has more than {max} entries"))
@@ -67,7 +68,8 @@ impl Source<'_> {
 
     pub fn syntax_fault(&self, ParseError(kind, position): ParseError) -> Fault {
         let line = self.line(position);
-        let raw_line = position.line().and_then(|line| self.text.lines().nth(line - 1)).unwrap_or_default();
+        let raw_line =
+            position.line().and_then(|line| self.text.lines().nth(line - 1)).unwrap_or_default();
         let is_at_colon = matches!(&*kind, ParseErrorType::MissingToken(token, _) if token == "{")
             && position.position().and_then(|column| raw_line.chars().nth(column - 1)) == Some(':');
         let python = PYTHON.iter().find(|(python, _)| words(line).any(|word| word == *python));
@@ -76,27 +78,41 @@ impl Source<'_> {
             _ if line.starts_with('#') && !line.starts_with("#{") => {
                 new_fault("a comment begins with //").fixing("#", Some("//"))
             }
-            _ if line.starts_with("def ") => {
-                new_fault("this is Rhai, not Python: a function is written fn name(arguments) { ... }")
+            _ if line.starts_with("def ") => new_fault(
+                "this is Rhai, not Python: a function is written fn name(arguments) { ... }",
+            ),
+            _ if line.starts_with("function ") => {
+                new_fault("a function begins with fn").fixing("function", Some("fn"))
             }
-            _ if line.starts_with("function ") => new_fault("a function begins with fn").fixing("function", Some("fn")),
-            (_, Some((python, rhai))) => new_fault("this is Rhai, not Python").fixing(python, Some(rhai)),
+            (_, Some((python, rhai))) => {
+                new_fault("this is Rhai, not Python").fixing(python, Some(rhai))
+            }
             _ if line.ends_with(':') || is_at_colon => {
                 new_fault("this is Rhai, not Python: a block stands in { } and not after a colon")
             }
             _ if line.contains("**") => new_fault(POWER_ADVICE),
             (ParseErrorType::VariableUndefined(name), _) => self.unknown_variable(&name, line),
-            (ParseErrorType::MissingToken(token, _), _) if token == ";" => return self.missing_semicolon(position),
-            (ParseErrorType::MissingToken(token, _), _) => new_fault(&format!("{token:?} is missing here")),
-            (ParseErrorType::UnexpectedEOF, _) => new_fault("the script ends in the middle of a statement"),
+            (ParseErrorType::MissingToken(token, _), _) if token == ";" => {
+                return self.missing_semicolon(position);
+            }
+            (ParseErrorType::MissingToken(token, _), _) => {
+                new_fault(&format!("{token:?} is missing here"))
+            }
+            (ParseErrorType::UnexpectedEOF, _) => {
+                new_fault("the script ends in the middle of a statement")
+            }
             (ParseErrorType::ExprTooDeep, _) => {
                 new_fault("this expression is nested too deeply: name its parts with let")
             }
             (ParseErrorType::AssignmentToConstant(name), _) => self.constant_fault(&name),
-            (ParseErrorType::Reserved(word) | ParseErrorType::BadInput(LexError::UnexpectedInput(word)), _) => {
-                new_fault(&format!("{:?} cannot stand here", short(&word)))
+            (
+                ParseErrorType::Reserved(word)
+                | ParseErrorType::BadInput(LexError::UnexpectedInput(word)),
+                _,
+            ) => new_fault(&format!("{:?} cannot stand here", short(&word))),
+            (other, _) => {
+                new_fault(&format!("syntax error: {}", cut(&other.to_string(), QUOTED_ERROR_MAX)))
             }
-            (other, _) => new_fault(&format!("syntax error: {}", cut(&other.to_string(), QUOTED_ERROR_MAX))),
         };
         let mut fault = with_position(position, fault);
         fault.line = fault.line.clamp(1, self.text.lines().count().max(1) as u32);
@@ -105,7 +121,8 @@ impl Source<'_> {
 
     /// Reports a missing semicolon on the line that lacks it. Rhai only notices at the next token, which is usually on a later line.
     fn missing_semicolon(&self, position: Position) -> Fault {
-        let mut fault = with_position(position, Fault::new(0, format!("{:?} is missing here", ";")));
+        let mut fault =
+            with_position(position, Fault::new(0, format!("{:?} is missing here", ";")));
         let lines: Vec<_> = self.text.lines().take(fault.line as usize).collect();
         if let Some((last, before)) = lines.split_last()
             && last.chars().take((fault.column as usize).saturating_sub(1)).all(char::is_whitespace)
@@ -119,20 +136,31 @@ impl Source<'_> {
 
     fn unknown_variable(&self, name: &str, line: &str) -> Fault {
         if self.state_names.iter().any(|state_name| state_name == name) {
-            return Fault::new(0, format!("{name:?} is not visible in this function: pass it as an argument"));
+            return Fault::new(
+                0,
+                format!("{name:?} is not visible in this function: pass it as an argument"),
+            );
         }
         let fields = RecordKind::ALL.iter().filter(|record| record.fields().contains(&name));
-        let field = fields.map(|record| record.name()).find(|record| words(self.text).any(|word| word == *record));
-        let others: Vec<_> = words(self.text).chain(["NEVER"]).filter(|word| *word != name).collect();
-        let is_assignment =
-            line.strip_prefix(name).is_some_and(|rest| rest.starts_with(" = ") || rest.starts_with('='));
-        if line.contains('|') && !line.contains("||") && words(self.text).filter(|word| *word == name).count() > 1 {
+        let field = fields
+            .map(|record| record.name())
+            .find(|record| words(self.text).any(|word| word == *record));
+        let others: Vec<_> =
+            words(self.text).chain(["NEVER"]).filter(|word| *word != name).collect();
+        let is_assignment = line
+            .strip_prefix(name)
+            .is_some_and(|rest| rest.starts_with(" = ") || rest.starts_with('='));
+        if line.contains('|')
+            && !line.contains("||")
+            && words(self.text).filter(|word| *word == name).count() > 1
+        {
             return Fault::new(0, format!("{name:?} is not visible in a closure: use a for loop"));
         }
         let suggestion = (nearest_word(name, &others).map(str::to_owned))
             .or(is_assignment.then(|| format!("let {name}")))
             .or(field.map(|record| format!("{record}.{name}")));
-        Fault::new(0, format!("there is no name {:?}", short(name))).fixing(name, suggestion.as_deref())
+        Fault::new(0, format!("there is no name {:?}", short(name)))
+            .fixing(name, suggestion.as_deref())
     }
 
     fn constant_fault(&self, name: &str) -> Fault {
@@ -150,25 +178,39 @@ impl Source<'_> {
         let allowed = context.operations_allowed;
         let new_fault = |message: String| Fault::new(0, message);
         let fault = match error {
-            Error::ErrorRuntime(thrown, _) => (thrown.clone().try_cast::<Fault>()).unwrap_or_else(|| {
-                new_fault(format!("the script threw {:?}", cut(&thrown.to_string(), QUOTED_ERROR_MAX)))
-            }),
-            Error::ErrorTerminated(..) => {
-                new_fault(format!("more than {allowed} operations in one call: does a loop never end?"))
+            Error::ErrorRuntime(thrown, _) => {
+                (thrown.clone().try_cast::<Fault>()).unwrap_or_else(|| {
+                    new_fault(format!(
+                        "the script threw {:?}",
+                        cut(&thrown.to_string(), QUOTED_ERROR_MAX)
+                    ))
+                })
             }
-            Error::ErrorStackOverflow(_) => {
-                new_fault(format!("more than {CALL_DEPTH_MAX} nested calls: does a recursion never end?"))
+            Error::ErrorTerminated(..) => new_fault(format!(
+                "more than {allowed} operations in one call: does a loop never end?"
+            )),
+            Error::ErrorStackOverflow(_) => new_fault(format!(
+                "more than {CALL_DEPTH_MAX} nested calls: does a recursion never end?"
+            )),
+            Error::ErrorDataTooLarge(..) => {
+                new_fault(format!("a text, list or map is longer than {ENTRIES_MAX}"))
             }
-            Error::ErrorDataTooLarge(..) => new_fault(format!("a text, list or map is longer than {ENTRIES_MAX}")),
-            Error::ErrorVariableNotFound(name, position) => self.unknown_variable(name, self.line(*position)),
+            Error::ErrorVariableNotFound(name, position) => {
+                self.unknown_variable(name, self.line(*position))
+            }
             Error::ErrorAssignmentToConstant(name, _) => self.constant_fault(name),
             Error::ErrorNonPureMethodCallOnConstant(_, position) => {
-                let is_state = |word: &&str| self.state_names.iter().any(|state_name| state_name == word);
+                let is_state =
+                    |word: &&str| self.state_names.iter().any(|state_name| state_name == word);
                 self.constant_fault(words(self.line(*position)).find(is_state).unwrap_or_default())
             }
             Error::ErrorFunctionNotFound(signature, _) => self.no_function(signature),
-            Error::ErrorArithmetic(..) => new_fault("a whole number overflows, or is divided by 0".to_owned()),
-            Error::ErrorArrayBounds(length, index, _) => new_fault(format!("a list of {length} has no entry {index}")),
+            Error::ErrorArithmetic(..) => {
+                new_fault("a whole number overflows, or is divided by 0".to_owned())
+            }
+            Error::ErrorArrayBounds(length, index, _) => {
+                new_fault(format!("a list of {length} has no entry {index}"))
+            }
             Error::ErrorMismatchDataType(expected, found, _) => {
                 new_fault(format!("wrong type: {found} in place of {expected}"))
             }
@@ -176,7 +218,10 @@ impl Source<'_> {
                 let text = other.to_string();
                 new_fault(format!(
                     "the script failed: {}",
-                    cut(text.rsplit_once(" (line").map_or(&*text, |(message, _)| message), QUOTED_ERROR_MAX)
+                    cut(
+                        text.rsplit_once(" (line").map_or(&*text, |(message, _)| message),
+                        QUOTED_ERROR_MAX
+                    )
                 ))
             }
         };
@@ -191,8 +236,10 @@ impl Source<'_> {
             return Fault::new(0, POWER_ADVICE);
         }
         let types = types.replace("&str | ImmutableString | String", "string");
-        let defined = words(self.text).zip(words(self.text).skip(1)).filter(|(word, _)| *word == "fn");
-        let function_names: Vec<_> = defined.map(|(_, name)| name).chain(NAMES.split(',')).collect();
+        let defined =
+            words(self.text).zip(words(self.text).skip(1)).filter(|(word, _)| *word == "fn");
+        let function_names: Vec<_> =
+            defined.map(|(_, name)| name).chain(NAMES.split(',')).collect();
         if function_names.contains(&name) || !name.starts_with(char::is_alphabetic) {
             Fault::new(0, format!("wrong type: {name} does not take {types}"))
         } else {

@@ -56,7 +56,9 @@ pub fn serve(request: Request<'_>) -> Reply {
 #[doc(hidden)]
 pub fn serve_remote(Message { mut request, version, variables, next }: Message<'_>) -> Answer {
     if let Some(call) = request.call.as_mut().filter(|_| version != 0) {
-        let state = variables.map(State::new).or_else(|| CACHE.with_borrow_mut(|cache| cache.take(version)));
+        let state = variables
+            .map(State::new)
+            .or_else(|| CACHE.with_borrow_mut(|cache| cache.take(version)));
         let Some(state) = state else { return Answer::Miss };
         call.state = state;
     }

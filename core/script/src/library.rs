@@ -5,8 +5,8 @@ use crate::context;
 use crate::data::{ENTRIES_MAX, SharedRecord, copy_cost};
 use crate::faults::to_rhai_error;
 use rhai::packages::{
-    ArithmeticPackage, BasicArrayPackage, BasicIteratorPackage, BasicMapPackage, BasicStringPackage, LogicPackage,
-    Package,
+    ArithmeticPackage, BasicArrayPackage, BasicIteratorPackage, BasicMapPackage,
+    BasicStringPackage, LogicPackage, Package,
 };
 use rhai::{Array, Dynamic, Engine, EvalAltResult, FnPtr, NativeCallContext};
 use switchyard_base::hint::nearest_word;
@@ -36,7 +36,9 @@ pub fn register(engine: &mut Engine) {
     engine.register_fn("len", |text: &str| text.chars().count() as i64);
     engine.register_fn("pad", pad);
     for name in ["sort", "sort_by"] {
-        engine.register_fn(name, |cx: NativeCallContext, list: &mut Array, compare: FnPtr| sort(&cx, list, &compare));
+        engine.register_fn(name, |cx: NativeCallContext, list: &mut Array, compare: FnPtr| {
+            sort(&cx, list, &compare)
+        });
     }
     for name in ["order", "order_by"] {
         engine.register_fn(name, |cx: NativeCallContext, mut list: Array, compare: FnPtr| {
@@ -73,12 +75,18 @@ fn register_maths(engine: &mut Engine) {
     for (name, function) in real {
         engine.register_fn(name, move |x: Dynamic| number(&x).map(function));
     }
-    let rounding: [Function; 4] =
-        [("floor", libm::floor), ("ceil", libm::ceil), ("round", libm::round), ("to_int", libm::trunc)];
+    let rounding: [Function; 4] = [
+        ("floor", libm::floor),
+        ("ceil", libm::ceil),
+        ("round", libm::round),
+        ("to_int", libm::trunc),
+    ];
     for (name, function) in rounding {
         engine.register_fn(name, move |x: Dynamic| to_integer(function(number(&x)?)));
     }
-    engine.register_fn("pow", |x: Dynamic, y: Dynamic| -> RhaiResult<f64> { Ok(libm::pow(number(&x)?, number(&y)?)) });
+    engine.register_fn("pow", |x: Dynamic, y: Dynamic| -> RhaiResult<f64> {
+        Ok(libm::pow(number(&x)?, number(&y)?))
+    });
 }
 
 fn register_records(engine: &mut Engine) {
@@ -117,24 +125,34 @@ fn param(default: Dynamic, min: Dynamic, max: Dynamic) -> RhaiResult<f64> {
     let min = number(&min)?;
     let max = number(&max)?;
     let declared = context::with(|context| {
-        let top_level =
-            context.top_level.as_mut().filter(|_| (min..=max).contains(&default) && (max - min).is_finite())?;
+        let top_level = context
+            .top_level
+            .as_mut()
+            .filter(|_| (min..=max).contains(&default) && (max - min).is_finite())?;
         let name = top_level.current_constant.take()?;
-        let value = top_level.params.iter().find(|(key, _)| *key == name).map_or(default, |(_, value)| *value);
+        let value = top_level
+            .params
+            .iter()
+            .find(|(key, _)| *key == name)
+            .map_or(default, |(_, value)| *value);
         top_level.sliders.push(Slider::new(name.clone(), [value, min, max], is_integer));
         Some((name, value))
     });
     let message = match declared {
         Some((_, value)) if (min..=max).contains(&value) => return Ok(value),
         Some((name, value)) => format!("the parameter {name} is {value}: expected {min} to {max}"),
-        None => "a parameter is declared outside functions, as const name = param(default, min, max);".to_owned(),
+        None => {
+            "a parameter is declared outside functions, as const name = param(default, min, max);"
+                .to_owned()
+        }
     };
     Err(to_rhai_error(Fault::new(0, message)))
 }
 
 /// Pads `list` to `length`, charging for each added entry. Rhai's own `pad` fills a whole list in one operation.
 fn pad(list: &mut Array, length: i64, entry: Dynamic) -> RhaiResult<()> {
-    let added = length.clamp(0, ENTRIES_MAX as i64 + 1).cast_unsigned().saturating_sub(list.len() as u64);
+    let added =
+        length.clamp(0, ENTRIES_MAX as i64 + 1).cast_unsigned().saturating_sub(list.len() as u64);
     context::with(|context| context.spend(added * (1 + copy_cost(&entry).unwrap_or(0))))?;
     list.resize(list.len() + added as usize, entry);
     Ok(())
@@ -147,7 +165,8 @@ fn sort(cx: &NativeCallContext, list: &mut Array, compare: &FnPtr) -> RhaiResult
         let mut high = next;
         while low < high {
             let middle = low.midpoint(high);
-            let order: Dynamic = compare.call_within_context(cx, (list[next].clone(), list[middle].clone()))?;
+            let order: Dynamic =
+                compare.call_within_context(cx, (list[next].clone(), list[middle].clone()))?;
             if order.as_bool().or_else(|_| number(&order).map(|order| order < 0.0))? {
                 high = middle;
             } else {

@@ -9,7 +9,9 @@ use crate::store::Store;
 use rhai::{AST, ASTNode, CallFnOptions, Dynamic, Engine, Expr, ImmutableString, Scope, Stmt};
 use std::rc::Rc;
 use switchyard_base::hint::{nearest_word, short};
-use switchyard_base::interpreter::{Call, CallResult, Fault, Function, NEVER, Reply, ScriptOutline, State, UnusedName};
+use switchyard_base::interpreter::{
+    Call, CallResult, Fault, Function, NEVER, Reply, ScriptOutline, State, UnusedName,
+};
 use switchyard_base::rng::Rng;
 
 /// The maximum length of a script in bytes.
@@ -40,18 +42,27 @@ impl Program {
         self.source == source && self.params == params
     }
 
-    pub fn compile(engine: &mut Engine, text: &str, params: &[(String, f64)]) -> Result<Self, Fault> {
+    pub fn compile(
+        engine: &mut Engine,
+        text: &str,
+        params: &[(String, f64)],
+    ) -> Result<Self, Fault> {
         if text.len() > SOURCE_MAX {
             return Err(Fault::new(0, format!("a script has at most {SOURCE_MAX} bytes")));
         }
         let source = Source { text, state_names: &[] };
         let code = text.trim_start_matches('\u{feff}');
-        let ast = engine.set_strict_variables(false).compile(code).map_err(|error| source.syntax_fault(error))?;
+        let ast = engine
+            .set_strict_variables(false)
+            .compile(code)
+            .map_err(|error| source.syntax_fault(error))?;
         let mut scope = Scope::new();
         scope.push_constant("NEVER", NEVER);
         let top_level = Some(TopLevel { params: params.to_vec(), ..TopLevel::default() });
-        let context = Context { operations_allowed: TOP_OPERATIONS_MAX, top_level, ..Context::default() };
-        let (result, context) = context::run_in(context, || engine.run_ast_with_scope(&mut scope, &ast));
+        let context =
+            Context { operations_allowed: TOP_OPERATIONS_MAX, top_level, ..Context::default() };
+        let (result, context) =
+            context::run_in(context, || engine.run_ast_with_scope(&mut scope, &ast));
         result.map_err(|error| source.runtime_fault(&error, &context))?;
         let variables = scope.iter_raw().filter(|(_, is_constant, _)| !is_constant);
         if variables.map(|(.., value)| size(value)).sum::<u64>() > INITIAL_STATE_MAX {
@@ -59,8 +70,10 @@ impl Program {
         }
         let sliders = context.top_level.unwrap_or_default().sliders;
         let declared: Vec<_> = sliders.iter().map(|slider| slider.name.as_str()).collect();
-        if let Some((name, _)) = params.iter().find(|(name, _)| !declared.contains(&name.as_str())) {
-            let fault = Fault::new(0, format!("the script declares no parameter {:?}", short(name)));
+        if let Some((name, _)) = params.iter().find(|(name, _)| !declared.contains(&name.as_str()))
+        {
+            let fault =
+                Fault::new(0, format!("the script declares no parameter {:?}", short(name)));
             return Err(fault.fixing(name, nearest_word(name, &declared)));
         }
 
@@ -79,14 +92,17 @@ impl Program {
         let mut arguments = Vec::new();
         for function in ast.iter_functions() {
             let name = function.name.to_owned();
-            let defines_function = |line: &str| words(line).zip(words(line).skip(1)).any(|pair| pair == ("fn", &name));
+            let defines_function =
+                |line: &str| words(line).zip(words(line).skip(1)).any(|pair| pair == ("fn", &name));
             let line = text.lines().position(defines_function).map_or(0, |index| index as u32 + 1);
             scope.push(name.clone(), ());
-            arguments.push((name.clone(), function.params.iter().map(|&name| name.into()).collect()));
+            arguments
+                .push((name.clone(), function.params.iter().map(|&name| name.into()).collect()));
             functions.push(Function { name, arguments: function.params.len(), line });
         }
         // Rhai lists functions in the order of their hashes, which differ between hosts.
-        functions.sort_by(|a, b| (a.line, &a.name, a.arguments).cmp(&(b.line, &b.name, b.arguments)));
+        functions
+            .sort_by(|a, b| (a.line, &a.name, a.arguments).cmp(&(b.line, &b.name, b.arguments)));
         // Now that the top-level names are known, a misspelt one is found even on a line that never runs.
         engine
             .set_strict_variables(true)
@@ -94,21 +110,40 @@ impl Program {
             .map_err(|error| source.syntax_fault(error))?;
         let initial_state = State::new(state.clone());
         let unused = unused(&ast, &functions);
-        let outline =
-            ScriptOutline { functions, sliders, state, printed: context.printed, unused, xor_line: xor_line(&ast) };
+        let outline = ScriptOutline {
+            functions,
+            sliders,
+            state,
+            printed: context.printed,
+            unused,
+            xor_line: xor_line(&ast),
+        };
         let tables = Rc::new(ProgramTables { constants, accesses: access::find(&ast, &names) });
         let source = text.to_owned();
         let params = params.to_vec();
-        Ok(Self { source, params, ast, tables, state_names: names, arguments, outline, initial_state })
+        Ok(Self {
+            source,
+            params,
+            ast,
+            tables,
+            state_names: names,
+            arguments,
+            outline,
+            initial_state,
+        })
     }
 
     pub fn call(&self, engine: &Engine, call: Call<'_>) -> Reply {
-        let Call { function, arguments, state, random_seed: seed, operations: operations_allowed } = call;
+        let Call { function, arguments, state, random_seed: seed, operations: operations_allowed } =
+            call;
         let mut scope = Scope::new();
         for (index, name) in self.state_names.iter().enumerate() {
             scope.push(name.as_str(), StateProxy::for_variable(index));
         }
-        let signature = self.arguments.iter().find(|(name, names)| name == function && names.len() == arguments.len());
+        let signature = self
+            .arguments
+            .iter()
+            .find(|(name, names)| name == function && names.len() == arguments.len());
         let context = Context {
             operations_spent: CALL_OPERATIONS,
             operations_allowed,
@@ -121,15 +156,21 @@ impl Program {
         let arguments: Vec<_> = arguments.into_iter().map(to_dynamic).collect();
         let options = CallFnOptions::new().eval_ast(false);
         let (value, mut context) = context::run_in(context, || {
-            engine.call_fn_with_options::<Dynamic>(options, &mut scope, &self.ast, function, arguments)
+            engine.call_fn_with_options::<Dynamic>(
+                options, &mut scope, &self.ast, function, arguments,
+            )
         });
         let value = value.map_err(|error| {
-            Source { text: &self.source, state_names: &self.state_names }.runtime_fault(&error, &context)
+            Source { text: &self.source, state_names: &self.state_names }
+                .runtime_fault(&error, &context)
         });
         // `Scope::iter_raw` starts with the newest variable.
-        let variables = scope.iter_raw().zip((0..scope.len()).rev()).map(|((.., value), index)| (index, value));
-        let loaded: Vec<_> = variables.filter(|(_, value)| seed.is_some() && !value.is::<StateProxy>()).collect();
-        match value.and_then(|value| context.store.finish(&loaded).and_then(|()| to_datum(&value))) {
+        let variables =
+            scope.iter_raw().zip((0..scope.len()).rev()).map(|((.., value), index)| (index, value));
+        let loaded: Vec<_> =
+            variables.filter(|(_, value)| seed.is_some() && !value.is::<StateProxy>()).collect();
+        match value.and_then(|value| context.store.finish(&loaded).and_then(|()| to_datum(&value)))
+        {
             Err(fault) => Reply::Aborted(fault, context.printed),
             Ok(value) => Reply::Returned(CallResult {
                 value,
@@ -150,11 +191,10 @@ fn xor_line(ast: &AST) -> Option<u32> {
     let mut lines = Vec::new();
     ast.walk(&mut |path: &[ASTNode]| {
         match path.last() {
-            Some(ASTNode::Expr(Expr::FnCall(call, position)) | ASTNode::Stmt(Stmt::FnCall(call, position)))
-                if call.name == "^" =>
-            {
-                lines.extend(position.line())
-            }
+            Some(
+                ASTNode::Expr(Expr::FnCall(call, position))
+                | ASTNode::Stmt(Stmt::FnCall(call, position)),
+            ) if call.name == "^" => lines.extend(position.line()),
             Some(ASTNode::Stmt(Stmt::Assignment(assignment))) => {
                 let (operator, _) = &**assignment;
                 if matches!(operator.get_op_assignment_info(), Some((.., "^"))) {
@@ -173,8 +213,11 @@ fn unused(ast: &AST, functions: &[Function]) -> Vec<UnusedName> {
     ast.walk(&mut |path: &[ASTNode]| record_use(path, &mut used));
     // Closures are compiled to functions with a `$` in their name.
     let named = functions.iter().filter(|function| !function.name.contains('$'));
-    let functions =
-        named.map(|function| UnusedName { name: function.name.clone(), line: function.line, is_function: true });
+    let functions = named.map(|function| UnusedName {
+        name: function.name.clone(),
+        line: function.line,
+        is_function: true,
+    });
     let variables = ast.statements().iter().filter_map(|statement| {
         let Stmt::Var(variable, _, position) = statement else { return None };
         Some(UnusedName {
@@ -183,8 +226,10 @@ fn unused(ast: &AST, functions: &[Function]) -> Vec<UnusedName> {
             is_function: false,
         })
     });
-    let mut unused_names: Vec<_> =
-        functions.chain(variables).filter(|candidate| !used.iter().any(|name| *name == candidate.name)).collect();
+    let mut unused_names: Vec<_> = functions
+        .chain(variables)
+        .filter(|candidate| !used.iter().any(|name| *name == candidate.name))
+        .collect();
     unused_names.sort_by_key(|candidate| candidate.line);
     unused_names
 }
@@ -194,7 +239,8 @@ fn record_use(path: &[ASTNode], used: &mut Vec<ImmutableString>) -> bool {
     match path.last() {
         Some(ASTNode::Expr(Expr::Variable(identifier, ..))) => used.push(identifier.1.clone()),
         Some(
-            ASTNode::Expr(Expr::FnCall(call, _) | Expr::MethodCall(call, _)) | ASTNode::Stmt(Stmt::FnCall(call, _)),
+            ASTNode::Expr(Expr::FnCall(call, _) | Expr::MethodCall(call, _))
+            | ASTNode::Stmt(Stmt::FnCall(call, _)),
         ) => {
             used.push(call.name.clone());
         }

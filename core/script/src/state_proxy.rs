@@ -24,7 +24,11 @@ pub struct StateProxy {
 
 impl StateProxy {
     pub fn for_variable(index: usize) -> Self {
-        Self { path: vec![Key::Index(index)], access: Access { depth: 0, action: Action::Read }, is_announced: false }
+        Self {
+            path: vec![Key::Index(index)],
+            access: Access { depth: 0, action: Action::Read },
+            is_announced: false,
+        }
     }
 
     pub fn announce(&mut self, access: Access) {
@@ -49,14 +53,22 @@ impl StateProxy {
 
     /// Returns the length of the proxied list, or `None` for a map.
     fn list_len(&self, context: &Context) -> Option<usize> {
-        if let Some(Datum::List(list)) = context.store.state.get(&self.path) { Some(list.len()) } else { None }
+        if let Some(Datum::List(list)) = context.store.state.get(&self.path) {
+            Some(list.len())
+        } else {
+            None
+        }
     }
 
     /// Returns the path of `self[key]`.
     fn index(&self, engine: &Engine, context: &mut Context, key: &Dynamic) -> RhaiResult<Vec<Key>> {
         let mismatch = |expected: &str| {
             let found = engine.map_type_name(key.type_name());
-            EvalAltResult::ErrorMismatchDataType(expected.to_owned(), found.to_owned(), Position::NONE)
+            EvalAltResult::ErrorMismatchDataType(
+                expected.to_owned(),
+                found.to_owned(),
+                Position::NONE,
+            )
         };
         let Some(len) = self.list_len(context) else {
             return Ok(self.entry(name(key).ok_or_else(|| mismatch("string"))?));
@@ -65,7 +77,11 @@ impl StateProxy {
         if index < 0 {
             context.store.note_read(&self.path);
         }
-        let found = offset(len, index).ok_or(EvalAltResult::ErrorArrayBounds(len, index, Position::NONE))?;
+        let found = offset(len, index).ok_or(EvalAltResult::ErrorArrayBounds(
+            len,
+            index,
+            Position::NONE,
+        ))?;
         Ok(self.entry(Key::Index(found)))
     }
 }
@@ -74,17 +90,22 @@ pub fn register(engine: &mut Engine) {
     engine.register_indexer_get(|cx: NativeCallContext, proxy: &mut StateProxy, key: Dynamic| {
         context::with(|context| get(cx.engine(), context, proxy, &key))
     });
-    engine.register_indexer_set(|cx: NativeCallContext, proxy: &mut StateProxy, key: Dynamic, value: Dynamic| {
-        context::with(|context| set(cx.engine(), context, proxy, &key, &value))
-    });
+    engine.register_indexer_set(
+        |cx: NativeCallContext, proxy: &mut StateProxy, key: Dynamic, value: Dynamic| {
+            context::with(|context| set(cx.engine(), context, proxy, &key, &value))
+        },
+    );
     for (name, count) in METHODS.into_iter().chain([("+=", 1)]) {
         match count {
             0 => engine.register_fn(name, move |cx: NativeCallContext, proxy: &mut StateProxy| {
                 call(&cx, proxy, name, &mut [])
             }),
-            1 => engine.register_fn(name, move |cx: NativeCallContext, proxy: &mut StateProxy, a: Dynamic| {
-                call(&cx, proxy, name, &mut [a])
-            }),
+            1 => engine.register_fn(
+                name,
+                move |cx: NativeCallContext, proxy: &mut StateProxy, a: Dynamic| {
+                    call(&cx, proxy, name, &mut [a])
+                },
+            ),
             _ => engine.register_fn(
                 name,
                 move |cx: NativeCallContext, proxy: &mut StateProxy, a: Dynamic, b: Dynamic| {
@@ -96,7 +117,12 @@ pub fn register(engine: &mut Engine) {
 }
 
 /// Implements reading `proxy[key]`. Rhai also calls this for properties.
-fn get(engine: &Engine, context: &mut Context, proxy: &StateProxy, key: &Dynamic) -> RhaiResult<Dynamic> {
+fn get(
+    engine: &Engine,
+    context: &mut Context,
+    proxy: &StateProxy,
+    key: &Dynamic,
+) -> RhaiResult<Dynamic> {
     context.refund(1);
     if let Some(len) = proxy.list_len(context)
         && let Some(Key::Name(property)) = name(key)
@@ -116,7 +142,13 @@ fn get(engine: &Engine, context: &mut Context, proxy: &StateProxy, key: &Dynamic
 }
 
 /// Implements `proxy[key] = value`. Rhai also calls this to write back the receiver of a method call, whether or not it changed.
-fn set(engine: &Engine, context: &mut Context, proxy: &StateProxy, key: &Dynamic, value: &Dynamic) -> RhaiResult<()> {
+fn set(
+    engine: &Engine,
+    context: &mut Context,
+    proxy: &StateProxy,
+    key: &Dynamic,
+    value: &Dynamic,
+) -> RhaiResult<()> {
     context.refund(2);
     if value.is::<StateProxy>() || matches!(proxy.access.action, Action::Read | Action::Method) {
         return Ok(());
@@ -126,7 +158,12 @@ fn set(engine: &Engine, context: &mut Context, proxy: &StateProxy, key: &Dynamic
     context.store.put(path, value, Change::Set).map_err(to_rhai_error)
 }
 
-fn call(cx: &NativeCallContext, proxy: &StateProxy, method: &str, arguments: &mut [Dynamic]) -> RhaiResult<Dynamic> {
+fn call(
+    cx: &NativeCallContext,
+    proxy: &StateProxy,
+    method: &str,
+    arguments: &mut [Dynamic],
+) -> RhaiResult<Dynamic> {
     let handled = context::with(|context| {
         if !["len", "is_empty", "contains", "get"].contains(&method) {
             context.store.check_writable().map_err(to_rhai_error)?;
@@ -160,7 +197,11 @@ fn on_map(
     Ok(Some(match (method, path, arguments) {
         ("len" | "is_empty", ..) => {
             store.note_read(&proxy.path);
-            let len = if let Some(Datum::Map(map)) = store.state.get(&proxy.path) { map.len() } else { 0 };
+            let len = if let Some(Datum::Map(map)) = store.state.get(&proxy.path) {
+                map.len()
+            } else {
+                0
+            };
             if method == "len" { (len as i64).into() } else { (len == 0).into() }
         }
         ("contains", Some(path), _) => {
@@ -168,11 +209,17 @@ fn on_map(
             store.state.get(&path).is_some().into()
         }
         ("get", Some(path), _) => read(context, &path, 1)?,
-        ("set", Some(path), [_, value]) => store.put(path, value, Change::Set).map_err(to_rhai_error)?.into(),
-        ("remove", Some(path), _) => store.edit(path, Change::Unset).map_or(Dynamic::UNIT, to_dynamic),
+        ("set", Some(path), [_, value]) => {
+            store.put(path, value, Change::Set).map_err(to_rhai_error)?.into()
+        }
+        ("remove", Some(path), _) => {
+            store.edit(path, Change::Unset).map_or(Dynamic::UNIT, to_dynamic)
+        }
         ("+=", _, [other]) if other.is_map() => {
             for (name, value) in other.read_lock::<rhai::Map>().iter().flat_map(|map| map.iter()) {
-                store.put(proxy.entry(Key::Name(name.to_string())), value, Change::Set).map_err(to_rhai_error)?;
+                store
+                    .put(proxy.entry(Key::Name(name.to_string())), value, Change::Set)
+                    .map_err(to_rhai_error)?;
             }
             Dynamic::UNIT
         }
@@ -189,7 +236,8 @@ fn on_list(
 ) -> RhaiResult<Option<Dynamic>> {
     let raw_index = arguments.first().and_then(|index| index.as_int().ok());
     // Unlike `[]` and `remove`, these methods clamp an index before the start to 0.
-    let clamped = raw_index.map(|index| offset(len, index).unwrap_or(if index < 0 { 0 } else { len }));
+    let clamped =
+        raw_index.map(|index| offset(len, index).unwrap_or(if index < 0 { 0 } else { len }));
     Ok(Some(match (method, clamped, arguments) {
         ("len" | "is_empty", ..) => {
             context.store.note_read(&proxy.path);
@@ -202,9 +250,11 @@ fn on_list(
             read(context, &proxy.entry(Key::Index(index)), 1)?
         }
         ("set", Some(index), _) if index == len => Dynamic::UNIT,
-        ("set", Some(index), [_, value]) => {
-            context.store.put(proxy.entry(Key::Index(index)), value, Change::Set).map_err(to_rhai_error)?.into()
-        }
+        ("set", Some(index), [_, value]) => context
+            .store
+            .put(proxy.entry(Key::Index(index)), value, Change::Set)
+            .map_err(to_rhai_error)?
+            .into(),
         ("+=", _, [other]) if other.is_array() => {
             let other = other.read_lock::<rhai::Array>();
             let mut added = other.iter().flat_map(|list| list.iter()).zip(len..);
@@ -219,7 +269,13 @@ fn on_list(
     }))
 }
 
-fn insert(context: &mut Context, proxy: &StateProxy, len: usize, index: usize, value: &Dynamic) -> RhaiResult<()> {
+fn insert(
+    context: &mut Context,
+    proxy: &StateProxy,
+    len: usize,
+    index: usize,
+    value: &Dynamic,
+) -> RhaiResult<()> {
     if len >= ENTRIES_MAX {
         return Err(EvalAltResult::ErrorDataTooLarge(String::new(), Position::NONE).into());
     }
@@ -228,7 +284,12 @@ fn insert(context: &mut Context, proxy: &StateProxy, len: usize, index: usize, v
     context.store.put(proxy.entry(Key::Index(index)), value, change).map_err(to_rhai_error)
 }
 
-fn remove(context: &mut Context, proxy: &StateProxy, len: usize, index: i64) -> RhaiResult<Dynamic> {
+fn remove(
+    context: &mut Context,
+    proxy: &StateProxy,
+    len: usize,
+    index: i64,
+) -> RhaiResult<Dynamic> {
     let Some(index) = offset(len, index) else { return Ok(Dynamic::UNIT) };
     context.spend(shift_cost(len, index))?;
     let change = if index + 1 == len { Change::Unset } else { Change::Remove };
@@ -258,5 +319,7 @@ fn name(key: &Dynamic) -> Option<Key> {
 
 /// Resolves `index` in a list of length `len`. A negative index counts from the end.
 fn offset(len: usize, index: i64) -> Option<usize> {
-    usize::try_from(if index < 0 { index + len as i64 } else { index }).ok().filter(|index| *index < len)
+    usize::try_from(if index < 0 { index + len as i64 } else { index })
+        .ok()
+        .filter(|index| *index < len)
 }

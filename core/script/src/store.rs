@@ -38,7 +38,11 @@ impl Store {
     }
 
     pub fn take_reads(&mut self) -> Vec<CellHash> {
-        if self.reads.len() > READS_MAX { cells_read(&[]).collect() } else { std::mem::take(&mut self.reads) }
+        if self.reads.len() > READS_MAX {
+            cells_read(&[]).collect()
+        } else {
+            std::mem::take(&mut self.reads)
+        }
     }
 
     /// Returns whether the edit log exceeds the maximum list length. Variables are then loaded whole, which bounds the log and the state.
@@ -51,7 +55,12 @@ impl Store {
     }
 
     /// Stores a value by [`Change::Set`] or [`Change::Insert`].
-    pub fn put(&mut self, path: Vec<Key>, value: &Dynamic, change: fn(Datum) -> Change) -> Result<(), Fault> {
+    pub fn put(
+        &mut self,
+        path: Vec<Key>,
+        value: &Dynamic,
+        change: fn(Datum) -> Change,
+    ) -> Result<(), Fault> {
         if is_too_deep(value, path.len() - 1) {
             return Err(Fault::new(0, NESTED_TOO_DEEPLY));
         }

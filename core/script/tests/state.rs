@@ -41,7 +41,9 @@ type Interpreter = fn(Request<'_>) -> Reply;
 fn through_bytes(request: Request<'_>) -> Reply {
     let send = |message: &remote::Message<'_>| {
         let request_bytes = postcard::to_allocvec(message).unwrap();
-        let reply_bytes = postcard::to_allocvec(&serve_remote(postcard::from_bytes(&request_bytes).unwrap())).unwrap();
+        let reply_bytes =
+            postcard::to_allocvec(&serve_remote(postcard::from_bytes(&request_bytes).unwrap()))
+                .unwrap();
         SENT.set(SENT.get() + request_bytes.len() + reply_bytes.len());
         postcard::from_bytes(&reply_bytes).ok()
     };
@@ -58,7 +60,9 @@ struct Instance {
 impl Instance {
     fn new(interpreter: Interpreter, source: String) -> Self {
         match interpreter(Request { source: &source, params: Cow::default(), call: None }) {
-            Reply::Outline(outline) => Self { interpreter, source, state: State::new(outline.state) },
+            Reply::Outline(outline) => {
+                Self { interpreter, source, state: State::new(outline.state) }
+            }
             other => panic!("{source}: {other:?}"),
         }
     }
@@ -85,8 +89,7 @@ impl Instance {
     }
 }
 
-const VARIABLES: &str =
-    r#"let l = [10, 20, 30]; let e = []; let m = #{a: 1, b: "xy", l: [3, 1, [2]], m: #{c: 2.5}}; let n = 5;"#;
+const VARIABLES: &str = r#"let l = [10, 20, 30]; let e = []; let m = #{a: 1, b: "xy", l: [3, 1, [2]], m: #{c: 2.5}}; let n = 5;"#;
 
 const READS: &[&str] = &[
     "[l[0], l[-1], l[n - 4], l.len(), l.len, l.is_empty, e.is_empty(), len(l), m.len(), m.is_empty(), m.len]",
@@ -133,7 +136,12 @@ const MISTAKES: &[&str] = &[
 ];
 
 /// Runs the statements `body` and returns their value and the variables afterwards, or the error.
-fn outcome(interpreter: Interpreter, top_level: &str, local: &str, body: &str) -> Result<Datum, String> {
+fn outcome(
+    interpreter: Interpreter,
+    top_level: &str,
+    local: &str,
+    body: &str,
+) -> Result<Datum, String> {
     let source = format!(
         "{top_level}\nfn f(x) {{ {local} let value = {{ {body} }}; if x == 0 {{ value }} else {{ [l, e, m, n] }} }}"
     );
@@ -161,12 +169,27 @@ fn state_variables_behave_as_local_ones() {
 
 #[test]
 fn pure_call_reads_state_but_cannot_write() {
-    let peek = |body: &str| Instance::new(serve, format!("{VARIABLES} fn peek(x) {{ {body} }}")).call("peek", 0);
+    let peek = |body: &str| {
+        Instance::new(serve, format!("{VARIABLES} fn peek(x) {{ {body} }}")).call("peek", 0)
+    };
     for body in READS {
         let impure = Instance::new(serve, format!("{VARIABLES} fn f(x) {{ {body} }}")).call("f", 0);
-        assert_eq!(peek(body).map(|result| result.value), impure.map(|result| result.value), "{body}");
+        assert_eq!(
+            peek(body).map(|result| result.value),
+            impure.map(|result| result.value),
+            "{body}"
+        );
     }
-    for body in ["n = 1", "l[0] = 1", "m.m.c += 1", "l += 1", "l.push(1)", "e.pop()", "m.l.clear()", "m.b[0] = 'q'"] {
+    for body in [
+        "n = 1",
+        "l[0] = 1",
+        "m.m.c += 1",
+        "l += 1",
+        "l.push(1)",
+        "e.pop()",
+        "m.l.clear()",
+        "m.b[0] = 'q'",
+    ] {
         assert!(peek(body).unwrap_err().starts_with("the state cannot be changed here"), "{body}");
     }
 }
@@ -194,12 +217,16 @@ fn a_call_costs_at_most_twice_as_much_with_100_times_the_state() {
             (0..entries).for_each(|index| drop(instance.call("fill", index).unwrap()));
             let before = [ALLOCATED.get(), SENT.get()];
             let calls = (0..20).flat_map(|index| [("churn", index), ("peek", index)]);
-            let operations: u64 = calls.map(|(name, index)| instance.call(name, index).unwrap().operations).sum();
+            let operations: u64 =
+                calls.map(|(name, index)| instance.call(name, index).unwrap().operations).sum();
             [operations as usize, ALLOCATED.get() - before[0], SENT.get() - before[1]]
         };
         let small = cost(30);
         let large = cost(3_000);
-        assert!(small.iter().zip(large).all(|(small, large)| large <= 2 * small), "{small:?} and {large:?}");
+        assert!(
+            small.iter().zip(large).all(|(small, large)| large <= 2 * small),
+            "{small:?} and {large:?}"
+        );
     }
 }
 
@@ -216,9 +243,12 @@ fn state_clones_are_independent() {
             first.call("add", number).unwrap();
             second.call("add", -number).unwrap();
         }
-        for (instance, expected) in
-            [(&mut first, &[1, 2, 3][..]), (&mut second, &[1, -2, -3]), (&mut checkpoint, &[1]), (&mut unused, &[])]
-        {
+        for (instance, expected) in [
+            (&mut first, &[1, 2, 3][..]),
+            (&mut second, &[1, -2, -3]),
+            (&mut checkpoint, &[1]),
+            (&mut unused, &[]),
+        ] {
             assert_eq!(
                 instance.call("peek", 0).unwrap().value,
                 Datum::List(expected.iter().copied().map(Datum::Integer).collect())
@@ -229,8 +259,19 @@ fn state_clones_are_independent() {
 
 #[test]
 fn edit_that_changes_a_pure_result_overlaps_its_reads() {
-    let terms =
-        ["l[0]", "l[-1]", "l.get(3)", "l.len", "m.z", "m.m", "m.l[1]", r#""z" in m"#, "m.keys()", "n", "7 in l"];
+    let terms = [
+        "l[0]",
+        "l[-1]",
+        "l.get(3)",
+        "l.len",
+        "m.z",
+        "m.m",
+        "m.l[1]",
+        r#""z" in m"#,
+        "m.keys()",
+        "n",
+        "7 in l",
+    ];
     let edits = [
         "l.shift()",
         "l.pop()",
@@ -244,11 +285,18 @@ fn edit_that_changes_a_pure_result_overlaps_its_reads() {
     ];
     let mut independent = 0;
     for (term, edit) in terms.into_iter().flat_map(|term| edits.map(|edit| (term, edit))) {
-        let mut instance = Instance::new(serve, format!("{VARIABLES} fn peek(x) {{ {term} }} fn f(x) {{ {edit}; }}"));
+        let mut instance = Instance::new(
+            serve,
+            format!("{VARIABLES} fn peek(x) {{ {term} }} fn f(x) {{ {edit}; }}"),
+        );
         let before = instance.call("peek", 0).unwrap();
         let edits = instance.call("f", 0).unwrap().edits;
         if !edits.iter().any(|edit| edit.cells().any(|cell| before.reads.contains(&cell))) {
-            assert_eq!(instance.call("peek", 0).unwrap().value, before.value, "{term} after {edit}");
+            assert_eq!(
+                instance.call("peek", 0).unwrap().value,
+                before.value,
+                "{term} after {edit}"
+            );
             independent += 1;
         }
     }
@@ -264,9 +312,13 @@ fn the_state_stays_within_its_bounds() {
         (&long, "more than 100000 operations"),
         ("l.pad(19000, 0); m.a = l; m.b = l;", "the state has more than 40000 entries"),
         ("m.a = [m.a];", "lists and maps are nested too deeply"),
-        ("if x == 0 { l.pad(19000, 0); m.l = l; } else { loop { let copy = m.l; } }", "more than 100000 operations"),
+        (
+            "if x == 0 { l.pad(19000, 0); m.l = l; } else { loop { let copy = m.l; } }",
+            "more than 100000 operations",
+        ),
     ] {
-        let mut instance = Instance::new(serve, format!("let l = []; let m = #{{}}; fn f(x) {{ {body} }}"));
+        let mut instance =
+            Instance::new(serve, format!("let l = []; let m = #{{}}; fn f(x) {{ {body} }}"));
         let error = (0..20).find_map(|round| instance.call("f", round).err()).expect(body);
         assert!(error.starts_with(expected), "{}: {error}", &body[..body.len().min(60)]);
     }

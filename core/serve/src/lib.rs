@@ -41,11 +41,15 @@ impl Server {
     ///
     /// # Errors
     /// Returns an error if the socket cannot be configured or a thread cannot be spawned.
-    pub fn start(listener: TcpListener, handler: impl Fn(&Target) -> Reply + Send + Sync + 'static) -> Result<Self> {
+    pub fn start(
+        listener: TcpListener,
+        handler: impl Fn(&Target) -> Reply + Send + Sync + 'static,
+    ) -> Result<Self> {
         let port = listener.local_addr()?.port();
         // Connections inherit this. Without it a body waits up to 40 ms for the acknowledgement of its headers.
         SockRef::from(&listener).set_tcp_nodelay(true)?;
-        let http = tiny_http::Server::from_listener(listener, None).map_err(|error| anyhow!(error))?;
+        let http =
+            tiny_http::Server::from_listener(listener, None).map_err(|error| anyhow!(error))?;
         let server = Self { http: Arc::new(http), port };
         let handler = Arc::new(handler);
         for _ in 0..THREADS {
@@ -80,7 +84,9 @@ pub fn listen(port: u16) -> Result<TcpListener> {
     match TcpListener::bind((Ipv4Addr::LOCALHOST, port)) {
         Ok(listener) => Ok(listener),
         Err(error) if error.kind() == ErrorKind::AddrInUse => {
-            bail!("port {port} is busy: another program serves there. Stop it, or choose another with --port")
+            bail!(
+                "port {port} is busy: another program serves there. Stop it, or choose another with --port"
+            )
         }
         Err(error) => bail!("port {port} cannot be used: {error}. Choose another with --port"),
     }
@@ -106,7 +112,10 @@ fn reply_to(request: &Request, handler: &impl Fn(&Target) -> Reply) -> Reply {
 }
 
 fn is_this_machine(host: &str) -> bool {
-    let name = host.rsplit_once(':').filter(|(_, port)| port.parse::<u16>().is_ok()).map_or(host, |(name, _)| name);
+    let name = host
+        .rsplit_once(':')
+        .filter(|(_, port)| port.parse::<u16>().is_ok())
+        .map_or(host, |(name, _)| name);
     HOSTS.iter().any(|allowed| allowed.eq_ignore_ascii_case(name))
 }
 

@@ -27,7 +27,9 @@ pub fn site_file(folder: &Path, target: &Target) -> Reply {
         file.push("index.html");
     }
     let (path, query) = target.url.split_at(target.url.find('?').unwrap_or(target.url.len()));
-    let gzipped = || Some(bytes_within(folder, &file.with_added_extension("gz"))?.with("Content-Encoding: gzip"));
+    let gzipped = || {
+        Some(bytes_within(folder, &file.with_added_extension("gz"))?.with("Content-Encoding: gzip"))
+    };
     let reply = match bytes_within(folder, &file) {
         None => Reply::missing(),
         // The page's relative links need the trailing slash. With two leading slashes the address would name a host.

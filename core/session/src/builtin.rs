@@ -249,7 +249,12 @@ pub fn origin_of(scenario: &Scenario) -> Option<&'static str> {
 }
 
 fn find(scenario: &Scenario, is_match: fn(&Scenario, &Scenario) -> bool) -> Option<&'static str> {
-    let contains_title = |text: &str| !scenario.title.is_empty() && text.contains(scenario.title.as_str());
-    let parses_to_match = |text: &str| Scenario::parse(text).is_ok_and(|builtin| is_match(&builtin, scenario));
-    SCENARIOS.iter().find(|(_, text)| contains_title(text) && parses_to_match(text)).map(|(key, _)| *key)
+    let contains_title =
+        |text: &str| !scenario.title.is_empty() && text.contains(scenario.title.as_str());
+    let parses_to_match =
+        |text: &str| Scenario::parse(text).is_ok_and(|builtin| is_match(&builtin, scenario));
+    SCENARIOS
+        .iter()
+        .find(|(_, text)| contains_title(text) && parses_to_match(text))
+        .map(|(key, _)| *key)
 }

@@ -51,7 +51,9 @@ pub fn scaled(scenario: &Scenario, workers: u16) -> Scenario {
     }
     scaled.expect.clear();
     while let Err(Problem { path, .. }) = World::new(&scaled) {
-        let index = path.strip_prefix("script.").and_then(|rest| rest.split('.').next()?.parse::<usize>().ok());
+        let index = path
+            .strip_prefix("script.")
+            .and_then(|rest| rest.split('.').next()?.parse::<usize>().ok());
         match index.filter(|index| *index < scaled.script.len()) {
             Some(index) => drop(scaled.script.remove(index)),
             None => break,
@@ -69,7 +71,12 @@ pub fn worker_count(scenario: &Scenario) -> u32 {
 ///
 /// # Errors
 /// Returns an error if the scenario is invalid. The error is the first problem found.
-pub fn measure(scenario: &Scenario, workers: u16, from: Time, duration: Duration) -> Result<MessageCost, Problem> {
+pub fn measure(
+    scenario: &Scenario,
+    workers: u16,
+    from: Time,
+    duration: Duration,
+) -> Result<MessageCost, Problem> {
     let mut world = World::new(&scaled(scenario, workers))?;
     world.run(from, &mut ());
     let mut count = MessageCounter::default();
@@ -88,9 +95,13 @@ fn scale_rate(arrivals: &Arrivals, factor: f64) -> Arrivals {
     match arrivals.clone() {
         Arrivals::Poisson { rate } => Arrivals::Poisson { rate: rate * factor },
         Arrivals::Deterministic { every } => Arrivals::Deterministic { every: scale_gap(every) },
-        Arrivals::Uniform { low, high } => Arrivals::Uniform { low: scale_gap(low), high: scale_gap(high) },
+        Arrivals::Uniform { low, high } => {
+            Arrivals::Uniform { low: scale_gap(low), high: scale_gap(high) }
+        }
         Arrivals::Bursty { rate, on, off } => Arrivals::Bursty { rate: rate * factor, on, off },
-        Arrivals::Diurnal { rate, swing, period } => Arrivals::Diurnal { rate: rate * factor, swing, period },
+        Arrivals::Diurnal { rate, swing, period } => {
+            Arrivals::Diurnal { rate: rate * factor, swing, period }
+        }
     }
 }
 
@@ -121,7 +132,8 @@ mod tests {
     #[test]
     fn kinds_of_workers_keep_their_proportion() {
         let scenario = Scenario::parse("version: 1\nuntil: 9s\nnodes: [{count: 3}, {count: 1, cpu: 4}]\nworkload: [{arrivals: {poisson: {rate: 2}}, service: {fixed: 1s}}]").unwrap();
-        for (workers, counts) in [(8, vec![6, 2]), (4, vec![3, 1]), (10, vec![7, 3]), (1, vec![1])] {
+        for (workers, counts) in [(8, vec![6, 2]), (4, vec![3, 1]), (10, vec![7, 3]), (1, vec![1])]
+        {
             let scaled = scaled(&scenario, workers);
             assert_eq!(scaled.nodes.iter().map(|spec| spec.count).collect::<Vec<_>>(), counts);
             let rate = 2.0 * f64::from(workers) / 4.0;
@@ -134,7 +146,8 @@ mod tests {
         let scenario = builtin::scenario("playground").unwrap();
         let from = Time(3 * SECOND);
         let duration = Duration(2 * SECOND);
-        let costs = [5, 50, 500].map(|workers| measure(&scenario, workers, from, duration).unwrap());
+        let costs =
+            [5, 50, 500].map(|workers| measure(&scenario, workers, from, duration).unwrap());
         for cost in costs {
             // Each worker sends one heartbeat per second, at its own offset.
             let per_worker = cost.heartbeats / f64::from(cost.workers);

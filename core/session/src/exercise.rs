@@ -137,7 +137,9 @@ impl std::fmt::Display for RuleViolation {
 impl Grade {
     /// Returns whether all goals of `exercise` are met.
     pub fn is_solved(&self, exercise: &Exercise) -> bool {
-        self.reached.len() == exercise.reach.len() && self.broken.is_none() && self.end.iter().all(|holds| *holds)
+        self.reached.len() == exercise.reach.len()
+            && self.broken.is_none()
+            && self.end.iter().all(|holds| *holds)
     }
 }
 
@@ -149,7 +151,9 @@ pub fn exercise(key: &str) -> Option<Exercise> {
 
 /// Returns the exercise that uses `scenario`, in the latest version that does.
 pub fn of_scenario(scenario: &Scenario) -> Option<Exercise> {
-    released::current().chain(released::all()).find_map(|(exercise, seeds)| for_run(exercise, &seeds, scenario))
+    released::current()
+        .chain(released::all())
+        .find_map(|(exercise, seeds)| for_run(exercise, &seeds, scenario))
 }
 
 /// Returns `exercise` adapted to a run of `scenario`, if that is the exercise's scenario with its default seed or one of `student_seeds`.
@@ -193,7 +197,11 @@ impl Exercise {
 
     /// Grades `inputs` like [`Self::grade`], with the scenario keys added after 0.1.0, which an [`Assignment`] may use.
     #[doc(hidden)]
-    pub fn grade_with(&self, additions: &Additions, inputs: &[Step]) -> Result<Grade, RuleViolation> {
+    pub fn grade_with(
+        &self,
+        additions: &Additions,
+        inputs: &[Step],
+    ) -> Result<Grade, RuleViolation> {
         self.grade_in(additions, inputs, crate::start::world)
     }
 
@@ -208,7 +216,8 @@ impl Exercise {
         let mut config = RunConfig::new(self.scenario.clone(), additions.clone());
         config.scenario.script.extend_from_slice(inputs);
         let mut world = create_world(&config).map_err(RuleViolation::Wrong)?;
-        let mut grade = Grade { reached: Vec::new(), broken: None, end: Vec::new(), fingerprint: 0 };
+        let mut grade =
+            Grade { reached: Vec::new(), broken: None, end: Vec::new(), fingerprint: 0 };
         let mut sink = StepSink::default();
         loop {
             let before = world.next_seq();
@@ -223,7 +232,11 @@ impl Exercise {
             }
         }
         world.check_scripts().map_err(RuleViolation::Wrong)?;
-        grade.end = self.end.iter().map(|predicate| predicate.holds(&world, EventCategories::default())).collect();
+        grade.end = self
+            .end
+            .iter()
+            .map(|predicate| predicate.holds(&world, EventCategories::default()))
+            .collect();
         grade.fingerprint = sink.fingerprint.value();
         Ok(grade)
     }
@@ -237,7 +250,11 @@ impl Exercise {
         if inputs.iter().any(|step| step.input.has_script()) {
             return Err(RuleViolation::MayNot(switchyard_policies::script::KEY.to_owned()));
         }
-        match inputs.iter().map(|step| input_name(&step.input)).find(|name| !self.may.contains(name)) {
+        match inputs
+            .iter()
+            .map(|step| input_name(&step.input))
+            .find(|name| !self.may.contains(name))
+        {
             Some(name) => Err(RuleViolation::MayNot(name)),
             None => Ok(()),
         }
@@ -250,7 +267,8 @@ impl Exercise {
             grade.reached.push(world.now());
         }
         if grade.broken.is_none() {
-            let violated = self.never.iter().position(|predicate| predicate.holds(world, categories));
+            let violated =
+                self.never.iter().position(|predicate| predicate.holds(world, categories));
             grade.broken = violated.map(|index| (index, world.now()));
         }
     }

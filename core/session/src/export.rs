@@ -35,7 +35,9 @@ use switchyard_scenario::Scenario;
 use switchyard_trace::predicate::Facts;
 use switchyard_trace::trace::{Fingerprint, Violation};
 use switchyard_world::expect::{Claim, claims};
-use switchyard_world::view::{ClassView, ContainerView, Metrics, ServiceView, Tally, View, WorkerView};
+use switchyard_world::view::{
+    ClassView, ContainerView, Metrics, ServiceView, Tally, View, WorkerView,
+};
 
 /// The results of a run, as printed by `switchyard run --format json`.
 #[derive(Serialize)]
@@ -77,7 +79,12 @@ pub struct Report<'a> {
 
 impl<'a> Report<'a> {
     /// Creates a report of the state in `view`.
-    pub fn new(scenario: &'a Scenario, view: &'a View, facts: &dyn Facts, fingerprint: Fingerprint) -> Self {
+    pub fn new(
+        scenario: &'a Scenario,
+        view: &'a View,
+        facts: &dyn Facts,
+        fingerprint: Fingerprint,
+    ) -> Self {
         Self {
             title: &scenario.title,
             seed: scenario.seed,
@@ -157,8 +164,14 @@ mod tests {
     fn seconds_are_written_as_floats_are() {
         let mut rng = Rng::stream(1, "seconds");
         let random = (0..20_000).map(|_| rng.bits() >> rng.below(60));
-        for micros in random.chain([0, 1, 10, 999_999, 1_000_000, 1_500_000, 999_999_999_999_999, 1 << 50]) {
-            assert_eq!(Seconds(Time(micros)).to_string(), Time(micros).as_secs_f64().to_string(), "{micros}");
+        for micros in
+            random.chain([0, 1, 10, 999_999, 1_000_000, 1_500_000, 999_999_999_999_999, 1 << 50])
+        {
+            assert_eq!(
+                Seconds(Time(micros)).to_string(),
+                Time(micros).as_secs_f64().to_string(),
+                "{micros}"
+            );
         }
     }
 }

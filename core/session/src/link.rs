@@ -5,7 +5,9 @@
 pub use switchyard_base::limit::LINK_LIMIT;
 
 use crate::builtin;
-use crate::session::{BRANCHES_MAX, Departure, MARKS_MAX, Mark, NAME_MAX, Session, SharedBranch, Tree};
+use crate::session::{
+    BRANCHES_MAX, Departure, MARKS_MAX, Mark, NAME_MAX, Session, SharedBranch, Tree,
+};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use miniz_oxide::deflate::compress_to_vec_zlib;
@@ -16,7 +18,9 @@ use std::fmt;
 use switchyard_base::clock::Time;
 use switchyard_base::hint;
 use switchyard_base::ids::Seq;
-use switchyard_scenario::{Additions, Policies, Problem, RunConfig, Scenario, Step, TEXT_LIMIT, from_text};
+use switchyard_scenario::{
+    Additions, Policies, Problem, RunConfig, Scenario, Step, TEXT_LIMIT, from_text,
+};
 
 /// The prefix of the current link format.
 const FORMAT: &str = "v2";
@@ -148,7 +152,15 @@ impl RunLink {
     /// Creates a link to only the current branch of `session`, at time `at` with the given `fingerprint`.
     pub fn from_branch(session: &Session, at: Time, fingerprint: Option<u64>) -> Self {
         let Self { link, additions } = Self::to(session.config().clone());
-        Self { link: Link { tree: Tree::single_branch(session.inputs().to_vec()), at, fingerprint, ..link }, additions }
+        Self {
+            link: Link {
+                tree: Tree::single_branch(session.inputs().to_vec()),
+                at,
+                fingerprint,
+                ..link
+            },
+            additions,
+        }
     }
 
     /// The older name of [`Self::from_branch`].
@@ -167,7 +179,8 @@ impl RunLink {
     /// Returns an error if the scenario is invalid. The error is the first problem found.
     pub fn open(self) -> Result<(Session, Option<Departure>), Problem> {
         let Link { scenario, tree, at, fingerprint, marks, .. } = self.link;
-        let session = Session::from_config_and_tree(RunConfig::new(scenario, self.additions), tree, at)?;
+        let session =
+            Session::from_config_and_tree(RunConfig::new(scenario, self.additions), tree, at)?;
         let is_same_run = fingerprint.is_none_or(|hash| hash == session.fingerprint().value());
         let divergence = (!is_same_run).then(|| session.find_divergence(&marks));
         Ok((session, divergence))
@@ -290,7 +303,8 @@ impl Packed {
     }
 
     fn text(&self) -> String {
-        let text = pack(&serde_json::to_vec(self).expect("scenarios have text keys and finite numbers"));
+        let text =
+            pack(&serde_json::to_vec(self).expect("scenarios have text keys and finite numbers"));
         format!("{FORMAT}.{}.{text}", text.len())
     }
 
@@ -312,27 +326,41 @@ impl Packed {
         let mut branches = Vec::new();
         for (index, packed) in std::mem::take(&mut self.branches).into_iter().enumerate() {
             let path = format!("branches.{index}");
-            let is_too_long = packed.name.as_ref().is_some_and(|name| name.chars().count() > NAME_MAX);
+            let is_too_long =
+                packed.name.as_ref().is_some_and(|name| name.chars().count() > NAME_MAX);
             if is_too_long {
-                return Err(invalid_content(format!("{path}.name: a branch's name has at most {NAME_MAX} characters")));
+                return Err(invalid_content(format!(
+                    "{path}.name: a branch's name has at most {NAME_MAX} characters"
+                )));
             }
-            if packed.parent.is_some() != (index > 0) || packed.parent.is_some_and(|parent| parent >= index) {
+            if packed.parent.is_some() != (index > 0)
+                || packed.parent.is_some_and(|parent| parent >= index)
+            {
                 return Err(invalid_content(format!(
                     "{path}.parent: every branch but the first hangs on an earlier one"
                 )));
             }
             let parent = packed.parent.map(|parent| (parent, packed.from));
-            branches.push(SharedBranch { name: packed.name, parent, known_until: packed.known, inputs: packed.inputs });
+            branches.push(SharedBranch {
+                name: packed.name,
+                parent,
+                known_until: packed.known,
+                inputs: packed.inputs,
+            });
         }
         if branches.is_empty() {
             branches.push(SharedBranch::default());
         }
         let count = branches.len();
         if count > BRANCHES_MAX {
-            return Err(invalid_content(format!("branches: there are {count}, and at most {BRANCHES_MAX}")));
+            return Err(invalid_content(format!(
+                "branches: there are {count}, and at most {BRANCHES_MAX}"
+            )));
         }
         let compared = self.compared;
-        if self.branch >= count || compared.is_some_and(|compared| compared >= count || compared == self.branch) {
+        if self.branch >= count
+            || compared.is_some_and(|compared| compared >= count || compared == self.branch)
+        {
             return Err(invalid_content(format!(
                 "branch, beside: two of {count} branches were expected, counted from 0"
             )));
@@ -347,21 +375,30 @@ fn invalid_content(problem: impl fmt::Display) -> LinkError {
 
 /// Returns the text of a link to a run with a single branch, without `#`.
 pub fn encode(scenario: &Scenario, inputs: &[Step], at: Time, fingerprint: Option<u64>) -> String {
-    Link { tree: Tree::single_branch(inputs.to_vec()), at, fingerprint, ..Link::to(scenario.clone()) }.encode()
+    Link {
+        tree: Tree::single_branch(inputs.to_vec()),
+        at,
+        fingerprint,
+        ..Link::to(scenario.clone())
+    }
+    .encode()
 }
 
 /// Returns whether `text` looks like a link, even a damaged one: a fragment with or without `#`, or a URL that ends in one, possibly after a few words. A YAML or JSON document is not a link, even if it begins with a comment or quotes a link.
 pub fn is_link(text: &str) -> bool {
     let text = text.trim();
-    let starts_with_length = |rest: &str| rest.split_once('.').is_some_and(|(count, _)| count.parse::<usize>().is_ok());
+    let starts_with_length =
+        |rest: &str| rest.split_once('.').is_some_and(|(count, _)| count.parse::<usize>().is_ok());
     if let Some(fragment) = text.strip_prefix('#') {
         // Email wraps a long link over several lines. A document would have a colon after its first key.
-        let is_wrapped = !text.contains(':') && format_of(fragment).is_some_and(|(_, rest)| starts_with_length(rest));
+        let is_wrapped = !text.contains(':')
+            && format_of(fragment).is_some_and(|(_, rest)| starts_with_length(rest));
         return is_wrapped || !text.contains(char::is_whitespace);
     }
     let (before, fragment) = text.rsplit_once('#').unwrap_or(("", text));
     // A Windows shortcut file has one line before its URL.
-    let is_document = text.starts_with('{') || before.contains('#') || before.matches('\n').count() > 1;
+    let is_document =
+        text.starts_with('{') || before.contains('#') || before.matches('\n').count() > 1;
     text.starts_with("http://")
         || text.starts_with("https://")
         || !is_document && format_of(fragment).is_some_and(|(_, rest)| starts_with_length(rest))
@@ -391,7 +428,11 @@ fn read(text: &str) -> Result<RunLink, LinkError> {
         Err(TINFLStatus::HasMoreOutput) => {
             return fail(format!("the link unpacks to more than {} MB", TEXT_LIMIT / 1_000_000));
         }
-        Err(_) => return fail("characters of the link were changed: its checksum does not match".to_owned()),
+        Err(_) => {
+            return fail(
+                "characters of the link were changed: its checksum does not match".to_owned(),
+            );
+        }
     };
     let mut packed = from_text::<Packed>(&json).map_err(invalid_content)?.migrated(format)?;
     let tree = packed.tree()?;
@@ -401,7 +442,9 @@ fn read(text: &str) -> Result<RunLink, LinkError> {
             Some(scenario) => scenario,
             None => {
                 let key = hint::short(&key);
-                return fail(format!("the link names the built-in scenario {key:?}, which this program does not have"));
+                return fail(format!(
+                    "the link names the built-in scenario {key:?}, which this program does not have"
+                ));
             }
         },
         (None, None) => return fail("there is no scenario in the link".to_owned()),
@@ -410,7 +453,9 @@ fn read(text: &str) -> Result<RunLink, LinkError> {
     config.check().map_err(invalid_content)?;
     let RunConfig { scenario, additions, .. } = config;
     for branch in tree.branches.iter().filter(|branch| !branch.inputs.is_empty()) {
-        config_with_inputs(&scenario, &additions, &branch.inputs).check().map_err(invalid_content)?;
+        config_with_inputs(&scenario, &additions, &branch.inputs)
+            .check()
+            .map_err(invalid_content)?;
     }
     let fingerprint = match packed.fingerprint.map(|hex| u64::from_str_radix(&hex, 16)) {
         None => None,
@@ -423,7 +468,10 @@ fn read(text: &str) -> Result<RunLink, LinkError> {
     if packed.lane_sets.iter().any(|overrides| overrides.len() > OVERRIDES_MAX) {
         return Err(invalid_content(format!("lane_sets: there are at most {OVERRIDES_MAX}")));
     }
-    let is_too_long = packed.view.iter().any(|(key, value)| key.len() > VIEW_BYTES_MAX || value.len() > VIEW_BYTES_MAX);
+    let is_too_long = packed
+        .view
+        .iter()
+        .any(|(key, value)| key.len() > VIEW_BYTES_MAX || value.len() > VIEW_BYTES_MAX);
     if packed.view.len() > VIEW_ENTRIES_MAX || is_too_long {
         return Err(invalid_content(format!(
             "view: there are at most {VIEW_ENTRIES_MAX} words of {VIEW_BYTES_MAX} bytes"
@@ -458,10 +506,15 @@ fn payload(text: &str) -> Result<(&'static str, &str), LinkError> {
     };
     let Some((format, rest)) = format_of(fragment) else {
         let version: String = version.chars().take(12).collect();
-        return fail(format!("the link is of format {version:?}, and this program reads {FORMAT_1} and {FORMAT}"));
+        return fail(format!(
+            "the link is of format {version:?}, and this program reads {FORMAT_1} and {FORMAT}"
+        ));
     };
     let Some((count, rest)) = rest.split_once('.') else {
-        return fail(format!("the link ends after {} characters, before its content", fragment.len()));
+        return fail(format!(
+            "the link ends after {} characters, before its content",
+            fragment.len()
+        ));
     };
     let Ok(count) = count.parse::<usize>() else {
         return fail(format!("the link's length was expected after {format}."));
@@ -483,7 +536,8 @@ pub fn pack(bytes: &[u8]) -> String {
 #[doc(hidden)]
 pub fn unpack(payload: &str) -> Result<String, TINFLStatus> {
     let bytes = URL_SAFE_NO_PAD.decode(payload).map_err(|_| TINFLStatus::Failed)?;
-    let json = decompress_to_vec_zlib_with_limit(&bytes, TEXT_LIMIT).map_err(|error| error.status)?;
+    let json =
+        decompress_to_vec_zlib_with_limit(&bytes, TEXT_LIMIT).map_err(|error| error.status)?;
     String::from_utf8(json).map_err(|_| TINFLStatus::Failed)
 }
 

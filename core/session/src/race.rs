@@ -38,10 +38,12 @@ pub use percentiles::{LanePercentiles, Percentiles};
 #[doc(hidden)]
 pub use setting::expand_range;
 pub use setting::{
-    Axis, LANES, Lane, LaneConfig, Refused, SEEDS, Setting, axis, full_path, lane_configs, lanes, of_link, of_policies,
-    of_protocols, product, setting,
+    Axis, LANES, Lane, LaneConfig, Refused, SEEDS, Setting, axis, full_path, lane_configs, lanes,
+    of_link, of_policies, of_protocols, product, setting,
 };
-pub use sweep::{Cell, Crossing, Curves, MEASURES, Measure, POINTS, Point, Sweep, loads, loads_between};
+pub use sweep::{
+    Cell, Crossing, Curves, MEASURES, Measure, POINTS, Point, Sweep, loads, loads_between,
+};
 pub use table::{FirstDifference, Paired, Row, Table};
 pub use work::{Work, shortfalls};
 
@@ -98,7 +100,11 @@ impl Race {
     ///
     /// # Errors
     /// Returns an error if the lanes or seeds are invalid, as for [`Race::new`].
-    pub fn from_config(base: &RunConfig, settings: &[Setting], seeds: u32) -> Result<Self, Refused> {
+    pub fn from_config(
+        base: &RunConfig,
+        settings: &[Setting],
+        seeds: u32,
+    ) -> Result<Self, Refused> {
         setting::check_seeds(seeds)?;
         let lanes = lane_configs(base, settings)?;
         let heat = Some(Heat::new(&lanes, lanes[0].config.scenario.seed)?);
@@ -117,7 +123,10 @@ impl Race {
         self.outcomes.push(heat.outcome(&self.lanes));
         let done = self.outcomes.len() as u32;
         self.heat = if done < self.seeds {
-            Some(Heat::new(&self.lanes, self.lanes[0].config.scenario.seed.wrapping_add(done.into()))?)
+            Some(Heat::new(
+                &self.lanes,
+                self.lanes[0].config.scenario.seed.wrapping_add(done.into()),
+            )?)
         } else {
             None
         };
@@ -150,8 +159,11 @@ impl Race {
             Ok(heat.outcome(lanes))
         };
         let outcomes = parallel::run_all(self.seeds as usize, run_seed, on_progress)?;
-        let percentiles =
-            |lane| (0..FIGURES.len()).map(|metric| Percentiles::new(table::values(&outcomes, lane, metric))).collect();
+        let percentiles = |lane| {
+            (0..FIGURES.len())
+                .map(|metric| Percentiles::new(table::values(&outcomes, lane, metric)))
+                .collect()
+        };
         Ok((Table::new(lanes, &outcomes), (0..lanes.len()).map(percentiles).collect()))
     }
 

@@ -112,7 +112,10 @@ impl Session {
     ///
     /// # Errors
     /// Returns an error if the scenario is invalid, as for [`Session::new`].
-    pub fn from_config_with_event_limit(config: RunConfig, events_max: usize) -> Result<Self, Problem> {
+    pub fn from_config_with_event_limit(
+        config: RunConfig,
+        events_max: usize,
+    ) -> Result<Self, Problem> {
         let snapshot = Snapshot::start(&config)?;
         let first = Branch::new(BranchId(0), 0, snapshot.clone(), events_max);
         Ok(Self {
@@ -276,13 +279,17 @@ impl Session {
     /// Returns the name of `container`, even if it is only created later in the current branch.
     pub fn container_name(&self, container: ContainerId) -> String {
         let name_from_event = |event: &Event| match event.kind {
-            EventKind::ContainerCreated { container: created, service, replica, .. } if created == container => {
+            EventKind::ContainerCreated { container: created, service, replica, .. }
+                if created == container =>
+            {
                 Some(self.snapshot.world.replica_name(service, replica))
             }
             _ => None,
         };
         let existing = self.snapshot.world.container_name(container);
-        existing.or_else(|| self.trace().iter().find_map(name_from_event)).unwrap_or_else(|| container.to_string())
+        existing
+            .or_else(|| self.trace().iter().find_map(name_from_event))
+            .unwrap_or_else(|| container.to_string())
     }
 
     /// Returns the name of `service`.

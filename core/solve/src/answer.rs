@@ -51,7 +51,9 @@ impl Answer {
             return;
         }
         let text = |text: &String| Self::Text(text.clone());
-        let note = |note: &Note| Self::Record(vec![("path", text(&note.path)), ("reason", text(&note.reason))]);
+        let note = |note: &Note| {
+            Self::Record(vec![("path", text(&note.path)), ("reason", text(&note.reason))])
+        };
         let notes = Self::List(notes.iter().map(note).collect());
         match self {
             Self::Record(fields) => fields.push(("notes", notes)),
@@ -62,7 +64,10 @@ impl Answer {
 }
 
 /// Combines a case's answer or error with its `label`, which is its `id` or `name` field.
-pub(super) fn labelled(label: Option<(&'static str, Value)>, answer: Result<Answer, Problem>) -> Answer {
+pub(super) fn labelled(
+    label: Option<(&'static str, Value)>,
+    answer: Result<Answer, Problem>,
+) -> Answer {
     let label = label.map(|(key, value)| (key, Answer::Verbatim(value)));
     Answer::Record(match answer {
         Ok(Answer::Record(fields)) => label.into_iter().chain(fields).collect(),
@@ -108,7 +113,10 @@ impl Serialize for Answer {
     }
 }
 
-fn serialize_fields<S: Serializer>(fields: &[(impl AsRef<str>, Answer)], serializer: S) -> Result<S::Ok, S::Error> {
+fn serialize_fields<S: Serializer>(
+    fields: &[(impl AsRef<str>, Answer)],
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
     let mut map = serializer.serialize_map(Some(fields.len()))?;
     for (key, value) in fields {
         map.serialize_entry(key.as_ref(), value)?;

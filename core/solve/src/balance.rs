@@ -34,9 +34,13 @@ pub(super) fn lvs_weighted_round_robin(case: &JsonInput) -> Result<Answer, Probl
 fn cycle(case: &JsonInput, policy: &str, output_key: &'static str) -> Result<Answer, Problem> {
     let nodes = read_nodes(case)?;
     let sum: u64 = nodes.iter().map(|node| u64::from(node.weight)).sum();
-    let picks = sum / nodes.iter().map(|node| u64::from(node.weight)).fold(0, greatest_common_divisor);
+    let picks =
+        sum / nodes.iter().map(|node| u64::from(node.weight)).fold(0, greatest_common_divisor);
     if picks > PICKS_MAX {
-        return Err(case.problem_at("weights", format!("one cycle is {picks} picks: expected at most {PICKS_MAX}")));
+        return Err(case.problem_at(
+            "weights",
+            format!("one cycle is {picks} picks: expected at most {PICKS_MAX}"),
+        ));
     }
     let mut harness = BalancerHarness::new(policy);
     let sequence = (0..picks).map(|_| backend_char(harness.pick(&nodes))).collect();
@@ -71,7 +75,9 @@ pub(super) fn least_connections(case: &JsonInput) -> Result<Answer, Problem> {
 
 fn read_op<'a>(op: &JsonInput<'a>) -> Result<(&'a str, i64), Problem> {
     let parts = op.items()?;
-    let [verb, request] = &parts[..] else { return Err(op.mismatch(r#"["req", k] or ["done", k]"#)) };
+    let [verb, request] = &parts[..] else {
+        return Err(op.mismatch(r#"["req", k] or ["done", k]"#));
+    };
     match verb.as_text()? {
         word @ ("req" | "done") => Ok((word, request.as_integer(0, i64::MAX)?)),
         _ => Err(verb.mismatch(r#""req" or "done""#)),
@@ -92,8 +98,9 @@ impl BalancerHarness {
 
     /// Returns one idle node for each weight.
     pub(super) fn idle_nodes(weights: &[u32]) -> Vec<NodeState> {
-        let node =
-            |(id, &weight): (usize, &u32)| NodeState::idle(NodeId(id as u16), NodeId(id as u16).to_string(), weight);
+        let node = |(id, &weight): (usize, &u32)| {
+            NodeState::idle(NodeId(id as u16), NodeId(id as u16).to_string(), weight)
+        };
         weights.iter().enumerate().map(node).collect()
     }
 
@@ -114,7 +121,8 @@ impl BalancerHarness {
     fn choose(&mut self, work: Duration, key: Key, nodes: &[NodeState]) -> NodeId {
         let task = TaskId(0);
         let demand = Resources::default();
-        let request = Request { task, vertex: None, work, key, region: RegionId(0), demand, weight: 1 };
+        let request =
+            Request { task, vertex: None, work, key, region: RegionId(0), demand, weight: 1 };
         let mut cx = Context {
             now: Time::ZERO,
             rng: &mut self.rng,
@@ -130,7 +138,10 @@ impl BalancerHarness {
 fn read_nodes(case: &JsonInput) -> Result<Vec<NodeState>, Problem> {
     let weights = case.list("weights")?;
     if weights.is_empty() || weights.len() > BACKENDS_MAX {
-        return Err(case.problem_at("weights", format!("expected 1 to {BACKENDS_MAX} weights, not {}", weights.len())));
+        return Err(case.problem_at(
+            "weights",
+            format!("expected 1 to {BACKENDS_MAX} weights, not {}", weights.len()),
+        ));
     }
     let mut nodes = BalancerHarness::idle_nodes(&read_weights(case, &weights)?);
     nodes.iter_mut().for_each(|node| node.eligible = node.weight > 0);
@@ -162,7 +173,11 @@ pub(super) mod tests {
 
     fn answer(kind: &str, case: &str) -> String {
         let text = solve(&format!(r#"{{"kind": "balance/{kind}", "cases": [{case}]}}"#)).text;
-        text.trim_end().strip_prefix('[').and_then(|text| text.strip_suffix(']')).unwrap_or_default().to_owned()
+        text.trim_end()
+            .strip_prefix('[')
+            .and_then(|text| text.strip_suffix(']'))
+            .unwrap_or_default()
+            .to_owned()
     }
 
     pub(crate) fn assert_solved(kind: &str, case: &str, expected: &str) {
@@ -177,17 +192,37 @@ pub(super) mod tests {
     #[test]
     fn balancers_pick_the_expected_backends() {
         for (kind, case, expected) in [
-            ("smooth_weighted_round_robin", r#"{"weights": [4, 2, 1]}"#, r#"{"sequence_one_cycle":"abacaba"}"#),
-            ("smooth_weighted_round_robin", r#"{"weights": [2, 2]}"#, r#"{"sequence_one_cycle":"ab"}"#),
+            (
+                "smooth_weighted_round_robin",
+                r#"{"weights": [4, 2, 1]}"#,
+                r#"{"sequence_one_cycle":"abacaba"}"#,
+            ),
+            (
+                "smooth_weighted_round_robin",
+                r#"{"weights": [2, 2]}"#,
+                r#"{"sequence_one_cycle":"ab"}"#,
+            ),
             (
                 "least_connections",
                 r#"{"weights": [1, 1], "ops": [["req", 0], ["req", 1], ["done", 1], ["req", 2]]}"#,
                 r#"{"nginx":"abb"}"#,
             ),
-            ("smooth_weighted_round_robin", r#"{"weights": [2, 0, 1]}"#, r#"{"sequence_one_cycle":"aca"}"#),
-            ("lvs_weighted_round_robin", r#"{"weights": [4, 3, 2]}"#, r#"{"sequence":"aababcabc"}"#),
+            (
+                "smooth_weighted_round_robin",
+                r#"{"weights": [2, 0, 1]}"#,
+                r#"{"sequence_one_cycle":"aca"}"#,
+            ),
+            (
+                "lvs_weighted_round_robin",
+                r#"{"weights": [4, 3, 2]}"#,
+                r#"{"sequence":"aababcabc"}"#,
+            ),
             ("lvs_weighted_round_robin", r#"{"weights": [0, 6, 4]}"#, r#"{"sequence":"bbcbc"}"#),
-            ("least_connections", r#"{"weights": [0, 1], "ops": [["req", 0], ["req", 1]]}"#, r#"{"nginx":"bb"}"#),
+            (
+                "least_connections",
+                r#"{"weights": [0, 1], "ops": [["req", 0], ["req", 1]]}"#,
+                r#"{"nginx":"bb"}"#,
+            ),
         ] {
             assert_solved(kind, case, expected);
         }
@@ -196,7 +231,12 @@ pub(super) mod tests {
     #[test]
     fn invalid_input_is_reported_with_its_path() {
         for (kind, case, path, message) in [
-            ("smooth_weighted_round_robin", r#"{"weights": []}"#, "weights", "expected 1 to 26 weights, not 0"),
+            (
+                "smooth_weighted_round_robin",
+                r#"{"weights": []}"#,
+                "weights",
+                "expected 1 to 26 weights, not 0",
+            ),
             (
                 "smooth_weighted_round_robin",
                 r#"{"weights": [1, -1]}"#,
@@ -221,7 +261,12 @@ pub(super) mod tests {
                 "ops[1]",
                 "request 3 is already there",
             ),
-            ("lvs_weighted_round_robin", r#"{"weights": [0, 0]}"#, "weights", "expected at least one weight above 0"),
+            (
+                "lvs_weighted_round_robin",
+                r#"{"weights": [0, 0]}"#,
+                "weights",
+                "expected at least one weight above 0",
+            ),
             ("lvs_weighted_round_robin", "{}", "weights", "missing: expected a list"),
         ] {
             assert_error(kind, case, path, message);

@@ -81,18 +81,25 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let policy = read_policy(case)?;
     let params = case.object_or_empty("params")?;
     // Jobs that share a processor all run at once.
-    let context_switch = if policy.key() == "processor_sharing" { None } else { params.optional("context_switch")? };
+    let context_switch = if policy.key() == "processor_sharing" {
+        None
+    } else {
+        params.optional("context_switch")?
+    };
     let context_switch = context_switch.map_or(Ok(Duration::ZERO), |length| read_ticks(&length))?;
     if case.optional("jobs")?.is_none() && case.optional("tasks")?.is_some() {
         return periodic::solve(case, &policy, context_switch);
     }
-    let servers = params.optional("servers")?.map_or(Ok(1), |servers| servers.as_integer(1, 1_000))?;
+    let servers =
+        params.optional("servers")?.map_or(Ok(1), |servers| servers.as_integer(1, 1_000))?;
     let jobs = read_jobs(case, &policy)?;
     check_bounds(case, &policy, &jobs, context_switch)?;
     let scale = timeshare::time_scale(&policy, &jobs);
     // Ties go to the lower id, and the world numbers tasks in the order in which they are listed.
     let mut order: Vec<usize> = (0..jobs.len()).collect();
-    order.order_by(|&a, &b| jobs[a].arrival.cmp(&jobs[b].arrival).then_with(|| compare_ids(&jobs[a].id, &jobs[b].id)));
+    order.order_by(|&a, &b| {
+        jobs[a].arrival.cmp(&jobs[b].arrival).then_with(|| compare_ids(&jobs[a].id, &jobs[b].id))
+    });
     // Shift all deadlines equally so that each lies after its job's arrival. The shift does not affect the scheduling order.
     let needed_shift = |job: &Job| Some(job.arrival.since(job.deadline?).0 + 1);
     let deadline_shift = Duration(jobs.iter().filter_map(needed_shift).max().unwrap_or(0));
@@ -101,7 +108,13 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
         let deadline = deadline.map(|deadline| (deadline + deadline_shift).since(arrival));
         let arrival = Time(arrival.0 * scale);
         let length = Duration(timeshare::held_time(&policy, length).0 * scale);
-        TaskSpec { deadline, period, weight: Some(weight.scaled), io, ..scenarios::task(arrival, length, priority) }
+        TaskSpec {
+            deadline,
+            period,
+            weight: Some(weight.scaled),
+            io,
+            ..scenarios::task(arrival, length, priority)
+        }
     };
     let tasks = Source { tasks: order.iter().map(task).collect(), ..scenarios::source("jobs") };
     let scenario = match policy.key() {
@@ -109,13 +122,16 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
         "processor_sharing" => scenarios::machine(servers as u16, policy.clone(), vec![tasks]),
         _ => scenarios::scenario(servers as u16, policy.clone(), vec![tasks]),
     };
-    let is_refused = |job: &Job| job.bursts.iter().any(|burst| !burst.suits(scenario.policies.binding, job.length));
+    let is_refused = |job: &Job| {
+        job.bursts.iter().any(|burst| !burst.suits(scenario.policies.binding, job.length))
+    };
     if let Some(job) = jobs.iter().position(is_refused) {
         let message = "with several servers, a job begins and ends with a CPU burst";
         return Err(case.problem_at(&format!("jobs[{job}].bursts"), message));
     }
     // Levels are only known with one server, because a central queue does not report the scores behind its choices.
-    let levels = (policy.key() == "mlfq" && servers == 1).then(|| policy.keyed_values().integer("num_queues"));
+    let levels = (policy.key() == "mlfq" && servers == 1)
+        .then(|| policy.keyed_values().integer("num_queues"));
     let mut chart = Chart::new(order.len());
     chart.kind = match policy.key() {
         "mlfq" => ChartKind::Levels,
@@ -128,19 +144,30 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     }
     run(case, RunConfig::new(scenario, additions), context_switch, &mut chart)?;
     periodic::note_missing_releases(case, Time(chart.end().0 / scale))?;
-    let format = AnswerFormat { weighted: policy.key() == "wspt", levels, time_scale: scale as f64 };
+    let format =
+        AnswerFormat { weighted: policy.key() == "wspt", levels, time_scale: scale as f64 };
     Ok(match policy.key() {
         "lottery" => timeshare::lottery_answer(&jobs, &order, &chart),
         _ => answer(&jobs, &order, &chart, format),
     })
 }
 
-fn run(case: &JsonInput, mut config: RunConfig, context_switch: Duration, chart: &mut Chart) -> Result<(), Problem> {
+fn run(
+    case: &JsonInput,
+    mut config: RunConfig,
+    context_switch: Duration,
+    chart: &mut Chart,
+) -> Result<(), Problem> {
     config.additions.context_switch = context_switch;
-    for input in config.unread_queue_params().into_iter().filter_map(|param| case.value().get("params")?.get(param)) {
+    for input in config
+        .unread_queue_params()
+        .into_iter()
+        .filter_map(|param| case.value().get("params")?.get(param))
+    {
         case.field_reads().mark_unread(input);
     }
-    let mut world = World::from_config(&config).map_err(|problem| case.problem(problem.to_string()))?;
+    let mut world =
+        World::from_config(&config).map_err(|problem| case.problem(problem.to_string()))?;
     if world.run_some(Time::NEVER, STEPS_MAX, chart) {
         Ok(())
     } else {
@@ -152,15 +179,19 @@ fn read_policy(case: &JsonInput) -> Result<QueuePolicy, Problem> {
     let name = case.text("policy")?;
     let Some((_, key)) = POLICIES.iter().find(|(alias, _)| *alias == name) else {
         let aliases: Vec<_> = POLICIES.iter().map(|(alias, _)| *alias).collect();
-        let message =
-            format!("there is no policy {} here: expected one of {}", quote_truncated(name), aliases.join(", "));
+        let message = format!(
+            "there is no policy {} here: expected one of {}",
+            quote_truncated(name),
+            aliases.join(", ")
+        );
         return Err(case.problem_at("policy", message));
     };
     let mut policy = QueuePolicy::new(key).expect("the table has the leaf of every policy here");
     let params = case.object_or_empty("params")?;
     let tie_break = case.optional("tie_break")?.map_or(Ok(""), |input| input.as_text())?;
     if *key == "round_robin" {
-        let source = case.optional("source")?.and_then(|source| source.value().as_str()).unwrap_or_default();
+        let source =
+            case.optional("source")?.and_then(|source| source.value().as_str()).unwrap_or_default();
         policy = policy.with("arrival_first", Value::Flag(arrival_first(tie_break, source)));
     }
     if matches!(name, "rr" | "round_robin" | "priority_rr") {
@@ -174,7 +205,9 @@ fn read_policy(case: &JsonInput) -> Result<QueuePolicy, Problem> {
     }
     let implied_by_name = match name {
         "priority_nonpreemptive" => Some(("preemptive", Value::Flag(false))),
-        "priority_preemptive" | "priority_preemptive_resume" => Some(("preemptive", Value::Flag(true))),
+        "priority_preemptive" | "priority_preemptive_resume" => {
+            Some(("preemptive", Value::Flag(true)))
+        }
         "dm" | "deadline_monotonic" => Some(("by", Value::Choice(1))),
         _ => None,
     };
@@ -182,8 +215,14 @@ fn read_policy(case: &JsonInput) -> Result<QueuePolicy, Problem> {
 }
 
 /// Returns `policy` with the parameter values in `fixed`. Its other parameters are read from `params` by key.
-fn with_params(mut policy: QueuePolicy, fixed: Vec<(&str, Value)>, params: &JsonInput) -> Result<QueuePolicy, Problem> {
-    for param in policy.entry().params.iter().filter(|param| fixed.iter().all(|(key, _)| *key != param.key)) {
+fn with_params(
+    mut policy: QueuePolicy,
+    fixed: Vec<(&str, Value)>,
+    params: &JsonInput,
+) -> Result<QueuePolicy, Problem> {
+    for param in
+        policy.entry().params.iter().filter(|param| fixed.iter().all(|(key, _)| *key != param.key))
+    {
         if let Some(input) = params.optional(param.key)? {
             let value = read_param(&input, &param.kind)?;
             policy.set(param.key, value).map_err(|message| input.problem(message))?;
@@ -208,7 +247,9 @@ fn read_param(input: &JsonInput, kind: &ParamKind) -> Result<Value, Problem> {
         }
         ParamKind::Integers { min, max, .. } => {
             let list = one_or_many(input)?;
-            Value::Integers(list.iter().map(|entry| entry.as_integer(*min, *max)).collect::<Result<_, _>>()?)
+            Value::Integers(
+                list.iter().map(|entry| entry.as_integer(*min, *max)).collect::<Result<_, _>>()?,
+            )
         }
     })
 }
@@ -223,7 +264,8 @@ fn one_or_many<'a>(input: &JsonInput<'a>) -> Result<Vec<JsonInput<'a>>, Problem>
 /// `tie_break` is free text with a word such as "before", "after" or "first". If it does not decide, the arrival goes first, as in most textbooks, unless `source` mentions `mlfq.py`, which does the opposite.
 fn arrival_first(tie_break: &str, source: &str) -> bool {
     let text = tie_break.to_lowercase();
-    let words: Vec<&str> = text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
+    let words: Vec<&str> =
+        text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
     let refers_to_arrival = |word: &&str| {
         if word.starts_with("arriv") || word.starts_with("newcom") {
             Some(true)
@@ -252,7 +294,9 @@ fn arrival_first(tie_break: &str, source: &str) -> bool {
 fn read_jobs(case: &JsonInput, policy: &QueuePolicy) -> Result<Vec<Job>, Problem> {
     let inputs = case.list("jobs")?;
     if inputs.is_empty() || inputs.len() > JOBS_MAX {
-        return Err(case.problem_at("jobs", format!("expected 1 to {JOBS_MAX} jobs, not {}", inputs.len())));
+        return Err(
+            case.problem_at("jobs", format!("expected 1 to {JOBS_MAX} jobs, not {}", inputs.len()))
+        );
     }
     let mut jobs = inputs.iter().map(|job| read_job(job, policy)).collect::<Result<Vec<_>, _>>()?;
     if policy.key() == "mlfq" {
@@ -264,7 +308,8 @@ fn read_jobs(case: &JsonInput, policy: &QueuePolicy) -> Result<Vec<Job>, Problem
     let mut by_id: Vec<usize> = (0..jobs.len()).collect();
     by_id.order_by(|&a, &b| compare_ids(&jobs[a].id, &jobs[b].id).then(a.cmp(&b)));
     match by_id.windows(2).find(|pair| compare_ids(&jobs[pair[0]].id, &jobs[pair[1]].id).is_eq()) {
-        Some(pair) => Err(inputs[pair[1]].problem_at("id", format!("another job has the id {}", jobs[pair[1]].id))),
+        Some(pair) => Err(inputs[pair[1]]
+            .problem_at("id", format!("another job has the id {}", jobs[pair[1]].id))),
         None => Ok(jobs),
     }
 }
@@ -277,12 +322,15 @@ fn read_job(job: &JsonInput, policy: &QueuePolicy) -> Result<Job, Problem> {
     job.mark_read(&["priority", "deadline", "period", "weight", "tickets"]);
     let Bursts { work: length, io: bursts } = match job.optional("bursts")? {
         Some(input) if ["lottery", "processor_sharing"].contains(&policy.key()) => {
-            return Err(input.problem(format!("{} takes a length here, and no bursts", policy.key())));
+            return Err(
+                input.problem(format!("{} takes a length here, and no bursts", policy.key()))
+            );
         }
         Some(input) => read_bursts(&input)?,
-        None => {
-            Bursts { work: read_positive_ticks(&job.field("length", "a number of ticks above 0")?)?, io: Vec::new() }
-        }
+        None => Bursts {
+            work: read_positive_ticks(&job.field("length", "a number of ticks above 0")?)?,
+            io: Vec::new(),
+        },
     };
     let time = |key: &str| read_ticks(&job.field(key, "a number of ticks from 0 up")?);
     let by_deadline = policy.key() == "rate_monotonic" && policy.keyed_values().choice("by") == 1;
@@ -299,9 +347,21 @@ fn read_job(job: &JsonInput, policy: &QueuePolicy) -> Result<Job, Problem> {
         return Err(job.problem_at("period", "expected a number of ticks above 0, not 0"));
     }
     let arrival = Time(time("arrival")?.0);
-    let weight = timeshare::read_share(job, policy)?
-        .map_or(Weight { original: 1.0, scaled: 1 }, |share| Weight { original: share.into(), scaled: share });
-    Ok(Job { id: id.value().clone(), arrival, length, priority, deadline, period, weight, io: None, bursts })
+    let weight =
+        timeshare::read_share(job, policy)?.map_or(Weight { original: 1.0, scaled: 1 }, |share| {
+            Weight { original: share.into(), scaled: share }
+        });
+    Ok(Job {
+        id: id.value().clone(),
+        arrival,
+        length,
+        priority,
+        deadline,
+        period,
+        weight,
+        io: None,
+        bursts,
+    })
 }
 
 /// Reads a job's bursts. `[3, 2, 2]` means CPU, I/O and CPU in turn. I/O on a named device, or as the first burst, is written `{"io": 2, "device": "disk"}`.
@@ -328,7 +388,8 @@ fn read_bursts(input: &JsonInput) -> Result<Bursts, Problem> {
 fn read_ticks(input: &JsonInput) -> Result<Duration, Problem> {
     let ticks = input.as_number()?;
     let max = LONGEST / Duration::SECOND.0;
-    Duration::from_secs_f64(ticks).ok_or_else(|| input.mismatch(&format!("a number of ticks from 0 to {max}")))
+    Duration::from_secs_f64(ticks)
+        .ok_or_else(|| input.mismatch(&format!("a number of ticks from 0 to {max}")))
 }
 
 fn read_positive_ticks(input: &JsonInput) -> Result<Duration, Problem> {
@@ -344,7 +405,9 @@ fn compare_ids(a: &serde_json::Value, b: &serde_json::Value) -> Ordering {
         (Some(a), Some(b)) => a.total_cmp(&b),
         (Some(_), None) => Ordering::Less,
         (None, Some(_)) => Ordering::Greater,
-        (None, None) => natural_order::compare(a.as_str().unwrap_or_default(), b.as_str().unwrap_or_default()),
+        (None, None) => {
+            natural_order::compare(a.as_str().unwrap_or_default(), b.as_str().unwrap_or_default())
+        }
     }
 }
 

@@ -21,7 +21,10 @@ const USERS_MAX: usize = 10_000;
 /// Computes `shares` and `order` from `total`, `allocations` and `weights`, like the sorter of Mesos. Ties are broken by name.
 pub(super) fn mesos(case: &JsonInput) -> Result<Answer, Problem> {
     let total = case.field("total", "an object")?.fields()?;
-    let total = total.iter().map(|(name, amount)| Ok((name, read_fraction(amount)?))).collect::<Result<Vec<_>, _>>()?;
+    let total = total
+        .iter()
+        .map(|(name, amount)| Ok((name, read_fraction(amount)?)))
+        .collect::<Result<Vec<_>, _>>()?;
     let weights = case.optional("weights")?.map_or(Ok(Vec::new()), |weights| weights.fields())?;
     let clients = case.field("allocations", "an object")?.fields()?;
     let share = |(client, allocation): &(String, JsonInput)| {
@@ -34,11 +37,13 @@ pub(super) fn mesos(case: &JsonInput) -> Result<Answer, Problem> {
             }
         }
         let weight = weights.iter().find(|(name, _)| name == client);
-        let weight = weight.map_or(Ok(Fraction::from(1)), |(_, weight)| read_positive_fraction(weight))?;
+        let weight =
+            weight.map_or(Ok(Fraction::from(1)), |(_, weight)| read_positive_fraction(weight))?;
         Ok((dominant_share / weight, client.clone()))
     };
     let mut shares = clients.iter().map(share).collect::<Result<Vec<(Fraction, String)>, _>>()?;
-    let by_name = shares.iter().map(|(share, name)| (name.clone(), Answer::Number(to_f64(share)))).collect();
+    let by_name =
+        shares.iter().map(|(share, name)| (name.clone(), Answer::Number(to_f64(share)))).collect();
     shares.order_by(Ord::cmp);
     let order = shares.into_iter().map(|(_, name)| Answer::Text(name)).collect();
     Ok(Answer::Record(vec![("shares", Answer::Map(by_name)), ("order", Answer::List(order))]))
@@ -54,14 +59,18 @@ pub(super) fn max_min(case: &JsonInput) -> Result<Answer, Problem> {
     let mut order: Vec<usize> = (0..demands.len()).collect();
     order.order_by_key(|&user| demands[user] / weights[user]);
     let overflow = || case.problem("the numbers of this case have too many digits together");
-    let add = |a: Fraction, b: &Fraction| num_traits::CheckedAdd::checked_add(&a, b).ok_or_else(overflow);
+    let add =
+        |a: Fraction, b: &Fraction| num_traits::CheckedAdd::checked_add(&a, b).ok_or_else(overflow);
     let mut weight = weights.iter().try_fold(Fraction::default(), add)?;
     let mut allocation = vec![Fraction::default(); demands.len()];
     for user in order {
-        let share = num_traits::CheckedMul::checked_mul(&remaining, &(weights[user] / weight)).ok_or_else(overflow)?;
+        let share = num_traits::CheckedMul::checked_mul(&remaining, &(weights[user] / weight))
+            .ok_or_else(overflow)?;
         allocation[user] = demands[user].min(share);
-        remaining = num_traits::CheckedSub::checked_sub(&remaining, &allocation[user]).ok_or_else(overflow)?;
-        weight = num_traits::CheckedSub::checked_sub(&weight, &weights[user]).ok_or_else(overflow)?;
+        remaining = num_traits::CheckedSub::checked_sub(&remaining, &allocation[user])
+            .ok_or_else(overflow)?;
+        weight =
+            num_traits::CheckedSub::checked_sub(&weight, &weights[user]).ok_or_else(overflow)?;
     }
     let allocation = allocation.iter().map(|share| Answer::Number(to_f64(share))).collect();
     Ok(Answer::Record(vec![("allocation", Answer::List(allocation))]))
@@ -81,11 +90,17 @@ pub(super) fn jain(case: &JsonInput) -> Result<Answer, Problem> {
     // The index is scale-invariant, and normalising keeps the squares from overflowing.
     let max = amounts.iter().copied().fold(0.0, f64::max);
     let scale = if max > 0.0 { max } else { 1.0 };
-    Ok(Answer::Record(vec![("index", Answer::Number(stats::jain(amounts.iter().map(|amount| amount / scale))))]))
+    Ok(Answer::Record(vec![(
+        "index",
+        Answer::Number(stats::jain(amounts.iter().map(|amount| amount / scale))),
+    )]))
 }
 
 /// Reads a list, parsing each item with `read`.
-fn fractions(input: &JsonInput, read: fn(&JsonInput) -> Result<Fraction, Problem>) -> Result<Vec<Fraction>, Problem> {
+fn fractions(
+    input: &JsonInput,
+    read: fn(&JsonInput) -> Result<Fraction, Problem>,
+) -> Result<Vec<Fraction>, Problem> {
     let items = input.items()?;
     if items.len() > USERS_MAX {
         Err(input.problem(format!("expected at most {USERS_MAX} numbers, not {}", items.len())))

@@ -20,9 +20,9 @@ fn solve(kind: &str, case: &JsonInput) -> Result<Answer, Problem> {
     match switchyard_history::cases::solve_observed(kind, case.value(), &|object, key| {
         case.field_reads().record(object, key)
     }) {
-        Ok(Value::Object(fields)) => {
-            Ok(Answer::Map(fields.into_iter().map(|(key, value)| (key, Answer::Verbatim(value))).collect()))
-        }
+        Ok(Value::Object(fields)) => Ok(Answer::Map(
+            fields.into_iter().map(|(key, value)| (key, Answer::Verbatim(value))).collect(),
+        )),
         Ok(other) => Ok(Answer::Verbatim(other)),
         Err(problem) if problem.path.is_empty() => Err(case.problem(problem.message)),
         Err(problem) => Err(case.problem_at(&problem.path, problem.message)),

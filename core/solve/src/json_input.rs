@@ -61,7 +61,11 @@ impl<'a> JsonInput<'a> {
     /// Returns the field `key`, or an empty object if it is absent.
     pub(super) fn object_or_empty(&self, key: &str) -> Result<Self, Problem> {
         static EMPTY: LazyLock<Value> = LazyLock::new(|| Value::Object(Map::new()));
-        Ok(self.optional(key)?.unwrap_or_else(|| Self { value: &EMPTY, path: self.path_of(key), ..*self }))
+        Ok(self.optional(key)?.unwrap_or_else(|| Self {
+            value: &EMPTY,
+            path: self.path_of(key),
+            ..*self
+        }))
     }
 
     fn object(&self) -> Result<&'a Map<String, Value>, Problem> {
@@ -70,7 +74,8 @@ impl<'a> JsonInput<'a> {
 
     pub(super) fn items(&self) -> Result<Vec<Self>, Problem> {
         let items = self.value.as_array().ok_or_else(|| self.mismatch("a list"))?;
-        let item = |(index, value)| Self { value, path: format!("{}[{index}]", self.path), ..*self };
+        let item =
+            |(index, value)| Self { value, path: format!("{}[{index}]", self.path), ..*self };
         Ok(items.iter().enumerate().map(item).collect())
     }
 
@@ -123,7 +128,8 @@ impl<'a> JsonInput<'a> {
     pub(super) fn as_integer(&self, min: i64, max: i64) -> Result<i64, Problem> {
         let number = self.value.as_i64().or_else(|| {
             let number = self.value.as_f64()?;
-            (number == number.trunc() && number.abs() < EXACT_INTEGER_LIMIT).then_some(number as i64)
+            (number == number.trunc() && number.abs() < EXACT_INTEGER_LIMIT)
+                .then_some(number as i64)
         });
         number
             .filter(|number| (min..=max).contains(number))
@@ -132,10 +138,13 @@ impl<'a> JsonInput<'a> {
 
     /// Reads a `u64`, which may be written as a string because JSON numbers are not exact above 2⁵³.
     pub(super) fn as_u64(&self) -> Result<u64, Problem> {
-        let is_digits = |text: &&str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
+        let is_digits =
+            |text: &&str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
         let from_text = self.value.as_str().filter(is_digits).and_then(|text| text.parse().ok());
         let number = self.value.as_u64().or(from_text);
-        number.ok_or_else(|| self.mismatch(&format!("a whole number from 0 to {}, as a text or a number", u64::MAX)))
+        number.ok_or_else(|| {
+            self.mismatch(&format!("a whole number from 0 to {}, as a text or a number", u64::MAX))
+        })
     }
 
     pub(super) fn integer(&self, key: &str, min: i64, max: i64) -> Result<i64, Problem> {

@@ -15,7 +15,8 @@ use super::Problem;
 use super::answer::Answer;
 use super::json_input::JsonInput;
 use switchyard_algorithms::kube::{
-    Filter, Invalid, Node, NodeAffinity, NodeId, NodeTerm, Plugin, PodTemplate, Profile, Scheduler, Status, TemplateId,
+    Filter, Invalid, Node, NodeAffinity, NodeId, NodeTerm, Plugin, PodTemplate, Profile, Scheduler,
+    Status, TemplateId,
 };
 
 /// Computes each node's score or filter status from `preferred`, `added_affinity` and `nodes`.
@@ -26,13 +27,19 @@ pub(super) fn node_affinity(case: &JsonInput) -> Result<Answer, Problem> {
     let profile = Profile { added_affinity: read::preferred_nodes(&added)?, ..Profile::default() };
     let mut harness = SchedulerHarness::new(case, profile)?;
     for (name, labels) in case.field("nodes", "an object of nodes with their labels")?.fields()? {
-        harness.add_node(&labels, Node { name, labels: read::labels(&labels)?, ..Node::default() })?;
+        harness
+            .add_node(&labels, Node { name, labels: read::labels(&labels)?, ..Node::default() })?;
     }
     let required = case.optional("required")?.map(|terms| read::node_terms(&terms)).transpose()?;
-    let node_selector = case.optional("node_selector")?.map(|labels| read::labels(&labels)).transpose()?;
+    let node_selector =
+        case.optional("node_selector")?.map(|labels| read::labels(&labels)).transpose()?;
     let node_affinity = NodeAffinity { required, preferred };
     let node_selector = node_selector.unwrap_or_default();
-    let pod = harness.add_template(PodTemplate { node_affinity, node_selector, ..PodTemplate::default() })?;
+    let pod = harness.add_template(PodTemplate {
+        node_affinity,
+        node_selector,
+        ..PodTemplate::default()
+    })?;
     match plugin.as_text()? {
         "NodeAffinity score" => Ok(harness.scores(pod, Plugin::NodeAffinity, &harness.all_nodes())),
         "NodeAffinity filter" => Ok(harness.statuses(pod, Filter::NodeAffinity)),
@@ -52,14 +59,22 @@ pub(super) fn taints(case: &JsonInput) -> Result<Answer, Problem> {
     let mut harness = SchedulerHarness::new(case, Profile::default())?;
     let pod = harness.add_template(PodTemplate { tolerations, ..PodTemplate::default() })?;
     if is_score {
-        for (name, taints) in case.field("nodes", "an object of nodes with their taints")?.fields()? {
-            harness.add_node(&taints, Node { name, taints: read::taints(&taints)?, ..Node::default() })?;
+        for (name, taints) in
+            case.field("nodes", "an object of nodes with their taints")?.fields()?
+        {
+            harness.add_node(
+                &taints,
+                Node { name, taints: read::taints(&taints)?, ..Node::default() },
+            )?;
         }
         return Ok(harness.scores(pod, Plugin::TaintToleration, &harness.all_nodes()));
     }
     let taints = case.field("taints", "a list")?;
-    let node = harness.add_node(&taints, Node { taints: read::taints(&taints)?, ..Node::default() })?;
-    Ok(expect_record(Answer::Text(harness.status(pod, node, Filter::TaintToleration).name().into())))
+    let node =
+        harness.add_node(&taints, Node { taints: read::taints(&taints)?, ..Node::default() })?;
+    Ok(expect_record(Answer::Text(
+        harness.status(pod, node, Filter::TaintToleration).name().into(),
+    )))
 }
 
 fn expect_record(answer: Answer) -> Answer {
@@ -91,7 +106,8 @@ impl<'a> SchedulerHarness<'a> {
         let name = input.field("node", "the name of a node")?;
         let node = self.scheduler.cluster().node_named(name.as_text()?);
         let node = node.ok_or_else(|| name.mismatch("the name of a node"))?;
-        let template = self.scheduler.template(pod).map_err(|invalid| to_problem(input, &invalid))?;
+        let template =
+            self.scheduler.template(pod).map_err(|invalid| to_problem(input, &invalid))?;
         self.scheduler.bind(template, node, 0).map_err(|invalid| to_problem(input, &invalid))?;
         Ok(())
     }
@@ -108,7 +124,10 @@ impl<'a> SchedulerHarness<'a> {
 
     fn statuses(&self, pod: TemplateId, filter: Filter) -> Answer {
         let nodes = self.all_nodes();
-        self.by_name(&nodes, nodes.iter().map(|node| Answer::Text(self.status(pod, *node, filter).name().into())))
+        self.by_name(
+            &nodes,
+            nodes.iter().map(|node| Answer::Text(self.status(pod, *node, filter).name().into())),
+        )
     }
 
     /// Returns the verdict of one filter for `pod` on `node`.
@@ -119,8 +138,9 @@ impl<'a> SchedulerHarness<'a> {
     }
 
     fn by_name(&self, nodes: &[NodeId], answers: impl Iterator<Item = Answer>) -> Answer {
-        let name =
-            |node: &NodeId| self.scheduler.cluster().node(*node).map_or_else(String::new, |node| node.name.clone());
+        let name = |node: &NodeId| {
+            self.scheduler.cluster().node(*node).map_or_else(String::new, |node| node.name.clone())
+        };
         expect_record(Answer::Map(nodes.iter().map(name).zip(answers).collect()))
     }
 }

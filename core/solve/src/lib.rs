@@ -199,7 +199,8 @@ pub fn solve_with_notes(text: &str) -> (Answers, Vec<Note>) {
         }
     }
     if documents == 0 {
-        let empty_input = Problem::new("", r#"there is nothing here: expected {"kind": ..., "cases": [...]}"#);
+        let empty_input =
+            Problem::new("", r#"there is nothing here: expected {"kind": ..., "cases": [...]}"#);
         answers.add(&[answer::problem(&empty_input)], false);
     }
     (answers, notes)
@@ -216,11 +217,20 @@ impl Answers {
                 for case in &cases {
                     let solved = solve_case(solver, case);
                     all_solved &= solved.is_ok();
-                    let unread = solved.as_ref().map(|answer| UnusedFields::find(case, answer)).unwrap_or_default();
+                    let unread = solved
+                        .as_ref()
+                        .map(|answer| UnusedFields::find(case, answer))
+                        .unwrap_or_default();
                     let mut answer = answer::labelled(case.label(), solved);
                     answer.add_notes(&unread.nested);
                     answers.push(answer);
-                    notes.extend(unread.top_level.into_iter().chain(unread.nested).take(NOTES_MAX - notes.len()));
+                    notes.extend(
+                        unread
+                            .top_level
+                            .into_iter()
+                            .chain(unread.nested)
+                            .take(NOTES_MAX - notes.len()),
+                    );
                 }
                 self.add(&answers, all_solved);
             }
@@ -233,7 +243,8 @@ impl Answers {
     }
 
     fn add(&mut self, answers: &[Answer], all_solved: bool) {
-        self.text += &serde_json::to_string(answers).expect("answers have no maps with keys that are not text");
+        self.text += &serde_json::to_string(answers)
+            .expect("answers have no maps with keys that are not text");
         self.text.push('\n');
         self.all_solved &= all_solved;
     }
@@ -244,7 +255,8 @@ fn solve_case(solver: Solver, case: &JsonInput) -> Result<Answer, Problem> {
     if answer.is_finite() {
         Ok(answer)
     } else {
-        Err(case.problem("the numbers of this case are so large or so small that its answer is none"))
+        Err(case
+            .problem("the numbers of this case are so large or so small that its answer is none"))
     }
 }
 
@@ -255,7 +267,11 @@ fn solver(document: &JsonInput) -> Result<Solver, Problem> {
         let names: Vec<_> = kinds().chain(OPTIONAL_KINDS.iter().map(|(kind, _)| *kind)).collect();
         document.problem_at(
             "kind",
-            format!("there is no kind {}: expected one of {}", json_input::quote_truncated(kind), names.join(", ")),
+            format!(
+                "there is no kind {}: expected one of {}",
+                json_input::quote_truncated(kind),
+                names.join(", ")
+            ),
         )
     })
 }
@@ -264,7 +280,10 @@ fn solver(document: &JsonInput) -> Result<Solver, Problem> {
 fn not_json(error: &serde_json::Error) -> Problem {
     let message = error.to_string();
     let reason = message.rsplit_once(" at line ").map_or(&*message, |(reason, _)| reason);
-    Problem::new(format!("line {}, column {}", error.line(), error.column()), format!("this is not JSON: {reason}"))
+    Problem::new(
+        format!("line {}, column {}", error.line(), error.column()),
+        format!("this is not JSON: {reason}"),
+    )
 }
 
 #[cfg(all(test, target_arch = "wasm32"))]
@@ -300,9 +319,18 @@ mod tests {
                 "",
                 r#"[{"error":{"path":"","message":"there is nothing here: expected {\"kind\": ..., \"cases\": [...]}"}}]"#,
             ),
-            ("[", r#"[{"error":{"path":"line 1, column 1","message":"this is not JSON: EOF while parsing a list"}}]"#),
-            ("{}\n{\"kind\": NaN}", r#"[{"error":{"path":"kind","message":"missing: expected a text"}}]"#),
-            (r#"{"kind": "balance/geo"}"#, r#"[{"error":{"path":"cases","message":"missing: expected a list"}}]"#),
+            (
+                "[",
+                r#"[{"error":{"path":"line 1, column 1","message":"this is not JSON: EOF while parsing a list"}}]"#,
+            ),
+            (
+                "{}\n{\"kind\": NaN}",
+                r#"[{"error":{"path":"kind","message":"missing: expected a text"}}]"#,
+            ),
+            (
+                r#"{"kind": "balance/geo"}"#,
+                r#"[{"error":{"path":"cases","message":"missing: expected a list"}}]"#,
+            ),
             ("7", r#"[{"error":{"path":"","message":"expected an object, not 7"}}]"#),
         ] {
             let answers = solve(text);

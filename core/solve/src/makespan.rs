@@ -18,7 +18,10 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let machines = case.integer("machines", 1, MACHINES_MAX)? as usize;
     let inputs = case.list("lengths")?;
     if inputs.is_empty() || inputs.len() > JOBS_MAX {
-        return Err(case.problem_at("lengths", format!("expected 1 to {JOBS_MAX} lengths, not {}", inputs.len())));
+        return Err(case.problem_at(
+            "lengths",
+            format!("expected 1 to {JOBS_MAX} lengths, not {}", inputs.len()),
+        ));
     }
     let lengths = inputs.iter().map(length).collect::<Result<Vec<_>, _>>()?;
     let mut longest_first = lengths.clone();
@@ -26,8 +29,9 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let lpt = greedy(machines, &longest_first);
     let found = makespan::search(machines, &lengths, Budget::SECONDS);
     let optimal = found.optimum().map(|best| best.value as u64);
-    let optimal =
-        optimal.ok_or_else(|| case.problem_at("lengths", "the optimum of these lengths takes too long to find"))?;
+    let optimal = optimal.ok_or_else(|| {
+        case.problem_at("lengths", "the optimum of these lengths takes too long to find")
+    })?;
     let ticks = |micros: u64| Duration(micros).as_secs_f64();
     Ok(numbers([
         ("lpt_makespan", ticks(lpt)),
@@ -39,7 +43,8 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
 /// Reads a length in ticks and returns it in microseconds, with one second per tick.
 fn length(input: &JsonInput) -> Result<u64, Problem> {
     let max = LONGEST / JOBS_MAX as u64;
-    let length = Duration::from_secs_f64(input.as_number()?).filter(|length| (1..=max).contains(&length.0));
+    let length =
+        Duration::from_secs_f64(input.as_number()?).filter(|length| (1..=max).contains(&length.0));
     length
         .map(|length| length.0)
         .ok_or_else(|| input.mismatch(&format!("a length above 0 and at most {}", Duration(max))))
@@ -70,12 +75,18 @@ mod tests {
                 r#"{"machines": 3, "lengths": [5, 5, 4, 4, 3, 3, 3]}"#,
                 "11,\"list_scheduling_in_given_order\":11,\"optimal\":9",
             ),
-            (r#"{"machines": 2, "lengths": [2, 2, 3, 3, 2]}"#, "7,\"list_scheduling_in_given_order\":7,\"optimal\":6"),
+            (
+                r#"{"machines": 2, "lengths": [2, 2, 3, 3, 2]}"#,
+                "7,\"list_scheduling_in_given_order\":7,\"optimal\":6",
+            ),
             (
                 r#"{"machines": 4, "lengths": [7, 7, 6, 6, 5, 5, 4, 4, 4]}"#,
                 "15,\"list_scheduling_in_given_order\":15,\"optimal\":12",
             ),
-            (r#"{"machines": 5, "lengths": [0.5]}"#, "0.5,\"list_scheduling_in_given_order\":0.5,\"optimal\":0.5"),
+            (
+                r#"{"machines": 5, "lengths": [0.5]}"#,
+                "0.5,\"list_scheduling_in_given_order\":0.5,\"optimal\":0.5",
+            ),
         ] {
             assert_eq!(answer(case), format!("[{{\"lpt_makespan\":{expected}}}]\n"));
         }

@@ -18,11 +18,13 @@ struct Token<'a> {
 }
 
 fn tokens(id: &str) -> impl Iterator<Item = Token<'_>> {
-    id.as_bytes().chunk_by(|left, right| left.is_ascii_digit() && right.is_ascii_digit()).map(|chunk| {
-        if !chunk[0].is_ascii_digit() {
-            return Token { byte: chunk[0], digit_count: 0, digits: &[] };
-        }
-        let digits = &chunk[chunk.iter().take_while(|digit| **digit == b'0').count()..];
-        Token { byte: b'0', digit_count: digits.len(), digits }
-    })
+    id.as_bytes().chunk_by(|left, right| left.is_ascii_digit() && right.is_ascii_digit()).map(
+        |chunk| {
+            if !chunk[0].is_ascii_digit() {
+                return Token { byte: chunk[0], digit_count: 0, digits: &[] };
+            }
+            let digits = &chunk[chunk.iter().take_while(|digit| **digit == b'0').count()..];
+            Token { byte: b'0', digit_count: digits.len(), digits }
+        },
+    )
 }

@@ -52,7 +52,12 @@ fn read_row<'a>(input: &JsonInput<'a>) -> Result<Vec<JsonInput<'a>>, Problem> {
 }
 
 /// Reads the field `key` as a matrix of `rows` by `columns` numbers.
-fn rows<'a>(case: &JsonInput<'a>, key: &str, rows: usize, columns: usize) -> Result<Vec<Vec<JsonInput<'a>>>, Problem> {
+fn rows<'a>(
+    case: &JsonInput<'a>,
+    key: &str,
+    rows: usize,
+    columns: usize,
+) -> Result<Vec<Vec<JsonInput<'a>>>, Problem> {
     let found = case.list(key)?;
     if found.len() != rows {
         return Err(case.problem_at(key, format!("expected {rows} lists, not {}", found.len())));

@@ -35,7 +35,10 @@ pub(super) fn rfc6298(case: &JsonInput) -> Result<Answer, Problem> {
     let mut previous = None;
     for row in bounded_list(case, "rows")? {
         let input = if row.value().is_array() {
-            row.items()?.get(rtt_column).cloned().ok_or_else(|| row.problem("expected a round trip time R here"))?
+            row.items()?
+                .get(rtt_column)
+                .cloned()
+                .ok_or_else(|| row.problem("expected a round trip time R here"))?
         } else {
             row.clone()
         };
@@ -48,14 +51,22 @@ pub(super) fn rfc6298(case: &JsonInput) -> Result<Answer, Problem> {
             // RTTVAR is computed from the previous SRTT.
             Some((srtt, rttvar)) => {
                 let deviation: f64 = srtt - time;
-                (7.0 / 8.0 * srtt + 1.0 / 8.0 * time, 3.0 / 4.0 * rttvar + 1.0 / 4.0 * deviation.abs())
+                (
+                    7.0 / 8.0 * srtt + 1.0 / 8.0 * time,
+                    3.0 / 4.0 * rttvar + 1.0 / 4.0 * deviation.abs(),
+                )
             }
         };
         previous = Some((srtt, rttvar));
-        rows.push(Answer::List([time, srtt, rttvar, srtt + 4.0 * rttvar].map(Answer::Number).into()));
+        rows.push(Answer::List(
+            [time, srtt, rttvar, srtt + 4.0 * rttvar].map(Answer::Number).into(),
+        ));
     }
     let columns = ["R", "SRTT", "RTTVAR", "RTO"].map(|name| Answer::Text(name.to_owned()));
-    Ok(Answer::Record(vec![("columns", Answer::List(columns.into())), ("rows", Answer::List(rows))]))
+    Ok(Answer::Record(vec![
+        ("columns", Answer::List(columns.into())),
+        ("rows", Answer::List(rows)),
+    ]))
 }
 
 /// Fits `data` by ordinary least squares, giving `intercept`, `slope`, `residual_sd` and `r_squared` in full `f64` precision. `columns` locates x and y; by default x comes first.
@@ -63,18 +74,25 @@ pub(super) fn linear_regression(case: &JsonInput) -> Result<Answer, Problem> {
     let has_columns = case.optional("columns")?.is_some();
     let (x_column, y_column) = match (column(case, "x")?, column(case, "y")?) {
         (Some(x), Some(y)) => (x, y),
-        _ if has_columns => return Err(case.problem_at("columns", "expected two columns, \"x\" and \"y\"")),
+        _ if has_columns => {
+            return Err(case.problem_at("columns", "expected two columns, \"x\" and \"y\""));
+        }
         _ => (0, 1),
     };
     let mut points = Vec::new();
     for row in bounded_list(case, "data")? {
         let cells = row.items()?;
-        let cell = |index: usize| cells.get(index).ok_or_else(|| row.problem("expected an x and a y"))?.as_number();
+        let cell = |index: usize| {
+            cells.get(index).ok_or_else(|| row.problem("expected an x and a y"))?.as_number()
+        };
         points.push((cell(x_column)?, cell(y_column)?));
     }
     let count = points.len() as f64;
     if points.iter().all(|point| point.0 == points[0].0) {
-        return Err(case.problem_at("data", "expected points of at least two different x: one alone has no slope"));
+        return Err(case.problem_at(
+            "data",
+            "expected points of at least two different x: one alone has no slope",
+        ));
     }
     // Centring makes x orthogonal to the constant term, which avoids a loss of precision.
     let mean = |coordinate: fn(&(f64, f64)) -> f64| {
@@ -88,10 +106,14 @@ pub(super) fn linear_regression(case: &JsonInput) -> Result<Answer, Problem> {
     let [centred_intercept, slope] = line.theta();
     let intercept = y_mean + centred_intercept - slope * x_mean;
     let square = |number: f64| number * number;
-    let residual_squares: f64 =
-        points.iter().map(|(x, y)| square(y - y_mean - centred_intercept - slope * (x - x_mean))).sum();
+    let residual_squares: f64 = points
+        .iter()
+        .map(|(x, y)| square(y - y_mean - centred_intercept - slope * (x - x_mean)))
+        .sum();
     let total_squares: f64 = points.iter().map(|(_, y)| square(y - y_mean)).sum();
-    let exact = |is_defined: bool, number: f64| if is_defined { Answer::Exact(number) } else { Answer::Null };
+    let exact = |is_defined: bool, number: f64| {
+        if is_defined { Answer::Exact(number) } else { Answer::Null }
+    };
     Ok(Answer::Record(vec![
         ("intercept", Answer::Exact(intercept)),
         ("slope", Answer::Exact(slope)),
@@ -104,7 +126,8 @@ pub(super) fn linear_regression(case: &JsonInput) -> Result<Answer, Problem> {
 pub(super) fn ucb1(case: &JsonInput) -> Result<Answer, Problem> {
     let arm_inputs = case.list("rewards_of_kth_pull")?;
     if arm_inputs.is_empty() || arm_inputs.len() > 1_000 {
-        let message = format!("expected the rewards of 1 to 1000 arms, not of {}", arm_inputs.len());
+        let message =
+            format!("expected the rewards of 1 to 1000 arms, not of {}", arm_inputs.len());
         return Err(case.problem_at("rewards_of_kth_pull", message));
     }
     let mut rewards = Vec::new();
@@ -127,7 +150,10 @@ pub(super) fn ucb1(case: &JsonInput) -> Result<Answer, Problem> {
         picks.push(Answer::Number(arm as f64));
     }
     let pulls = pulls.iter().map(|pulls| Answer::Number(*pulls as f64)).collect();
-    Ok(Answer::Map(vec![(format!("picks_{plays}"), Answer::List(picks)), ("pulls".to_owned(), Answer::List(pulls))]))
+    Ok(Answer::Map(vec![
+        (format!("picks_{plays}"), Answer::List(picks)),
+        ("pulls".to_owned(), Answer::List(pulls)),
+    ]))
 }
 
 /// Computes percentiles of `data` by `method`, for the percents in `values`. The output `values` pairs each percent with its percentile.
@@ -146,11 +172,16 @@ pub(super) fn percentiles(case: &JsonInput) -> Result<Answer, Problem> {
     let mut values = Vec::new();
     for value in bounded_list(case, "values")? {
         let percent = if value.value().is_array() {
-            value.items()?.first().cloned().ok_or_else(|| value.problem("expected a percent here"))?
+            value
+                .items()?
+                .first()
+                .cloned()
+                .ok_or_else(|| value.problem("expected a percent here"))?
         } else {
             value.clone()
         };
-        let exact_percent = read_fraction(&percent).ok().filter(|exact_percent| *exact_percent <= 100.into());
+        let exact_percent =
+            read_fraction(&percent).ok().filter(|exact_percent| *exact_percent <= 100.into());
         let Some(exact_percent) = exact_percent else {
             return Err(percent.mismatch("a percent from 0 to 100 with at most 6 decimals"));
         };
@@ -164,7 +195,10 @@ pub(super) fn percentiles(case: &JsonInput) -> Result<Answer, Problem> {
             let above = data[(below + 1).min(data.len() - 1)];
             data[below] + (above - data[below]) * fraction
         };
-        values.push(Answer::List(vec![Answer::Number(percent.as_number()?), Answer::Number(percentile)]));
+        values.push(Answer::List(vec![
+            Answer::Number(percent.as_number()?),
+            Answer::Number(percentile),
+        ]));
     }
     Ok(Answer::Record(vec![("values", Answer::List(values))]))
 }
@@ -172,7 +206,10 @@ pub(super) fn percentiles(case: &JsonInput) -> Result<Answer, Problem> {
 fn bounded_list<'a>(case: &JsonInput<'a>, key: &str) -> Result<Vec<JsonInput<'a>>, Problem> {
     let items = case.list(key)?;
     if items.len() > NUMBERS_MAX {
-        Err(case.problem_at(key, format!("expected at most {NUMBERS_MAX} entries, not {}", items.len())))
+        Err(case.problem_at(
+            key,
+            format!("expected at most {NUMBERS_MAX} entries, not {}", items.len()),
+        ))
     } else {
         Ok(items)
     }

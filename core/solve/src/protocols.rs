@@ -14,8 +14,8 @@ use serde_json::{Value, json};
 use switchyard_base::ids::ReplicaId;
 use switchyard_base::order::Sort as _;
 use switchyard_consensus::{
-    Ballot, Boot, Edit, Effect, Entries, Entry, Index, Journal, Membership, Outbox, Payload, Proposal, Protocol,
-    REPLICAS_MAX, ReplicaSet, Request, RequestId, Stamp, Suffix, Term,
+    Ballot, Boot, Edit, Effect, Entries, Entry, Index, Journal, Membership, Outbox, Payload,
+    Proposal, Protocol, REPLICAS_MAX, ReplicaSet, Request, RequestId, Stamp, Suffix, Term,
 };
 
 /// The largest round, epoch, view, index or time of a case.
@@ -41,7 +41,12 @@ impl JsonInput<'_> {
     }
 
     /// Parses the field `key` with `read`, or returns `default` if it is missing.
-    fn field_or<T>(&self, key: &str, default: T, read: impl FnOnce(&Self) -> ReadResult<T>) -> ReadResult<T> {
+    fn field_or<T>(
+        &self,
+        key: &str,
+        default: T,
+        read: impl FnOnce(&Self) -> ReadResult<T>,
+    ) -> ReadResult<T> {
         self.optional(key)?.map_or(Ok(default), |value| read(&value))
     }
 
@@ -54,7 +59,9 @@ impl JsonInput<'_> {
         self.field_or(key, options[0].1, |input| {
             let found = options.iter().find(|(name, _)| input.value() == name);
             let names: Vec<_> = options.iter().map(|(name, _)| *name).collect();
-            found.map(|(_, value)| *value).ok_or_else(|| input.mismatch(&format!("one of {}", names.join(", "))))
+            found
+                .map(|(_, value)| *value)
+                .ok_or_else(|| input.mismatch(&format!("one of {}", names.join(", "))))
         })
     }
 
@@ -69,11 +76,16 @@ impl JsonInput<'_> {
 
     /// Reads the field `key` as a list of commands, which is empty by default.
     fn commands(&self, key: &str) -> ReadResult<Entries<String>> {
-        self.field_or(key, Vec::new(), Self::items)?.iter().map(|command| command.as_text().map(entry)).collect()
+        self.field_or(key, Vec::new(), Self::items)?
+            .iter()
+            .map(|command| command.as_text().map(entry))
+            .collect()
     }
 
     fn unknown_event<T>(&self) -> ReadResult<T> {
-        Err(self.field("type", "a text")?.mismatch("a message, a timer or a request of this protocol"))
+        Err(self
+            .field("type", "a text")?
+            .mismatch("a message, a timer or a request of this protocol"))
     }
 }
 
@@ -82,7 +94,8 @@ struct ServerNumbers(Vec<u64>);
 
 impl ServerNumbers {
     fn from_inputs(numbers: &[JsonInput], parent: &JsonInput) -> ReadResult<Self> {
-        let mut numbers = numbers.iter().map(JsonInput::as_count).collect::<ReadResult<Vec<_>>>()?;
+        let mut numbers =
+            numbers.iter().map(JsonInput::as_count).collect::<ReadResult<Vec<_>>>()?;
         numbers.order_by(Ord::cmp);
         numbers.dedup();
         if (1..REPLICAS_MAX).contains(&numbers.len()) {
@@ -113,7 +126,11 @@ impl ServerNumbers {
     }
 
     fn read_replica_set(&self, input: &JsonInput, key: &str) -> ReadResult<ReplicaSet> {
-        input.field_or(key, Vec::new(), JsonInput::items)?.iter().map(|number| self.read_id(number)).collect()
+        input
+            .field_or(key, Vec::new(), JsonInput::items)?
+            .iter()
+            .map(|number| self.read_id(number))
+            .collect()
     }
 
     fn number(&self, id: ReplicaId) -> u64 {
@@ -149,12 +166,18 @@ struct Server<P: Protocol> {
 
 impl<P: Protocol<Command = String>> Server<P> {
     fn new(id: ReplicaId, servers: &ServerNumbers, params: P::Params, storage: P::Storage) -> Self {
-        Self::start(Boot { id, params, membership: Membership::from_voters(servers.all()), storage })
+        Self::start(Boot {
+            id,
+            params,
+            membership: Membership::from_voters(servers.all()),
+            storage,
+        })
     }
 
     fn start(boot: Boot<P>) -> Self {
         let mut out = Outbox::without_notes();
-        let mut server = Self { replica: P::start(boot.clone(), &mut out), boot, effects: Vec::new() };
+        let mut server =
+            Self { replica: P::start(boot.clone(), &mut out), boot, effects: Vec::new() };
         server.apply_effects(out);
         server
     }
@@ -191,7 +214,11 @@ impl<P: Protocol<Command = String>> Server<P> {
     }
 
     fn propose(&mut self, command: &str, stamp: Stamp) {
-        self.submit(Request::Propose(Proposal { id: RequestId(0), stamp, command: command.to_owned() }));
+        self.submit(Request::Propose(Proposal {
+            id: RequestId(0),
+            stamp,
+            command: command.to_owned(),
+        }));
     }
 
     fn sent_messages(&self) -> impl Iterator<Item = (ReplicaId, &P::Message)> {
@@ -202,9 +229,15 @@ impl<P: Protocol<Command = String>> Server<P> {
     }
 
     /// Returns the last step's messages as JSON. Cases use one message per entry, whereas a replica may batch several.
-    fn sent_json(&self, servers: &ServerNumbers, to_json: impl Fn(&P::Message) -> Vec<Value>) -> Vec<Value> {
+    fn sent_json(
+        &self,
+        servers: &ServerNumbers,
+        to_json: impl Fn(&P::Message) -> Vec<Value>,
+    ) -> Vec<Value> {
         self.sent_messages()
-            .flat_map(|(to, message)| to_json(message).into_iter().map(move |json| servers.with_receiver(to, json)))
+            .flat_map(|(to, message)| {
+                to_json(message).into_iter().map(move |json| servers.with_receiver(to, json))
+            })
             .collect()
     }
 
@@ -219,7 +252,10 @@ impl<P: Protocol<Command = String>> Server<P> {
 }
 
 fn entry(command: &str) -> Entry<String> {
-    Entry { term: Term(0), payload: Payload::Command { stamp: Stamp::default(), command: command.to_owned() } }
+    Entry {
+        term: Term(0),
+        payload: Payload::Command { stamp: Stamp::default(), command: command.to_owned() },
+    }
 }
 
 fn command(entry: &Entry<String>) -> &str {

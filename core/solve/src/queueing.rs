@@ -51,7 +51,8 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let station = read_station(case)?;
     let load = station.load();
     if !matches!(station, Station::Bounded { .. } | Station::Unlimited { .. }) && load >= 1.0 {
-        let message = format!("the load is {load}: expected less than 1, else the queue grows for ever");
+        let message =
+            format!("the load is {load}: expected less than 1, else the queue grows for ever");
         return Err(case.problem_at("params", message));
     }
     let metrics = match case.optional("simulate")? {
@@ -69,8 +70,12 @@ fn read_station(case: &JsonInput) -> Result<Station, Problem> {
     let general = |order| -> Result<Station, Problem> {
         let arrival_rate = params.positive("arrival_rate")?;
         let service = match params.optional("service")? {
-            None if has("m/m/") => ServiceDistribution::Exponential { mean: 1.0 / params.positive("service_rate")? },
-            None if has("m/d/") => ServiceDistribution::Deterministic { mean: 1.0 / params.positive("service_rate")? },
+            None if has("m/m/") => {
+                ServiceDistribution::Exponential { mean: 1.0 / params.positive("service_rate")? }
+            }
+            None if has("m/d/") => {
+                ServiceDistribution::Deterministic { mean: 1.0 / params.positive("service_rate")? }
+            }
             _ => ServiceDistribution::read(&params.field("service", "an object")?)?,
         };
         Ok(Station::General { arrival_rate, service, order })
@@ -89,7 +94,11 @@ fn read_station(case: &JsonInput) -> Result<Station, Problem> {
         general(ServiceOrder::FirstCome)
     } else if has("m/m/1/k") {
         let (arrival_rate, service_rate) = markov()?;
-        Ok(Station::Bounded { arrival_rate, service_rate, capacity: params.integer("K", 1, 1_000_000)? })
+        Ok(Station::Bounded {
+            arrival_rate,
+            service_rate,
+            capacity: params.integer("K", 1, 1_000_000)?,
+        })
     } else if has("m/m/inf") || has("m/m/∞") {
         let (arrival_rate, service_rate) = markov()?;
         Ok(Station::Unlimited { arrival_rate, service_rate })
@@ -101,7 +110,10 @@ fn read_station(case: &JsonInput) -> Result<Station, Problem> {
         let servers = params.integer("servers", 1, SERVERS_MAX)?;
         Ok(Station::Markov { arrival_rate, service_rate, servers, single: false })
     } else {
-        Err(case.problem_at("model", format!("there is no model {}: expected one of {MODELS}", quote_truncated(model))))
+        Err(case.problem_at(
+            "model",
+            format!("there is no model {}: expected one of {MODELS}", quote_truncated(model)),
+        ))
     }
 }
 
@@ -120,7 +132,8 @@ fn read_classes(params: &JsonInput) -> Result<Vec<Class>, Problem> {
         None => ("mean_service", params.list("mean_service")?),
     };
     if services.len() != rates.len() {
-        let message = format!("expected one for each of {} classes, not {}", rates.len(), services.len());
+        let message =
+            format!("expected one for each of {} classes, not {}", rates.len(), services.len());
         return Err(params.problem_at(key, message));
     }
     let class = |(rate, service): (&JsonInput, &JsonInput)| {
@@ -137,10 +150,11 @@ impl Station {
     /// Returns the load ρ: the fraction of time that a server is busy, or would be if it could keep up.
     fn load(&self) -> f64 {
         match self {
-            Self::Markov { arrival_rate, service_rate, servers, .. } => arrival_rate / (service_rate * *servers as f64),
-            Self::Bounded { arrival_rate, service_rate, .. } | Self::Unlimited { arrival_rate, service_rate } => {
-                arrival_rate / service_rate
+            Self::Markov { arrival_rate, service_rate, servers, .. } => {
+                arrival_rate / (service_rate * *servers as f64)
             }
+            Self::Bounded { arrival_rate, service_rate, .. }
+            | Self::Unlimited { arrival_rate, service_rate } => arrival_rate / service_rate,
             Self::General { arrival_rate, service, .. } => arrival_rate * service.mean(),
             Self::Classes { classes, .. } => {
                 classes.iter().map(|class| class.arrival_rate * class.service.mean()).sum()
@@ -159,9 +173,15 @@ impl Station {
             Self::Bounded { arrival_rate, service_rate, capacity } => {
                 formula::bounded(*arrival_rate, *service_rate, *capacity)
             }
-            Self::Unlimited { arrival_rate, service_rate } => formula::unlimited(*arrival_rate, *service_rate),
-            Self::General { arrival_rate, service, order } => formula::general(*arrival_rate, service, *order)?,
-            Self::Classes { classes, preemptive } => formula::by_class(classes, *preemptive, self.load())?,
+            Self::Unlimited { arrival_rate, service_rate } => {
+                formula::unlimited(*arrival_rate, *service_rate)
+            }
+            Self::General { arrival_rate, service, order } => {
+                formula::general(*arrival_rate, service, *order)?
+            }
+            Self::Classes { classes, preemptive } => {
+                formula::by_class(classes, *preemptive, self.load())?
+            }
         })
     }
 }
@@ -171,7 +191,9 @@ mod tests {
     use crate::solve;
 
     fn answer(model: &str, params: &str) -> String {
-        let text = format!(r#"{{"kind": "queueing/points", "cases": [{{"model": "{model}", "params": {params}}}]}}"#);
+        let text = format!(
+            r#"{{"kind": "queueing/points", "cases": [{{"model": "{model}", "params": {params}}}]}}"#
+        );
         solve(&text).text.trim_end().trim_start_matches('[').trim_end_matches(']').to_owned()
     }
 
@@ -188,7 +210,11 @@ mod tests {
                 r#"{"arrival_rate": 0.8, "service_rate": 1, "K": 5}"#,
                 r#"{"P_block":0.088819,"L":1.868332,"W":2.563065}"#,
             ),
-            ("M/M/inf", r#"{"arrival_rate": 5, "service_rate": 1}"#, r#"{"L":5,"W":1,"P0":0.006738}"#),
+            (
+                "M/M/inf",
+                r#"{"arrival_rate": 5, "service_rate": 1}"#,
+                r#"{"L":5,"W":1,"P0":0.006738}"#,
+            ),
             (
                 "M/M/1 two-class priority non-preemptive",
                 r#"{"arrival_rates": [0.3, 0.4], "mean_service": [1, 1]}"#,
@@ -215,13 +241,34 @@ mod tests {
             ("M/G/1 SRPT", 0.5, r#"{"kind": "deterministic", "mean": 1}"#, 1.5),
             ("M/G/1 SRPT", 0.5, r#"{"kind": "lognormal", "mean": 1, "sigma": 0.000001}"#, 1.5),
             ("M/G/1 SRPT", 0.5, r#"{"kind": "erlang", "k": 1, "mean": 1}"#, 1.425373),
-            ("M/G/1 FCFS", 0.2, r#"{"kind": "bounded pareto", "low": 1, "high": 100, "shape": 1.5}"#, 8.585056),
-            ("M/G/1 SRPT", 0.2, r#"{"kind": "bounded_pareto", "k": 1, "p": 100, "alpha": 1.5}"#, 3.9659),
-            ("M/G/1 SRPT", 0.15, r#"{"kind": "bounded_pareto", "min": 0.5, "max": 1000, "shape": 1.1}"#, 3.873933),
-            ("M/G/1 non-preemptive SJF", 0.3, r#"{"kind": "bounded_pareto", "L": 1, "H": 10, "alpha": 2}"#, 3.029841),
+            (
+                "M/G/1 FCFS",
+                0.2,
+                r#"{"kind": "bounded pareto", "low": 1, "high": 100, "shape": 1.5}"#,
+                8.585056,
+            ),
+            (
+                "M/G/1 SRPT",
+                0.2,
+                r#"{"kind": "bounded_pareto", "k": 1, "p": 100, "alpha": 1.5}"#,
+                3.9659,
+            ),
+            (
+                "M/G/1 SRPT",
+                0.15,
+                r#"{"kind": "bounded_pareto", "min": 0.5, "max": 1000, "shape": 1.1}"#,
+                3.873933,
+            ),
+            (
+                "M/G/1 non-preemptive SJF",
+                0.3,
+                r#"{"kind": "bounded_pareto", "L": 1, "H": 10, "alpha": 2}"#,
+                3.029841,
+            ),
             ("M/G/1 non-preemptive SJF", 0.7, r#"{"kind": "erlang", "k": 1, "mean": 1}"#, 2.312197),
         ] {
-            let answer = answer(model, &format!(r#"{{"arrival_rate": {load}, "service": {service}}}"#));
+            let answer =
+                answer(model, &format!(r#"{{"arrival_rate": {load}, "service": {service}}}"#));
             let (_, actual) = answer.split_once(r#""W":"#).unwrap();
             let actual: f64 = actual[..actual.find([',', '}']).unwrap()].parse().unwrap();
             let tolerance: f64 = if expected == 1.796 { 1e-3 } else { 2e-6 };
@@ -232,7 +279,12 @@ mod tests {
     #[test]
     fn invalid_input_is_reported_with_its_path() {
         for (model, params, path, message) in [
-            ("M/M/1", r#"{"arrival_rate": 0.5}"#, "params.service_rate", "missing: expected a number above 0"),
+            (
+                "M/M/1",
+                r#"{"arrival_rate": 0.5}"#,
+                "params.service_rate",
+                "missing: expected a number above 0",
+            ),
             (
                 "M/M/1",
                 r#"{"arrival_rate": 2, "service_rate": 1}"#,
@@ -252,7 +304,8 @@ mod tests {
                 "expected one for each of 2 classes, not 1",
             ),
         ] {
-            let expected = format!(r#"{{"error":{{"path":"cases[0].{path}","message":"{message}"}}}}"#);
+            let expected =
+                format!(r#"{{"error":{{"path":"cases[0].{path}","message":"{message}"}}}}"#);
             assert_eq!(answer(model, params), expected);
         }
         assert!(answer("G/G/7", "{}").contains("there is no model"));

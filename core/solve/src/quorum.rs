@@ -18,7 +18,8 @@ pub(super) fn commit(case: &JsonInput) -> Result<Answer, Problem> {
         }
     }
     let reached = quorum::reached(&membership, |id| acks[id.index()]);
-    let want = reached.map_or(Answer::Text("inf".into()), |Index(index)| Answer::Number(index as f64));
+    let want =
+        reached.map_or(Answer::Text("inf".into()), |Index(index)| Answer::Number(index as f64));
     Ok(Answer::Record(vec![("want", want)]))
 }
 
@@ -49,7 +50,11 @@ pub(super) fn vote(case: &JsonInput) -> Result<Answer, Problem> {
 fn membership(case: &JsonInput) -> Result<(Membership, Vec<String>), Problem> {
     let mut names = Vec::new();
     let voters = voters(&case.field("cfg", "a list")?, &mut names)?;
-    let outgoing = case.optional("cfgj")?.map(|cfgj| self::voters(&cfgj, &mut names)).transpose()?.unwrap_or_default();
+    let outgoing = case
+        .optional("cfgj")?
+        .map(|cfgj| self::voters(&cfgj, &mut names))
+        .transpose()?
+        .unwrap_or_default();
     Ok((Membership { voters, outgoing, learners: ReplicaSet::EMPTY }, names))
 }
 
@@ -80,7 +85,12 @@ mod tests {
             ("commit", r#"{"cfg": [1], "acks": [2]}"#, "acks", "expected an object, not a list"),
             ("commit", r#"{"cfg": [1, "x"], "acks": {}}"#, "cfg[1]", "a whole number"),
             ("commit", r#"{"cfg": [1], "acks": {"1": -1}}"#, "acks.1", "a whole number"),
-            ("vote", r#"{"cfg": [1], "votes": {"1": "maybe"}}"#, "votes.1", r#"expected \"y\" or \"n\""#),
+            (
+                "vote",
+                r#"{"cfg": [1], "votes": {"1": "maybe"}}"#,
+                "votes.1",
+                r#"expected \"y\" or \"n\""#,
+            ),
             (
                 "vote",
                 r#"{"cfg": [0,1,2,3,4,5,6,7,8], "cfgj": [9,10,11,12,13,14,15,16], "votes": {}}"#,
@@ -89,7 +99,11 @@ mod tests {
             ),
         ] {
             let answers = solve(&format!(r#"{{"kind": "quorum/{kind}", "cases": [{case}]}}"#));
-            assert!(answers.text.contains(&format!(r#""path":"cases[0].{path}""#)), "{}", answers.text);
+            assert!(
+                answers.text.contains(&format!(r#""path":"cases[0].{path}""#)),
+                "{}",
+                answers.text
+            );
             assert!(answers.text.contains(message), "{}", answers.text);
         }
     }

@@ -11,10 +11,12 @@ use super::json_input::JsonInput;
 use serde_json::Value;
 use std::collections::BTreeSet;
 use switchyard_base::ids::ReplicaId;
-use switchyard_consensus::raft::{Params, Raft, Setting, SettingRole, Snapshot, Storage, Timer, Write};
+use switchyard_consensus::raft::{
+    Params, Raft, Setting, SettingRole, Snapshot, Storage, Timer, Write,
+};
 use switchyard_consensus::{
-    Boot, Effect, Entries, Entry, Index, Membership, Outbox, Payload, Proposal, Protocol, REPLICAS_MAX, ReplicaSet,
-    Request, RequestId, Response, Stamp, Term,
+    Boot, Effect, Entries, Entry, Index, Membership, Outbox, Payload, Proposal, Protocol,
+    REPLICAS_MAX, ReplicaSet, Request, RequestId, Response, Stamp, Term,
 };
 
 /// A Raft server whose commands and snapshots carry no data.
@@ -54,16 +56,26 @@ struct RaftHarness {
 impl RaftHarness {
     fn new(case: &JsonInput) -> Result<Self, Problem> {
         let initial = case.field("given", "the server's state")?;
-        let learners = case.optional("learners")?.map(|list| read_replicas(&list)).transpose()?.unwrap_or_default();
+        let learners = case
+            .optional("learners")?
+            .map(|list| read_replicas(&list))
+            .transpose()?
+            .unwrap_or_default();
         let voters = read_replicas(&case.field("voters", "a list")?)?;
         let membership = Membership { voters, outgoing: ReplicaSet::EMPTY, learners };
         let (storage, snapshot_index) = storage(&initial, membership)?;
-        let boot: Boot<Server> =
-            Boot { id: read_replica(&case.field("self", "a server")?)?, params: params(case)?, membership, storage };
+        let boot: Boot<Server> = Boot {
+            id: read_replica(&case.field("self", "a server")?)?,
+            params: params(case)?,
+            membership,
+            storage,
+        };
         let last = boot.storage.log.last_index();
-        let commit = initial.optional("commit")?.map_or(Ok(snapshot_index), |commit| read_index(&commit))?;
+        let commit =
+            initial.optional("commit")?.map_or(Ok(snapshot_index), |commit| read_index(&commit))?;
         if commit > last {
-            return Err(initial.problem_at("commit", format!("the log ends at {last}: expected at most that")));
+            return Err(initial
+                .problem_at("commit", format!("the log ends at {last}: expected at most that")));
         }
         let setting = Setting { role: role(&initial)?, commit_index: commit };
         let mut out = Outbox::without_notes();
@@ -99,7 +111,9 @@ impl RaftHarness {
                 Effect::CancelTimer(timer) => {
                     self.timers.remove(&timer);
                 }
-                Effect::Respond(Response::ReadAt { id, index }) => self.answered_reads.push((id.0 as usize, index)),
+                Effect::Respond(Response::ReadAt { id, index }) => {
+                    self.answered_reads.push((id.0 as usize, index))
+                }
                 _ => {}
             }
         }
@@ -153,7 +167,13 @@ fn read_entries(input: &JsonInput) -> Result<Entries<()>, Problem> {
         let payload = Payload::Command { stamp: Stamp::default(), command: () };
         Ok(Entry { term: read_term(&input)?, payload })
     };
-    Ok(input.items()?.into_iter().map(entry).collect::<Result<Vec<_>, Problem>>()?.into_iter().collect())
+    Ok(input
+        .items()?
+        .into_iter()
+        .map(entry)
+        .collect::<Result<Vec<_>, Problem>>()?
+        .into_iter()
+        .collect())
 }
 
 /// Returns the parameters of the Raft paper with fast backtracking, eager commit and the extensions in `options`.
@@ -177,16 +197,26 @@ fn params(case: &JsonInput) -> Result<Params, Problem> {
 fn storage(input: &JsonInput, membership: Membership) -> Result<(Storage<(), ()>, Index), Problem> {
     let mut storage = Storage {
         current_term: read_term(&input.field("term", "the current term")?)?,
-        voted_for: input.optional("votedFor")?.map(|voted_for| read_replica(&voted_for)).transpose()?,
+        voted_for: input
+            .optional("votedFor")?
+            .map(|voted_for| read_replica(&voted_for))
+            .transpose()?,
         ..Storage::default()
     };
     let mut base = Index::ZERO;
     if let Some(snapshot) = input.optional("snapshot")? {
         base = read_index(&snapshot.field("index", "the last index in it")?)?;
         if base > Index::ZERO {
-            let last_included_term = read_term(&snapshot.field("term", "the term of its last entry")?)?;
+            let last_included_term =
+                read_term(&snapshot.field("term", "the term of its last entry")?)?;
             let membership = (Index::ZERO, membership);
-            let snapshot = Snapshot { last_included_index: base, last_included_term, membership, state: (), bytes: 1 };
+            let snapshot = Snapshot {
+                last_included_index: base,
+                last_included_term,
+                membership,
+                state: (),
+                bytes: 1,
+            };
             storage.write(Write::Snapshot { snapshot, base });
         }
     }
@@ -207,12 +237,15 @@ fn role(input: &JsonInput) -> Result<SettingRole, Problem> {
     };
     let role = input.field("role", "a role")?;
     Ok(match role.as_text()? {
-        "follower" => {
-            SettingRole::Follower { leader: input.optional("leader")?.map(|leader| read_replica(&leader)).transpose()? }
-        }
+        "follower" => SettingRole::Follower {
+            leader: input.optional("leader")?.map(|leader| read_replica(&leader)).transpose()?,
+        },
         "precandidate" => SettingRole::PreCandidate,
         "candidate" => SettingRole::Candidate,
-        "leader" => SettingRole::Leader { matched: read_peer_indices("match")?, next: read_peer_indices("next")? },
+        "leader" => SettingRole::Leader {
+            matched: read_peer_indices("match")?,
+            next: read_peer_indices("next")?,
+        },
         _ => return Err(role.mismatch(r#""follower", "precandidate", "candidate" or "leader""#)),
     })
 }
@@ -225,7 +258,9 @@ pub(super) fn solve_pair(case: &JsonInput) -> Result<Answer, Problem> {
     let latest = |log: &Entries<()>| log.iter().map(|entry| entry.term).max().unwrap_or_default();
     for (key, log) in [("leaderLog", &leader_log), ("followerLog", &follower_log)] {
         if latest(log) >= leader_term {
-            return Err(case.problem_at(key, format!("expected terms before the leader's, {leader_term}")));
+            return Err(
+                case.problem_at(key, format!("expected terms before the leader's, {leader_term}"))
+            );
         }
     }
     let mut servers = [
@@ -254,7 +289,12 @@ fn start_server(id: u8, current_term: Term, log: Entries<()>) -> Server {
     let mut storage = Storage { current_term, ..Storage::default() };
     storage.write(Write::Append { previous: Index::ZERO, entries: log });
     let params = Params { fast_backtracking: true, ..Params::paper() };
-    let boot = Boot { id: ReplicaId(id), params, membership: Membership::from_voters(ReplicaSet::first(3)), storage };
+    let boot = Boot {
+        id: ReplicaId(id),
+        params,
+        membership: Membership::from_voters(ReplicaSet::first(3)),
+        storage,
+    };
     Raft::start(boot, &mut Outbox::without_notes())
 }
 

@@ -20,13 +20,20 @@ type SolveResult = Result<Answer, Problem>;
 const COUNT_MAX: u32 = 1_000_000;
 
 /// Builds the policy `key` with parameters read from `input`. `names` is a space-separated list of `field:parameter` pairs, in which a leading `!` marks a required field.
-fn read_mapped_policy<F: Family>(key: &str, input: Option<&JsonInput>, names: &str) -> Result<Policy<F>, Problem> {
+fn read_mapped_policy<F: Family>(
+    key: &str,
+    input: Option<&JsonInput>,
+    names: &str,
+) -> Result<Policy<F>, Problem> {
     let mut policy = Policy::<F>::new(key).expect("exercises name policies of the table");
     let Some(input) = input else { return Ok(policy) };
     for (name, key) in names.split_whitespace().filter_map(|pair| pair.split_once(':')) {
-        let Some(param) = policy.entry().params.iter().find(|param| param.key == key) else { continue };
-        let field =
-            name.strip_prefix('!').map_or_else(|| input.optional(name), |name| input.field(name, "a number").map(Some));
+        let Some(param) = policy.entry().params.iter().find(|param| param.key == key) else {
+            continue;
+        };
+        let field = name
+            .strip_prefix('!')
+            .map_or_else(|| input.optional(name), |name| input.field(name, "a number").map(Some));
         let Some(field) = field? else { continue };
         let value = match param.kind {
             ParamKind::Duration { .. } => Value::Duration(field.as_millis()?),
@@ -65,7 +72,11 @@ impl JsonInput<'_> {
     /// Reads a time in milliseconds and advances `clock` to it. Time must not go backwards.
     fn advance_clock(&self, clock: &mut Time) -> Result<Time, Problem> {
         let now = Time::ZERO + self.as_millis()?;
-        if now < std::mem::replace(clock, now) { Err(self.mismatch("a time not before the last one")) } else { Ok(now) }
+        if now < std::mem::replace(clock, now) {
+            Err(self.mismatch("a time not before the last one"))
+        } else {
+            Ok(now)
+        }
     }
 
     fn as_one_of(&self, options: &[&str]) -> Result<usize, Problem> {
@@ -88,11 +99,20 @@ impl JsonInput<'_> {
         read(&self.field(key, "a number")?)
     }
 
-    fn read_or<T>(&self, key: &str, read: fn(&Self) -> Result<T, Problem>, default: T) -> Result<T, Problem> {
+    fn read_or<T>(
+        &self,
+        key: &str,
+        read: fn(&Self) -> Result<T, Problem>,
+        default: T,
+    ) -> Result<T, Problem> {
         self.optional(key)?.map_or(Ok(default), |field| read(&field))
     }
 
-    fn map_list<T>(&self, key: &str, read: impl FnMut(&Self) -> Result<T, Problem>) -> Result<Vec<T>, Problem> {
+    fn map_list<T>(
+        &self,
+        key: &str,
+        read: impl FnMut(&Self) -> Result<T, Problem>,
+    ) -> Result<Vec<T>, Problem> {
         self.list(key)?.iter().map(read).collect()
     }
 }

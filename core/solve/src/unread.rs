@@ -15,8 +15,19 @@ use switchyard_scenario::Note;
 const NOTES_MAX: usize = 20;
 
 /// Fields that describe a case, or a part of one, to its reader.
-const ANNOTATIONS: [&str; 11] =
-    ["id", "name", "title", "description", "comment", "note", "source", "expect", "then", "published", "tie_break"];
+const ANNOTATIONS: [&str; 11] = [
+    "id",
+    "name",
+    "title",
+    "description",
+    "comment",
+    "note",
+    "source",
+    "expect",
+    "then",
+    "published",
+    "tie_break",
+];
 
 /// The lookups in one document. Its values do not move, so their addresses identify them.
 #[derive(Debug, Default)]
@@ -72,7 +83,9 @@ impl UnusedFields {
     /// Collects notes on the fields below `value`. The JSON parser's depth limit bounds the recursion.
     fn search(&mut self, reads: &FieldReads, value: &Value, path: &str) {
         let is_nested = |value: &Value| value.is_array() || value.is_object();
-        for (index, item) in value.as_array().into_iter().flatten().enumerate().filter(|(_, item)| is_nested(item)) {
+        for (index, item) in
+            value.as_array().into_iter().flatten().enumerate().filter(|(_, item)| is_nested(item))
+        {
             self.search(reads, item, &format!("{path}[{index}]"));
         }
         for (key, value, is_read) in fields(reads, value) {
@@ -82,7 +95,8 @@ impl UnusedFields {
                 self.nested.truncate(NOTES_MAX);
             } else if is_read && is_nested(value) {
                 self.search(reads, value, &path());
-            } else if !is_read && self.nested.len() < NOTES_MAX && self.keys.insert(key.to_owned()) {
+            } else if !is_read && self.nested.len() < NOTES_MAX && self.keys.insert(key.to_owned())
+            {
                 self.nested.push(note(path()));
             }
         }
@@ -90,11 +104,19 @@ impl UnusedFields {
 }
 
 /// Returns the fields of `object` and whether each was read, skipping unread nulls and annotations. Returns nothing if no lookup was made in `object`.
-fn fields<'a>(reads: &'a FieldReads, object: &'a Value) -> impl Iterator<Item = (&'a str, &'a Value, bool)> {
-    let opened = object.as_object().filter(|_| reads.objects.borrow().contains(&std::ptr::from_ref(object)));
+fn fields<'a>(
+    reads: &'a FieldReads,
+    object: &'a Value,
+) -> impl Iterator<Item = (&'a str, &'a Value, bool)> {
+    let opened =
+        object.as_object().filter(|_| reads.objects.borrow().contains(&std::ptr::from_ref(object)));
     opened.into_iter().flatten().filter_map(|(key, value)| {
         let is_read = reads.fields.borrow().contains(&std::ptr::from_ref(value));
-        (is_read || !value.is_null() && !ANNOTATIONS.contains(&key.as_str())).then_some((key.as_str(), value, is_read))
+        (is_read || !value.is_null() && !ANNOTATIONS.contains(&key.as_str())).then_some((
+            key.as_str(),
+            value,
+            is_read,
+        ))
     })
 }
 

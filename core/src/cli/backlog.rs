@@ -15,21 +15,25 @@ const EARLY_REJECTION_FACTOR: f64 = 4.0;
 
 /// Rejects in advance a run that [`check_waiting`] would abort: a source overloads the nodes with several times as many tasks as may wait, and nothing sheds load or adds nodes.
 pub fn check_offered(scenario: &Scenario) -> anyhow::Result<()> {
-    let may_grow =
-        scenario.autoscale.is_some() || scenario.script.iter().any(|step| matches!(step.input, Input::AddNode(_)));
+    let may_grow = scenario.autoscale.is_some()
+        || scenario.script.iter().any(|step| matches!(step.input, Input::AddNode(_)));
     if may_grow || scenario.has_clients() || scenario.policies.queue_limit.is_some() {
         return Ok(());
     }
     for (source_index, source) in scenario.workload.iter().enumerate() {
         let Some(arrivals) = &source.arrivals else { continue };
         let end = [source.end, scenario.until].into_iter().flatten().min();
-        let seconds = end.map_or(f64::INFINITY, |end| end.0.saturating_sub(source.start.0) as f64 / 1e6);
+        let seconds =
+            end.map_or(f64::INFINITY, |end| end.0.saturating_sub(source.start.0) as f64 / 1e6);
         let tasks = (arrivals.mean_rate() * seconds).min(source.limit.unwrap_or(u64::MAX) as f64);
         if tasks < EARLY_REJECTION_FACTOR * waiting_max() as f64 {
             continue;
         }
-        let single_source =
-            Scenario { nodes: scenario.nodes.clone(), workload: vec![source.clone()], ..Scenario::default() };
+        let single_source = Scenario {
+            nodes: scenario.nodes.clone(),
+            workload: vec![source.clone()],
+            ..Scenario::default()
+        };
         let load = race::load(&single_source).unwrap_or(0.0);
         ensure!(
             load < OVERLOAD,

@@ -13,7 +13,8 @@ use switchyard_history::staleness::Bound;
 use switchyard_history::transactions;
 use switchyard_history::verdict::Finding;
 use switchyard_history::{
-    Consistency, Criterion, History, Holds, Model, Question, Value, Verdict, Work, describe_as, read_all,
+    Consistency, Criterion, History, Holds, Model, Question, Value, Verdict, Work, describe_as,
+    read_all,
 };
 
 const STRICT: &str = "strict-serializable";
@@ -92,11 +93,15 @@ pub fn check(options: &Options) -> Result<ExitCode> {
     let verdict = criterion.judge(history, &question).with_context(name)?;
     let (consistency, display_name) = criterion.name_and_adjective();
     let mut sentences = describe_as(history, question.consistency, display_name, &verdict);
-    let ignores_real_time = verdict.holds == Holds::Yes && matches!(question.consistency, Consistency::Isolation(_));
+    let ignores_real_time =
+        verdict.holds == Holds::Yes && matches!(question.consistency, Consistency::Isolation(_));
     // Insert the notes after the first two sentences, which give the verdict and the number of operations.
     sentences.splice(
         2..2,
-        parsed.note().into_iter().chain(ignores_real_time.then(|| options.stale_read_note(history, question))),
+        parsed
+            .note()
+            .into_iter()
+            .chain(ignores_real_time.then(|| options.stale_read_note(history, question))),
     );
     let text = match options.format {
         Format::Text => sentences.join("\n"),
@@ -121,24 +126,38 @@ pub fn check(options: &Options) -> Result<ExitCode> {
 
 impl Options {
     fn question(&self, history: &History) -> Question {
-        let mut question = Question { work: Work(Work::DEFAULT.0 * self.effort), ..Question::about(history) };
+        let mut question =
+            Question { work: Work(Work::DEFAULT.0 * self.effort), ..Question::about(history) };
         if self.max_versions.is_some() || self.max_behind.is_some() {
             // Scale by parsing with a decimal exponent, which avoids the rounding error of a multiplication: 0.29 × 100 is below 29.
             let to_time_units = |time: f64| {
-                format!("{time}e{}", history.decimals).parse().map_or(i64::MAX, |scaled: f64| scaled as i64)
+                format!("{time}e{}", history.decimals)
+                    .parse()
+                    .map_or(i64::MAX, |scaled: f64| scaled as i64)
             };
-            question.bound = Bound { versions: self.max_versions, behind: self.max_behind.map(to_time_units) };
+            question.bound =
+                Bound { versions: self.max_versions, behind: self.max_behind.map(to_time_units) };
             question.consistency = Consistency::BoundedStaleness;
         }
-        Question { consistency: self.consistency.map_or(question.consistency, Criterion::consistency), ..question }
+        Question {
+            consistency: self.consistency.map_or(question.consistency, Criterion::consistency),
+            ..question
+        }
     }
 
     /// Returns a note on real-time order, because isolation levels allow stale reads. Stale reads are searched for only if `--consistency` was not passed.
     fn stale_read_note(&self, history: &History, question: Question) -> String {
-        let strict =
-            self.consistency.is_none().then(|| transactions::strictly_serializable(history, question.work).ok());
-        match strict.flatten().map(|verdict| (verdict.holds, verdict.findings.first().and_then(Finding::elle_name))) {
-            Some((Holds::Yes, _)) => "It also respects real-time order: it is strictly serializable.".to_owned(),
+        let strict = self
+            .consistency
+            .is_none()
+            .then(|| transactions::strictly_serializable(history, question.work).ok());
+        match strict
+            .flatten()
+            .map(|verdict| (verdict.holds, verdict.findings.first().and_then(Finding::elle_name)))
+        {
+            Some((Holds::Yes, _)) => {
+                "It also respects real-time order: it is strictly serializable.".to_owned()
+            }
             Some((_, Some(name))) => {
                 format!("It does not respect real-time order ({name}): see --consistency {STRICT}.")
             }
@@ -153,9 +172,12 @@ fn parse_model(name: &str) -> Result<Model, String> {
 
 /// Parses the name of a consistency model. Eventual consistency is rejected: checking it needs a run that compares the replicas, and a history is not enough.
 pub fn parse_criterion(name: &str) -> Result<Criterion, String> {
-    let is_checkable = |criterion: &Criterion| *criterion != Criterion::Plain(Consistency::EVENTUAL);
-    let names: Vec<_> =
-        Criterion::all().filter(is_checkable).map(|criterion| criterion.name_and_adjective().0).collect();
+    let is_checkable =
+        |criterion: &Criterion| *criterion != Criterion::Plain(Consistency::EVENTUAL);
+    let names: Vec<_> = Criterion::all()
+        .filter(is_checkable)
+        .map(|criterion| criterion.name_and_adjective().0)
+        .collect();
     Criterion::named(name).filter(is_checkable).ok_or_else(|| unknown_name_message(name, &names))
 }
 

@@ -43,18 +43,27 @@ enum Format {
 }
 
 pub fn class(options: &Options) -> Result<ExitCode> {
-    let custom_exercises =
-        options.exercise.iter().map(|source| verify::read_assignment(source)).collect::<Result<Vec<_>>>()?;
+    let custom_exercises = options
+        .exercise
+        .iter()
+        .map(|source| verify::read_assignment(source))
+        .collect::<Result<Vec<_>>>()?;
     let sources = input::expand_patterns(&options.files);
     let name = || hint::cut(&input::display_name(&sources.join(" ")), 200);
-    let text = match &sources.iter().flat_map(|source| input::read_download(source)).collect::<Vec<_>>()[..] {
+    let text = match &sources
+        .iter()
+        .flat_map(|source| input::read_download(source))
+        .collect::<Vec<_>>()[..]
+    {
         [file] if file.path == sources[0] => file.decode_text(),
         files => switchyard_office::submissions_csv(files),
     };
     let class = Class::new(&text.with_context(name)?, &custom_exercises, options.lang.into());
     let class = class.map_err(Error::msg).with_context(name)?;
     let text = match options.format {
-        Format::Text => format!("{}\n{}\n", output::align_columns(&class.rows(), "  ", 40), class.summary()),
+        Format::Text => {
+            format!("{}\n{}\n", output::align_columns(&class.rows(), "  ", 40), class.summary())
+        }
         Format::Csv => options.mark.prepend_to(class.csv()),
         Format::Gradebook => options.mark.prepend_to(class.gradebook()),
         Format::Json => output::json(&class.entries())? + "\n",

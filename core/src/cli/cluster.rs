@@ -12,7 +12,8 @@ use std::io::Read as _;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use switchyard::cluster::{
-    self, Change, DUMP_LIMIT, Explanation, File, LINK_PREFIX, Names, Phrase, Sentence, Snapshot, WhatIf,
+    self, Change, DUMP_LIMIT, Explanation, File, LINK_PREFIX, Names, Phrase, Sentence, Snapshot,
+    WhatIf,
 };
 
 #[derive(Args)]
@@ -89,17 +90,26 @@ pub fn cluster(options: &Options) -> Result<ExitCode> {
         input::files(source)?.iter().try_for_each(|source| add_source(source, &mut files))?;
     }
     let snapshot = Snapshot::read(&files)?;
-    let evicts = matches!(options.question, None | Some(Question::Drain(_) | Question::Upgrade(_) | Question::Repack));
-    snapshot.notes().iter().filter(|note| evicts || note.phrase != Phrase::NoBudgets).for_each(output::note);
+    let evicts = matches!(
+        options.question,
+        None | Some(Question::Drain(_) | Question::Upgrade(_) | Question::Repack)
+    );
+    snapshot
+        .notes()
+        .iter()
+        .filter(|note| evicts || note.phrase != Phrase::NoBudgets)
+        .for_each(output::note);
     let format = options.format;
     let what_if = |change| {
-        snapshot.what_if(&change).map(|outcome| (format.write(&outcome, tables::what_if), is_success(&outcome)))
+        snapshot
+            .what_if(&change)
+            .map(|outcome| (format.write(&outcome, tables::what_if), is_success(&outcome)))
     };
     let (text, is_yes) = match &options.question {
         None => (format.write(&snapshot.overview(), tables::overview), true),
-        Some(Question::Why { pod: Some(pod) }) => snapshot
-            .why(pod)
-            .map(|explanation| (format.write(&explanation, tables::explanation), is_schedulable(&explanation)))?,
+        Some(Question::Why { pod: Some(pod) }) => snapshot.why(pod).map(|explanation| {
+            (format.write(&explanation, tables::explanation), is_schedulable(&explanation))
+        })?,
         Some(Question::Why { pod: None }) => {
             let explanations = snapshot
                 .overview()
@@ -107,17 +117,23 @@ pub fn cluster(options: &Options) -> Result<ExitCode> {
                 .iter()
                 .map(|group| snapshot.why(&group.pod))
                 .collect::<Result<Vec<_>, _>>()?;
-            (format.write(&explanations[..], tables::all_explanations), explanations.iter().all(is_schedulable))
+            (
+                format.write(&explanations[..], tables::all_explanations),
+                explanations.iter().all(is_schedulable),
+            )
         }
         Some(Question::Drain(Nodes { nodes })) => what_if(Change::Drain(nodes.join(",")))?,
         Some(Question::Lose(Nodes { nodes })) => what_if(Change::Lose(nodes.join(",")))?,
         Some(Question::Upgrade(Nodes { nodes })) => what_if(Change::Upgrade(nodes.join(",")))?,
-        Some(Question::Scale { workload, replicas }) => what_if(Change::Scale(workload.clone(), *replicas))?,
+        Some(Question::Scale { workload, replicas }) => {
+            what_if(Change::Scale(workload.clone(), *replicas))?
+        }
         Some(Question::Fits { pod, at_least }) => {
             let is_file = pod == "-"
                 || cluster::is_manifest_name(pod)
                 || fs::metadata(pod).is_ok_and(|metadata| !metadata.is_dir());
-            let fits = if is_file { snapshot.fits(&read_file(pod)?) } else { snapshot.fits_like(pod) }?;
+            let fits =
+                if is_file { snapshot.fits(&read_file(pod)?) } else { snapshot.fits_like(pod) }?;
             (
                 format.write(&fits, tables::fits),
                 *at_least == 0 || fits.count >= *at_least && !fits.summary.is_unchecked(),
@@ -145,8 +161,12 @@ impl Format {
     fn write<T: Serialize + ?Sized>(self, answer: &T, table: fn(&T) -> String) -> String {
         match self {
             // Names and messages come from untrusted files, and a terminal would interpret their control characters.
-            Self::Text => table(answer).replace(|ch: char| ch.is_control() && ch != '\n', "\u{fffd}"),
-            Self::Json => serde_json::to_string_pretty(answer).expect("answers have text keys") + "\n",
+            Self::Text => {
+                table(answer).replace(|ch: char| ch.is_control() && ch != '\n', "\u{fffd}")
+            }
+            Self::Json => {
+                serde_json::to_string_pretty(answer).expect("answers have text keys") + "\n"
+            }
         }
     }
 }
@@ -155,7 +175,11 @@ fn add_source(source: &str, files: &mut Vec<File>) -> Result<()> {
     files.push(match source {
         _ if Path::new(source).exists() => read_file(source)?,
         "example" => File { name: source.to_owned(), bytes: cluster::EXAMPLE.into() },
-        _ if source.rsplit('#').next().is_some_and(|fragment| fragment.starts_with(LINK_PREFIX)) => {
+        _ if source
+            .rsplit('#')
+            .next()
+            .is_some_and(|fragment| fragment.starts_with(LINK_PREFIX)) =>
+        {
             cluster::from_link(source)?
         }
         _ => read_file(source)?,

@@ -106,7 +106,11 @@ struct Attempt<'a> {
 pub fn grade(options: &Options) -> Result<ExitCode> {
     let sources = input::expand_patterns(&options.submissions);
     let is_count_valid = options.format != Format::Gradescope || sources.len() == 1;
-    ensure!(is_count_valid, "Gradescope's results are those of 1 submission, and {} were given", sources.len());
+    ensure!(
+        is_count_valid,
+        "Gradescope's results are those of 1 submission, and {} were given",
+        sources.len()
+    );
     let report = report(options, &sources)?;
     let text = match options.format {
         Format::Text => report.table(),
@@ -133,8 +137,11 @@ pub fn grade(options: &Options) -> Result<ExitCode> {
 }
 
 fn report(options: &Options, sources: &[String]) -> Result<Report> {
-    let page_url =
-        options.site.as_ref().map(|site| format!("{}/play/", site.trim_end_matches('/'))).unwrap_or_default();
+    let page_url = options
+        .site
+        .as_ref()
+        .map(|site| format!("{}/play/", site.trim_end_matches('/')))
+        .unwrap_or_default();
     let seed = options.seed.unwrap_or_else(unseen_seed);
     let report = |exercise: &str, seed, grader: &dyn Grader| {
         let mut notes = Notes::default();
@@ -154,16 +161,25 @@ fn report(options: &Options, sources: &[String]) -> Result<Report> {
         return Ok(report(key, None, &codes::PuzzleGrader(key)));
     }
     #[cfg(unix)]
-    if let Some(challenge) =
-        switchyard::lab::workbench::CHALLENGES.iter().find(|challenge| challenge.name == options.exercise)
+    if let Some(challenge) = switchyard::lab::workbench::CHALLENGES
+        .iter()
+        .find(|challenge| challenge.name == options.exercise)
     {
-        return Ok(report(challenge.name, Some(seed), &programs::ProgramGrader { challenge: *challenge, seed }));
+        return Ok(report(
+            challenge.name,
+            Some(seed),
+            &programs::ProgramGrader { challenge: *challenge, seed },
+        ));
     }
     let assignment = verify::read_assignment(&options.exercise)?;
     Ok(match assignment.coding() {
         Some(coding) => {
             let tests = &assignment.file().tests;
-            report(assignment.name(), Some(seed), &scripts::ScriptGrader::new(coding, tests, seed, &page_url)?)
+            report(
+                assignment.name(),
+                Some(seed),
+                &scripts::ScriptGrader::new(coding, tests, seed, &page_url)?,
+            )
         }
         None => report(assignment.name(), None, &codes::CodeGrader::new(&assignment, &page_url)?),
     })
@@ -175,7 +191,11 @@ fn unseen_seed() -> u32 {
 }
 
 /// Grades the submissions on all cores and returns the results in input order.
-fn grade_all(grader: &dyn Grader, submissions: &[Submission], roster: &Roster) -> Vec<GradedSubmission> {
+fn grade_all(
+    grader: &dyn Grader,
+    submissions: &[Submission],
+    roster: &Roster,
+) -> Vec<GradedSubmission> {
     let grade = |submission: &Submission| GradedSubmission {
         name: submission.name.clone(),
         student: roster.students()[submission.student_index].clone(),
@@ -183,8 +203,13 @@ fn grade_all(grader: &dyn Grader, submissions: &[Submission], roster: &Roster) -
     };
     thread::scope(|scope| {
         let chunks = submissions.chunks(submissions.len().div_ceil(super::cores()).max(1));
-        let workers: Vec<_> = chunks.map(|chunk| scope.spawn(|| chunk.iter().map(grade).collect::<Vec<_>>())).collect();
-        workers.into_iter().flat_map(|worker| worker.join().expect("grading does not panic")).collect()
+        let workers: Vec<_> = chunks
+            .map(|chunk| scope.spawn(|| chunk.iter().map(grade).collect::<Vec<_>>()))
+            .collect();
+        workers
+            .into_iter()
+            .flat_map(|worker| worker.join().expect("grading does not panic"))
+            .collect()
     })
 }
 
@@ -196,9 +221,14 @@ fn withhold_uncertain_scores(graded: &mut [GradedSubmission], duplicate_groups: 
         possible_scores[group] = possible_scores[group].max(score);
     }
     for (submission, &group) in graded.iter_mut().zip(duplicate_groups) {
-        if submission.work.as_ref().is_ok_and(|work| !work.has_passed() && work.score() < possible_scores[group]) {
+        if submission
+            .work
+            .as_ref()
+            .is_ok_and(|work| !work.has_passed() && work.score() < possible_scores[group])
+        {
             submission.work =
-                Err("another row may be a better attempt of the same student: correct the ids".to_owned());
+                Err("another row may be a better attempt of the same student: correct the ids"
+                    .to_owned());
         }
     }
 }
@@ -216,7 +246,11 @@ fn best_attempt(
     let mut read_error = None;
     let mut has_unread_cell = false;
     for file in attempts.into_iter().rev().take(ATTEMPTS_MAX) {
-        match grader.grade(&Attempt { file, all_files: files, ownership: &|id| roster.ownership(*student_index, id) }) {
+        match grader.grade(&Attempt {
+            file,
+            all_files: files,
+            ownership: &|id| roster.ownership(*student_index, id),
+        }) {
             Ok(work) if work.has_passed() => return Ok(work),
             Ok(work) => best = best.filter(|best| best.score() >= work.score()).or(Some(work)),
             Err(error) => {
@@ -225,7 +259,9 @@ fn best_attempt(
             }
         }
     }
-    match read_error.filter(|_| has_unread_cell || best.as_ref().is_none_or(|best| best.score() == 0)) {
+    match read_error
+        .filter(|_| has_unread_cell || best.as_ref().is_none_or(|best| best.score() == 0))
+    {
         Some(error) => Err(error),
         None => Ok(best.unwrap_or_else(|| GradedWork::failed(grader, "nothing was handed in"))),
     }

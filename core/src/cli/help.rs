@@ -17,12 +17,19 @@ const WITHOUT_INPUT: [&str; 6] = ["serve", "list", "schema", "dashboard", "compl
 /// Adds the help layout, examples and exit codes to `program` and its subcommands.
 pub fn add(mut program: Command) -> Command {
     for page in GROUPS.iter().flat_map(|(_, pages)| *pages) {
-        program = program
-            .mut_subcommands(|command| if command.get_name() == page.name { add_page(command, page) } else { command });
+        program = program.mut_subcommands(|command| {
+            if command.get_name() == page.name { add_page(command, page) } else { command }
+        });
     }
     let limit = program.get_arguments().find(|arg| arg.get_id() == "max_memory").cloned();
-    let hidden_limit = |command: &Command| WITHOUT_INPUT.contains(&command.get_name()).then(|| limit.clone()).flatten();
-    let template = format!("{TEMPLATE_HEADER}{}{}\n{{options}}{{after-help}}", groups(&program), heading("Options"));
+    let hidden_limit = |command: &Command| {
+        WITHOUT_INPUT.contains(&command.get_name()).then(|| limit.clone()).flatten()
+    };
+    let template = format!(
+        "{TEMPLATE_HEADER}{}{}\n{{options}}{{after-help}}",
+        groups(&program),
+        heading("Options")
+    );
     program
         .mut_subcommands(|command| match hidden_limit(&command) {
             Some(limit) => command.arg(limit.hide(true)),
@@ -35,10 +42,12 @@ pub fn add(mut program: Command) -> Command {
 }
 
 fn add_page(command: Command, page: &Page) -> Command {
-    let details = command.get_after_help().map(|details| format!("{details}\n\n")).unwrap_or_default();
+    let details =
+        command.get_after_help().map(|details| format!("{details}\n\n")).unwrap_or_default();
     let default_codes = [(0, "success"), (1, "invalid input"), (2, "invalid command line")];
     let codes: BTreeMap<_, _> = default_codes.iter().chain(page.exit_codes).copied().collect();
-    let codes: String = codes.iter().map(|(code, meaning)| format!("  {code:<3} {meaning}\n")).collect();
+    let codes: String =
+        codes.iter().map(|(code, meaning)| format!("  {code:<3} {meaning}\n")).collect();
     let chapter = documentation(page.chapter, option_env!("SWITCHYARD_SITE"));
     command
         .help_template(format!("{TEMPLATE_HEADER}{{all-args}}{{after-help}}"))
@@ -53,8 +62,10 @@ fn groups(program: &Command) -> String {
         Some(Command::new(page.name).about(about.clone()))
     };
     let group = |(index, (title, pages)): (usize, &(&str, &[Page]))| {
-        let list = Command::new("").subcommands(pages.iter().filter_map(summary)).max_term_width(WIDTH);
-        let mut list = list.disable_help_subcommand(index + 1 < GROUPS.len()).help_template("{subcommands}");
+        let list =
+            Command::new("").subcommands(pages.iter().filter_map(summary)).max_term_width(WIDTH);
+        let mut list =
+            list.disable_help_subcommand(index + 1 < GROUPS.len()).help_template("{subcommands}");
         format!("{}\n{}\n", heading(title), list.render_help().ansi())
     };
     GROUPS.iter().enumerate().map(group).collect()
@@ -107,11 +118,13 @@ mod tests {
     fn every_command_is_in_a_group_leads_with_examples_and_ends_with_its_exit_codes() {
         let mut program = command().term_width(WIDTH);
         let overview = program.render_help().to_string();
-        for command in program.get_subcommands_mut().filter(|command| command.get_name() != "help") {
+        for command in program.get_subcommands_mut().filter(|command| command.get_name() != "help")
+        {
             let help = command.render_help().to_string();
             let name = command.get_name();
             assert!(overview.contains(&format!("\n  {name}  ")), "{name} is not in GROUPS");
-            let offsets = ["Examples:", "Options:", "Exit codes:", DOCUMENTATION].map(|part| help.find(part));
+            let offsets =
+                ["Examples:", "Options:", "Exit codes:", DOCUMENTATION].map(|part| help.find(part));
             assert!(offsets[0].is_some(), "{help}");
             assert!(offsets.is_sorted(), "{help}");
         }
@@ -131,7 +144,8 @@ mod tests {
                 _ => vec![part],
             });
             switchyard::script::install();
-            let error = command().try_get_matches_from(["switchyard"].into_iter().chain(args)).err();
+            let error =
+                command().try_get_matches_from(["switchyard"].into_iter().chain(args)).err();
             let is_supported = cfg!(unix) || !example.starts_with("test ");
             assert!(
                 error.as_ref().is_none_or(|error| !error.use_stderr() || !is_supported),
@@ -144,15 +158,21 @@ mod tests {
 
     #[test]
     fn every_chapter_exists() {
-        let source = |page: &Page| format!("../static/{}.md", page.chapter.trim_start_matches("embed/"));
-        let missing: Vec<_> = pages().map(source).filter(|file| !Path::new(file).exists()).collect();
+        let source =
+            |page: &Page| format!("../static/{}.md", page.chapter.trim_start_matches("embed/"));
+        let missing: Vec<_> =
+            pages().map(source).filter(|file| !Path::new(file).exists()).collect();
         assert!(missing.is_empty(), "{missing:?}");
     }
 
     #[test]
     fn documentation_line_has_a_url_only_if_a_site_is_configured() {
-        let lines = [None, Some(""), Some("https://example.org/s/")].map(|site| documentation("manual/en/hunt", site));
+        let lines = [None, Some(""), Some("https://example.org/s/")]
+            .map(|site| documentation("manual/en/hunt", site));
         let plain = "Documentation: manual/en/hunt.html on the site";
-        assert_eq!(lines, [plain, plain, "Documentation: https://example.org/s/manual/en/hunt.html"]);
+        assert_eq!(
+            lines,
+            [plain, plain, "Documentation: https://example.org/s/manual/en/hunt.html"]
+        );
     }
 }

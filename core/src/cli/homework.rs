@@ -15,7 +15,12 @@ pub struct Options {
     #[command(flatten)]
     columns: input::Columns,
     /// The policies to work out: fcfs, sjf, srtf, hrrn, round_robin (or rr), priority, priority-preemptive, edf, mlfq
-    #[arg(long, value_name = "LIST", value_delimiter = ',', default_value = "fcfs,sjf,round_robin")]
+    #[arg(
+        long,
+        value_name = "LIST",
+        value_delimiter = ',',
+        default_value = "fcfs,sjf,round_robin"
+    )]
     policy: Vec<String>,
     /// The quantum of round robin
     #[arg(long, default_value_t = 2.0)]
@@ -100,7 +105,8 @@ impl From<LanguageFlag> for Lang {
 pub fn homework(options: &Options) -> Result<ExitCode> {
     let mut settings = HomeworkOptions::default();
     settings.table = options.columns.jobs(&options.file)?;
-    settings.students = options.students.as_deref().map(input::students).transpose()?.unwrap_or_default();
+    settings.students =
+        options.students.as_deref().map(input::students).transpose()?.unwrap_or_default();
     settings.policies = options.policy.clone();
     settings.title = options.title.clone().unwrap_or_default();
     settings.quantum = options.quantum;

@@ -39,7 +39,9 @@ pub fn import(options: &Options) -> Result<ExitCode> {
     if yaml.len() > TEXT_LIMIT {
         let size_mb = yaml.len().div_ceil(1_000_000);
         let limit_mb = TEXT_LIMIT / 1_000_000;
-        output::note(format_args!("the scenario has {size_mb} MB, and the playground reads up to {limit_mb} MB"));
+        output::note(format_args!(
+            "the scenario has {size_mb} MB, and the playground reads up to {limit_mb} MB"
+        ));
     }
     output::write(options.output.as_deref(), &yaml)?;
     Ok(ExitCode::SUCCESS)
@@ -47,15 +49,24 @@ pub fn import(options: &Options) -> Result<ExitCode> {
 
 /// Splits `arguments` into an optional leading format name and the files. Exits with a usage error if the first argument is neither a format nor a file.
 fn split_format(mut arguments: Vec<String>) -> (Option<Format>, Vec<String>) {
-    let importable =
-        FORMATS.iter().map(|&(name, format, _)| (name, format)).filter(|entry| entry.1 != Format::Scenario);
-    let (names, formats): (Vec<_>, Vec<_>) = importable.chain([("dependencies", Format::Dependencies)]).unzip();
+    let importable = FORMATS
+        .iter()
+        .map(|&(name, format, _)| (name, format))
+        .filter(|entry| entry.1 != Format::Scenario);
+    let (names, formats): (Vec<_>, Vec<_>) =
+        importable.chain([("dependencies", Format::Dependencies)]).unzip();
     let first = arguments[0].as_str();
     let message = match names.iter().position(|name| *name == first) {
-        Some(index) if arguments.len() > 1 => return (Some(formats[index]), arguments.split_off(1)),
+        Some(index) if arguments.len() > 1 => {
+            return (Some(formats[index]), arguments.split_off(1));
+        }
         _ if first == "-" || Path::new(first).exists() => return (None, arguments),
         Some(_) => format!("expected a file after {first}"),
-        None => format!("{first:?} is no file, and none of the formats {}{}", names.join(", "), hint(first, &names)),
+        None => format!(
+            "{first:?} is no file, and none of the formats {}{}",
+            names.join(", "),
+            hint(first, &names)
+        ),
     };
     super::exit_with_usage("import", ErrorKind::InvalidValue, &message)
 }

@@ -58,13 +58,20 @@ fn open_any(file: &str) -> Result<Incoming<'static>> {
 /// Reads `incoming` to the end. Returns an error if it exceeds `TEXT_LIMIT` bytes.
 fn read_all(file: &str, incoming: Incoming) -> Result<Vec<u8>> {
     // Read one byte beyond the limit to detect an input that is too long.
-    let bytes = incoming.bytes(TEXT_LIMIT + 1).with_context(|| format!("{} cannot be read", display_name(file)))?;
+    let bytes = incoming
+        .bytes(TEXT_LIMIT + 1)
+        .with_context(|| format!("{} cannot be read", display_name(file)))?;
     if bytes.len() > TEXT_LIMIT {
         let limit_mb = TEXT_LIMIT / 1_000_000;
         // The full length is unknown for a stream and for a compressed file.
-        let length = fs::metadata(file).map(|file| file.len()).ok().filter(|length| *length > TEXT_LIMIT as u64);
-        let size =
-            length.map_or_else(|| format!("more than {limit_mb}"), |length| length.div_ceil(1_000_000).to_string());
+        let length = fs::metadata(file)
+            .map(|file| file.len())
+            .ok()
+            .filter(|length| *length > TEXT_LIMIT as u64);
+        let size = length.map_or_else(
+            || format!("more than {limit_mb}"),
+            |length| length.div_ceil(1_000_000).to_string(),
+        );
         bail!("{} has {size} MB: expected at most {limit_mb} MB", display_name(file));
     }
     Ok(bytes)
@@ -88,7 +95,8 @@ fn import(format: Format, file: &str) -> Result<Contents> {
         let map = ColumnMap::default();
         return TableFile::open(file, TableContent::Tasks(&map))?.import_rows(format, &map);
     }
-    let imported = import::open_beside(Some(format), file, &bytes(file)?, &|path| read_relative(file, path));
+    let imported =
+        import::open_beside(Some(format), file, &bytes(file)?, &|path| read_relative(file, path));
     imported.map(Contents::from).with_context(|| display_name(file))
 }
 
@@ -100,7 +108,8 @@ pub fn read_relative(file: &str, path: &str) -> Option<Vec<u8>> {
 
 /// Reads a file or standard input as UTF-8 text.
 pub fn text(file: &str) -> Result<String> {
-    String::from_utf8(bytes(file)?).with_context(|| format!("{} is not a text in UTF-8", display_name(file)))
+    String::from_utf8(bytes(file)?)
+        .with_context(|| format!("{} is not a text in UTF-8", display_name(file)))
 }
 
 /// Reads a file or standard input as text in any encoding that spreadsheet programs use.
@@ -135,27 +144,38 @@ struct Assignment {
 }
 
 fn parse_assignment(text: &str) -> Result<Assignment, String> {
-    let (path, value) = text.split_once('=').ok_or("expected path=value, such as policies.queue=sjf")?;
+    let (path, value) =
+        text.split_once('=').ok_or("expected path=value, such as policies.queue=sjf")?;
     let path = race::full_path(path.trim());
-    let file = ScriptFile::from_override(&path, value, decoded_text).map_err(|error| format!("{error:#}"))?;
+    let file = ScriptFile::from_override(&path, value, decoded_text)
+        .map_err(|error| format!("{error:#}"))?;
     Ok(Assignment { path, value: value.to_owned(), file })
 }
 
 impl Overrides {
     /// Returns all overrides as pairs of a field path and a value.
     pub fn pairs(&self) -> Vec<(&str, &str)> {
-        let overrides =
-            self.sets.iter().map(|set| (&*set.path, &**set.file.as_ref().map_or(&set.value, |file| &file.policy)));
-        self.scripts.iter().flat_map(ScriptFile::pairs).chain(overrides).chain(self.run_pairs()).collect()
+        let overrides = self
+            .sets
+            .iter()
+            .map(|set| (&*set.path, &**set.file.as_ref().map_or(&set.value, |file| &file.policy)));
+        self.scripts
+            .iter()
+            .flat_map(ScriptFile::pairs)
+            .chain(overrides)
+            .chain(self.run_pairs())
+            .collect()
     }
 
     /// Returns the overrides for display: like [`Self::pairs`], but with a script's file name instead of its source.
     pub fn shown_pairs(&self) -> Vec<(&str, &str)> {
-        let scripts = self
-            .scripts
-            .iter()
-            .flat_map(|file| [(&*file.policy_path, &*file.name)].into_iter().chain(file.required_override()));
-        scripts.chain(self.sets.iter().map(|set| (&*set.path, &*set.value))).chain(self.run_pairs()).collect()
+        let scripts = self.scripts.iter().flat_map(|file| {
+            [(&*file.policy_path, &*file.name)].into_iter().chain(file.required_override())
+        });
+        scripts
+            .chain(self.sets.iter().map(|set| (&*set.path, &*set.value)))
+            .chain(self.run_pairs())
+            .collect()
     }
 
     fn run_pairs(&self) -> impl Iterator<Item = (&str, &str)> {
@@ -207,13 +227,19 @@ fn scenario(source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario> 
     }
     let builtin = builtin::SCENARIOS.iter().find(|(key, _)| *key == source);
     // A built-in scenario takes precedence over a folder, because names such as `playground` are common for folders. The folder can still be passed as `./playground`.
-    if let Some((_, text)) = builtin.filter(|_| !Path::new(source).exists() || multi_file::is_folder(source)) {
-        return Ok(LoadedScenario::new(RunConfig::parse_with(text, overrides).with_context(|| source.to_owned())?));
+    if let Some((_, text)) =
+        builtin.filter(|_| !Path::new(source).exists() || multi_file::is_folder(source))
+    {
+        return Ok(LoadedScenario::new(
+            RunConfig::parse_with(text, overrides).with_context(|| source.to_owned())?,
+        ));
     }
     if source != "-" && !Path::new(source).exists() {
         let keys: Vec<_> = builtin::SCENARIOS.iter().map(|(key, _)| *key).collect();
         let hint = switchyard::hint::hint(source, &keys);
-        bail!("there is no file {source:?}, and no built-in scenario of that name{hint}: see switchyard list scenario");
+        bail!(
+            "there is no file {source:?}, and no built-in scenario of that name{hint}: see switchyard list scenario"
+        );
     }
     if multi_file::is_folder(source) {
         return load_folder(source, overrides);
@@ -229,8 +255,12 @@ fn load_file(source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario>
     let name_for_detection = if is_saved_scenario && source == "-" { ".yaml" } else { source };
     let format = opened.is_workbook.then_some(Format::Csv);
     let bytes = match opened.incoming.log(format, name_for_detection) {
-        Some(format) => return LoadedScenario::imported(opened.import_rows(format, &map)?, overrides),
-        None if is_saved_scenario => bounds::load_scenario(opened.incoming).with_context(|| display_name(source))?,
+        Some(format) => {
+            return LoadedScenario::imported(opened.import_rows(format, &map)?, overrides);
+        }
+        None if is_saved_scenario => {
+            bounds::load_scenario(opened.incoming).with_context(|| display_name(source))?
+        }
         None => read_all(source, opened.incoming)?,
     };
     if bytes.len() > TEXT_LIMIT {
@@ -267,11 +297,10 @@ fn load_folder(source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenari
 fn load_link(source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario> {
     let run_link = RunLink::decode(source)?;
     let link = &run_link.link;
-    let shared_run = link.fingerprint.filter(|_| overrides.is_empty()).map(|fingerprint| SharedRun {
-        at: link.at,
-        fingerprint,
-        link: run_link.clone(),
-    });
+    let shared_run = link
+        .fingerprint
+        .filter(|_| overrides.is_empty())
+        .map(|fingerprint| SharedRun { at: link.at, fingerprint, link: run_link.clone() });
     let current_version = env!("CARGO_PKG_VERSION");
     let notes = if link.engine == current_version {
         Vec::new()

@@ -4,19 +4,35 @@ use clap::{Arg, ArgAction, Command};
 
 pub fn add_json_alias(command: Command) -> Command {
     let find = |id: &str| command.get_arguments().find(|arg| arg.get_id() == id).cloned();
-    let has_json = |format: &Arg| format.get_possible_values().iter().any(|value| value.get_name() == "json");
+    let has_json =
+        |format: &Arg| format.get_possible_values().iter().any(|value| value.get_name() == "json");
     match (find("format").filter(has_json), find("json")) {
         (Some(format), None) => {
-            let flag = Arg::new("json").long("json").action(ArgAction::SetTrue).help("The same as --format json");
+            let flag = Arg::new("json")
+                .long("json")
+                .action(ArgAction::SetTrue)
+                .help("The same as --format json");
             add_alias(command, &format, flag).mut_args(|arg| {
-                if arg.get_id() == "format" { arg.default_value_if("json", "true", "json") } else { arg }
+                if arg.get_id() == "format" {
+                    arg.default_value_if("json", "true", "json")
+                } else {
+                    arg
+                }
             })
         }
         (None, Some(flag)) => {
-            let format = Arg::new("format").long("format").value_name("FORMAT").value_parser(["text", "json"]);
-            let format = format.help("The output format; json is the same as --json [default: text]");
+            let format = Arg::new("format")
+                .long("format")
+                .value_name("FORMAT")
+                .value_parser(["text", "json"]);
+            let format =
+                format.help("The output format; json is the same as --json [default: text]");
             add_alias(command, &flag, format).mut_args(|arg| {
-                if arg.get_id() == "json" { arg.default_value_if("format", "json", "true") } else { arg }
+                if arg.get_id() == "json" {
+                    arg.default_value_if("format", "json", "true")
+                } else {
+                    arg
+                }
             })
         }
         _ => command,

@@ -66,8 +66,15 @@ fn is_file(source: &str) -> bool {
 pub fn read_recording(source: &str) -> Result<Vec<u8>> {
     const BYTES_MAX: usize = 256_000_000;
     let name = || input::display_name(source);
-    let bytes = input::open(source)?.bytes(BYTES_MAX + 1).with_context(|| format!("{} cannot be read", name()))?;
-    ensure!(bytes.len() <= BYTES_MAX, "{} is too long: expected at most {} MB", name(), BYTES_MAX / 1_000_000);
+    let bytes = input::open(source)?
+        .bytes(BYTES_MAX + 1)
+        .with_context(|| format!("{} cannot be read", name()))?;
+    ensure!(
+        bytes.len() <= BYTES_MAX,
+        "{} is too long: expected at most {} MB",
+        name(),
+        BYTES_MAX / 1_000_000
+    );
     Ok(bytes)
 }
 
@@ -76,17 +83,26 @@ pub fn open(source: &str, overrides: &[(&str, &str)]) -> Result<LabInput> {
     if is_file(source) {
         let bytes = read_recording(source)?;
         // Fall back to raw UTF-8, because an event's text may contain any character. ESC is still rejected: it starts a terminal colour code, which would be mistaken for part of a value.
-        let raw = || str::from_utf8(&bytes).ok().filter(|text| !text.contains(['\0', '\x1b'])).map(Cow::Borrowed);
+        let raw = || {
+            str::from_utf8(&bytes)
+                .ok()
+                .filter(|text| !text.contains(['\0', '\x1b']))
+                .map(Cow::Borrowed)
+        };
         let text = import::decode_text(&bytes)
             .or_else(|error| raw().ok_or(error))
             .with_context(|| input::display_name(source))?;
         return open_text(&text, overrides).with_context(|| input::display_name(source));
     }
-    let names: Vec<_> =
-        builtins().map(|experiment| experiment.name).chain(builtin::SCENARIOS.iter().map(|(key, _)| *key)).collect();
+    let names: Vec<_> = builtins()
+        .map(|experiment| experiment.name)
+        .chain(builtin::SCENARIOS.iter().map(|(key, _)| *key))
+        .collect();
     if !names.contains(&source) && !link::is_link(source) && !LabInput::is_experiment(source) {
         let hint = hint::hint(source, &names);
-        bail!("there is no file {source:?}, and no built-in of that name{hint}: see switchyard list experiment");
+        bail!(
+            "there is no file {source:?}, and no built-in of that name{hint}: see switchyard list experiment"
+        );
     }
     open_text(source, overrides)
 }
@@ -122,9 +138,17 @@ fn threads(requested: Option<NonZero<usize>>) -> usize {
 }
 
 /// Returns `data` as JSON if `as_json` is set, and otherwise `lines`, with spaces in place of control characters that a terminal would interpret.
-fn format_output(as_json: bool, data: &impl Serialize, lines: impl FnOnce() -> Vec<String>) -> Result<String> {
+fn format_output(
+    as_json: bool,
+    data: &impl Serialize,
+    lines: impl FnOnce() -> Vec<String>,
+) -> Result<String> {
     let sanitise = |line: String| line.replace(|ch: char| ch.is_control(), " ") + "\n";
-    Ok(if as_json { output::json(data)? + "\n" } else { lines().into_iter().map(sanitise).collect() })
+    Ok(if as_json {
+        output::json(data)? + "\n"
+    } else {
+        lines().into_iter().map(sanitise).collect()
+    })
 }
 
 fn print(as_json: bool, data: &impl Serialize, lines: impl FnOnce() -> Vec<String>) -> Result<()> {
@@ -140,9 +164,16 @@ fn condition(requested: Option<&str>, subject: &LabInput) -> String {
     if let Some(requested) = requested {
         return requested.to_owned();
     }
-    let conditions: Vec<_> = subject.about().conditions.into_iter().map(|condition| condition.en).collect();
+    let conditions: Vec<_> =
+        subject.about().conditions.into_iter().map(|condition| condition.en).collect();
     let Some((first, others)) = conditions.split_first() else { return String::new() };
-    let other = others.iter().find(|other| *other != first).map(|other| format!("; or give one, such as '{other}'"));
-    output::note(format_args!("looking for '{first}', the default condition here{}", other.unwrap_or_default()));
+    let other = others
+        .iter()
+        .find(|other| *other != first)
+        .map(|other| format!("; or give one, such as '{other}'"));
+    output::note(format_args!(
+        "looking for '{first}', the default condition here{}",
+        other.unwrap_or_default()
+    ));
     first.clone()
 }

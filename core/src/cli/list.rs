@@ -105,7 +105,8 @@ pub fn list(options: &Options) -> Result<ExitCode> {
         output::note("no entry has all these words");
     }
     if options.json {
-        let items: Vec<_> = items.into_iter().map(|item| item.json).filter(|json| !json.is_null()).collect();
+        let items: Vec<_> =
+            items.into_iter().map(|item| item.json).filter(|json| !json.is_null()).collect();
         output::write(None, &(serde_json::to_string_pretty(&items)? + "\n"))?;
         return Ok(ExitCode::SUCCESS);
     }
@@ -113,7 +114,9 @@ pub fn list(options: &Options) -> Result<ExitCode> {
     items.iter_mut().filter(|_| is_brief).for_each(|item| item.detail_lines.clear());
     output::write(None, &text(items))?;
     if is_brief {
-        output::note(format_args!("add words to narrow the list; up to {SUMMARIES_MAX} scenarios come with summaries"));
+        output::note(format_args!(
+            "add words to narrow the list; up to {SUMMARIES_MAX} scenarios come with summaries"
+        ));
     }
     Ok(ExitCode::SUCCESS)
 }
@@ -130,7 +133,9 @@ fn text(mut items: Vec<Item>) -> String {
         };
         for Item { key, description, detail_lines, .. } in items {
             text = text + format!("{indent}{key:<width$}  {description}").trim_end() + "\n";
-            text.extend(detail_lines.iter().map(|line| format!("{indent}{:width$}    {line}\n", "")));
+            text.extend(
+                detail_lines.iter().map(|line| format!("{indent}{:width$}    {line}\n", "")),
+            );
         }
         text
     };
@@ -139,8 +144,9 @@ fn text(mut items: Vec<Item>) -> String {
 
 impl Item {
     fn mentions(&self, word: &str) -> bool {
-        let texts =
-            [self.group, &self.key, &self.description].into_iter().chain(self.detail_lines.iter().map(|line| &**line));
+        let texts = [self.group, &self.key, &self.description]
+            .into_iter()
+            .chain(self.detail_lines.iter().map(|line| &**line));
         texts.map(str::to_lowercase).any(|text| text.contains(&word.to_lowercase()))
     }
 }
@@ -159,15 +165,17 @@ fn items(listing: Listing) -> Vec<Item> {
         Listing::Heal => policies::<Heal>(),
         Listing::Standby => policies::<Standby>(),
         Listing::Scenario => scenarios(),
-        Listing::Experiment => {
-            lab::builtins().map(|experiment| simple_item(experiment.name, &experiment.title().en)).collect()
-        }
+        Listing::Experiment => lab::builtins()
+            .map(|experiment| simple_item(experiment.name, &experiment.title().en))
+            .collect(),
         Listing::Exercise => exercises(),
         Listing::Format => formats(),
         Listing::Metric => METRICS.iter().map(metric).collect(),
-        Listing::Figure => {
-            METRICS.iter().filter(|definition| !definition.key.contains(char::is_uppercase)).map(metric).collect()
-        }
+        Listing::Figure => METRICS
+            .iter()
+            .filter(|definition| !definition.key.contains(char::is_uppercase))
+            .map(metric)
+            .collect(),
     }
 }
 
@@ -196,8 +204,10 @@ fn policies<F: Family>() -> Vec<Item> {
         }),
     };
     let scripted = Role::from_key(F::NAME).map(|role| {
-        let description =
-            format!("Your own policy in Rhai: --script {}=FILE.rhai. See manual/en/scripts.html.", role.key());
+        let description = format!(
+            "Your own policy in Rhai: --script {}=FILE.rhai. See manual/en/scripts.html.",
+            role.key()
+        );
         Item { json: Value::Null, ..simple_item(script::KEY, &description) }
     });
     F::TABLE.iter().map(item).chain(scripted).collect()
@@ -233,10 +243,18 @@ fn exercises() -> Vec<Item> {
         ..simple_item(key, title)
     };
     let exercise_item = |group, (key, text): &(&str, &str)| {
-        item(group, key, ExerciseFile::parse(text).map(|file| file.title).unwrap_or_default().translate("en"))
+        item(
+            group,
+            key,
+            ExerciseFile::parse(text).map(|file| file.title).unwrap_or_default().translate("en"),
+        )
     };
     let challenge = |challenge: &lab::workbench::Challenge| {
-        item("program", challenge.name, &format!("Gossip Glomers: {}", challenge.tests()[0].workload.name()))
+        item(
+            "program",
+            challenge.name,
+            &format!("Gossip Glomers: {}", challenge.tests()[0].workload.name()),
+        )
     };
     (EXERCISES.iter().map(|entry| exercise_item("completion code", entry)))
         .chain(puzzle::keys().map(|key| item("completion code", key, "A puzzle of the laboratory")))
@@ -261,5 +279,8 @@ fn metric(&Metric { key, label, unit, .. }: &Metric) -> Item {
 }
 
 fn formats() -> Vec<Item> {
-    FORMATS.iter().map(|(key, _, endings)| simple_item(key, &format!("*.{}", endings.join(", *.")))).collect()
+    FORMATS
+        .iter()
+        .map(|(key, _, endings)| simple_item(key, &format!("*.{}", endings.join(", *."))))
+        .collect()
 }

@@ -24,7 +24,8 @@ pub const NODE: &str = "\
 The node serves the workload lin-kv on standard input and output, and opens no
 network port. It syncs its log before it answers, and recovers it at a restart.";
 
-pub const CHECK: &str = "A table has a row for each operation. `answered` is empty if it never returned:
+pub const CHECK: &str =
+    "A table has a row for each operation. `answered` is empty if it never returned:
   client,operation,key,value,called,answered
   A,write,x,1,0,10
   B,read,x,1,5,20";
@@ -82,7 +83,8 @@ pub fn pages(folder: Option<&Path>) -> Result<ExitCode> {
     let program = with_examples_last(command());
     match folder {
         Some(folder) => {
-            std::fs::create_dir_all(folder).with_context(|| format!("{} cannot be written", folder.display()))?;
+            std::fs::create_dir_all(folder)
+                .with_context(|| format!("{} cannot be written", folder.display()))?;
             let mut program = program.disable_help_subcommand(true);
             program.build();
             let mut pending = vec![&program];
@@ -107,5 +109,9 @@ fn write_page(page: &clap_mangen::Man, file: Option<&Path>) -> Result<()> {
 fn with_examples_last(command: Command) -> Command {
     let parts = [command.get_before_help(), command.get_after_help()];
     let parts: Vec<_> = parts.into_iter().flatten().map(ToString::to_string).collect();
-    if parts.is_empty() { command } else { command.after_help(parts.join("\n\n")).mut_subcommands(with_examples_last) }
+    if parts.is_empty() {
+        command
+    } else {
+        command.after_help(parts.join("\n\n")).mut_subcommands(with_examples_last)
+    }
 }

@@ -85,7 +85,9 @@ pub fn limit_flag() -> Option<String> {
 
 /// Returns the advice that ends every error message about a limit derived from `--max-memory`.
 pub fn limit_hint() -> impl fmt::Display {
-    fmt::from_fn(|f| write!(f, "raise the limit with --max-memory, such as --max-memory {}", Size(2 * limit().0)))
+    fmt::from_fn(|f| {
+        write!(f, "raise the limit with --max-memory, such as --max-memory {}", Size(2 * limit().0))
+    })
 }
 
 /// Allows `bytes` more bytes on top of the limit.
@@ -157,7 +159,11 @@ fn publish() {
     let bytes = UNCOUNTED.take();
     let allocated = ALLOCATED.fetch_add(bytes, Relaxed).saturating_add(bytes).max(0) as u64;
     if bytes > 0 && allocated > limit().0.saturating_add(ALLOWANCE.load(Relaxed)) {
-        exit_with(format_args!("this needs more memory than the limit of {}{CAUSE}: {}", limit(), limit_hint()));
+        exit_with(format_args!(
+            "this needs more memory than the limit of {}{CAUSE}: {}",
+            limit(),
+            limit_hint()
+        ));
     }
 }
 

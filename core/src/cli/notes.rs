@@ -36,8 +36,10 @@ pub fn report_lane_notes<'a>(
     let lanes: Vec<_> = lanes.map(|(name, config)| (name, config.notes())).collect();
     let mut common = lanes.first().map(|(_, notes)| notes.clone()).unwrap_or_default();
     common.retain(|note| lanes.iter().all(|(_, notes)| notes.contains(note)));
-    let mut all_notes: Vec<_> =
-        input_notes(input).chain(common.clone()).map(|note| LaneNote { lane: None, note }).collect();
+    let mut all_notes: Vec<_> = input_notes(input)
+        .chain(common.clone())
+        .map(|note| LaneNote { lane: None, note })
+        .collect();
     for (name, notes) in lanes {
         let specific_notes = notes.into_iter().filter(|note| !common.contains(note));
         all_notes.extend(specific_notes.map(|note| LaneNote { lane: Some(name.clone()), note }));

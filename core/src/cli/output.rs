@@ -48,13 +48,19 @@ pub fn note(sentence: impl Display) {
 
 /// Prints a note if `file` is written in the default format although its extension names another. The default format is the first variant of `F`.
 pub fn warn_if_extension_differs<F: ValueEnum>(file: Option<&Path>, format: &F) {
-    let name = |format: &F| format.to_possible_value().map(|value| value.get_name().to_owned()).unwrap_or_default();
+    let name = |format: &F| {
+        format.to_possible_value().map(|value| value.get_name().to_owned()).unwrap_or_default()
+    };
     let names: Vec<_> = F::value_variants().iter().map(name).collect();
     let extension = file.and_then(Path::extension).unwrap_or_default();
-    if let Some(intended) =
-        names[1..].iter().find(|other| extension.eq_ignore_ascii_case(other) && name(format) == names[0])
+    if let Some(intended) = names[1..]
+        .iter()
+        .find(|other| extension.eq_ignore_ascii_case(other) && name(format) == names[0])
     {
-        note(format_args!("the .{intended} file is written as {}: add --format {intended}", names[0]));
+        note(format_args!(
+            "the .{intended} file is written as {}: add --format {intended}",
+            names[0]
+        ));
     }
 }
 
@@ -150,10 +156,13 @@ pub fn table<const N: usize>(header: [&str; N], rows: impl Iterator<Item = [Stri
 
 /// Formats rows of equal length as aligned lines, with `gap` between the columns. No column is padded beyond `max_width`.
 pub fn align_columns(rows: &[Vec<String>], gap: &str, max_width: usize) -> String {
-    let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0).min(max_width);
+    let width = |column: usize| {
+        rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0).min(max_width)
+    };
     let widths: Vec<_> = (0..rows.first().map_or(0, Vec::len)).map(width).collect();
     let line = |row: &Vec<String>| {
-        let cells: Vec<_> = row.iter().zip(&widths).map(|(cell, width)| format!("{cell:width$}")).collect();
+        let cells: Vec<_> =
+            row.iter().zip(&widths).map(|(cell, width)| format!("{cell:width$}")).collect();
         format!("{}\n", cells.join(gap).trim_end())
     };
     rows.iter().map(line).collect()

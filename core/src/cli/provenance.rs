@@ -38,13 +38,20 @@ impl<'a> Provenance<'a> {
     }
 
     pub fn with_columns(self, columns: &'a Columns) -> Self {
-        Self { full: self.full.with_columns(&columns.pairs), short: self.short.with_columns(&columns.pairs) }
+        Self {
+            full: self.full.with_columns(&columns.pairs),
+            short: self.short.with_columns(&columns.pairs),
+        }
     }
 
     /// Wraps a CSV writer to add a `made_by` column, whose first row holds the provenance as JSON. A column is used because CSV has no comments.
     pub fn in_csv<W: Write>(&self, out: W) -> anyhow::Result<CsvColumnWriter<W>> {
         let cell = format!(",\"{}\"", output::json(self)?.replace('"', "\"\""));
-        Ok(CsvColumnWriter { out, pending_cells: vec![cell, ",made_by".to_owned()], is_quoted: false })
+        Ok(CsvColumnWriter {
+            out,
+            pending_cells: vec![cell, ",made_by".to_owned()],
+            is_quoted: false,
+        })
     }
 
     /// Wraps an NDJSON trace writer to add a `made_by` field to the first line. A separate line would be mistaken for an event.

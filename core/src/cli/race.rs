@@ -71,7 +71,8 @@ const PROGRESS_STEPS: u64 = 1_000;
 
 pub fn race(options: &Options) -> Result<ExitCode> {
     output::warn_if_extension_differs(options.output.as_deref(), &options.format);
-    let runs = if options.sweep.is_some() { usize::MAX } else { options.seeds.unwrap_or(1) as usize };
+    let runs =
+        if options.sweep.is_some() { usize::MAX } else { options.seeds.unwrap_or(1) as usize };
     memory::allow_threads(super::cores().min(runs));
     let mut loaded = options.columns.scenario(&options.scenario, &options.overrides.pairs())?;
     let config = &loaded.config;
@@ -79,13 +80,16 @@ pub fn race(options: &Options) -> Result<ExitCode> {
     let name = || input::display_name(&options.scenario);
     let mut settings = options.settings().map_err(anyhow::Error::msg)?;
     // Read script files only for lanes from the user's flags. The lanes of a link or a scenario are untrusted.
-    settings.iter_mut().try_for_each(|setting| scripts::inline_script_files(setting, input::decoded_text))?;
+    settings
+        .iter_mut()
+        .try_for_each(|setting| scripts::inline_script_files(setting, input::decoded_text))?;
     if settings.is_empty() {
         settings = loaded.lanes;
     }
     if settings.is_empty() {
         let lane = |(index, text): (usize, &String)| {
-            race::setting(text).map_err(|message| anyhow::anyhow!("{}: lanes.{index}: {message}", name()))
+            race::setting(text)
+                .map_err(|message| anyhow::anyhow!("{}: lanes.{index}: {message}", name()))
         };
         settings = scenario.lanes.iter().enumerate().map(lane).collect::<Result<_>>()?;
     }
@@ -96,25 +100,33 @@ pub fn race(options: &Options) -> Result<ExitCode> {
         let message = "no lanes: expected --policy, --lane, or a link that was shared as a race";
         super::exit_with_usage("race", ErrorKind::MissingRequiredArgument, message);
     }
-    let provenance =
-        Provenance::new(&options.scenario, &options.overrides, Some(scenario)).with_columns(&options.columns);
+    let provenance = Provenance::new(&options.scenario, &options.overrides, Some(scenario))
+        .with_columns(&options.columns);
     let lanes = race::lane_configs(config, &settings).with_context(name)?;
     let scenarios = lanes.iter().map(|lane| &lane.config.scenario);
     loaded.notes.extend(scripts::unused_notes(&options.overrides.scripts, scenarios.clone()));
     loaded.notes.extend(scripts::silenced_note(scenarios).filter(|_| options.sweep.is_some()));
-    let notes = notes::report_lane_notes(&loaded.notes, lanes.iter().map(|lane| (&lane.setting.name, &lane.config)));
+    let notes = notes::report_lane_notes(
+        &loaded.notes,
+        lanes.iter().map(|lane| (&lane.setting.name, &lane.config)),
+    );
     let mut out;
     match &options.sweep {
         None => {
             if backlog::check_offered(scenario).is_err() {
                 // The base scenario is overloaded, but each lane's policies may still shed the load.
-                lanes.iter().try_for_each(|lane| backlog::check_offered(&lane.config.scenario)).with_context(name)?;
+                lanes
+                    .iter()
+                    .try_for_each(|lane| backlog::check_offered(&lane.config.scenario))
+                    .with_context(name)?;
             }
             scripts::show_output_of_lanes(&lanes).with_context(name)?;
             drop(lanes); // Frees memory: each lane holds a copy of the tasks.
-            let race = Race::from_config(config, &settings, options.seeds.unwrap_or(1)).with_context(name)?;
+            let race = Race::from_config(config, &settings, options.seeds.unwrap_or(1))
+                .with_context(name)?;
             let (table, percentiles) =
-                with_progress(|on_progress| race.finish_with_percentiles(on_progress)).with_context(name)?;
+                with_progress(|on_progress| race.finish_with_percentiles(on_progress))
+                    .with_context(name)?;
             let percentiles = if options.percentiles { percentiles.as_slice() } else { &[] };
             out = output::open(options.output.as_deref())?;
             match options.format {
@@ -123,7 +135,11 @@ pub fn race(options: &Options) -> Result<ExitCode> {
                     "{}\n{provenance}",
                     export::race::text_with_percentiles(scenario, &table, percentiles)
                 )?,
-                Format::Csv => export::race::csv_with_percentiles(&table, percentiles, provenance.in_csv(&mut out)?)?,
+                Format::Csv => export::race::csv_with_percentiles(
+                    &table,
+                    percentiles,
+                    provenance.in_csv(&mut out)?,
+                )?,
                 Format::Json => print(
                     &mut out,
                     export::race::json_with_percentiles(scenario, &table, percentiles),
@@ -134,14 +150,20 @@ pub fn race(options: &Options) -> Result<ExitCode> {
         }
         Some(Loads(loads)) => {
             drop(lanes);
-            let sweep = Sweep::from_config(config, &settings, loads.clone(), options.seeds.unwrap_or(5));
+            let sweep =
+                Sweep::from_config(config, &settings, loads.clone(), options.seeds.unwrap_or(5));
             let sweep = sweep.with_context(name)?;
-            let curves = with_progress(|on_progress| sweep.finish(on_progress)).with_context(name)?;
+            let curves =
+                with_progress(|on_progress| sweep.finish(on_progress)).with_context(name)?;
             out = output::open(options.output.as_deref())?;
             match options.format {
-                Format::Text => writeln!(out, "{}\n{provenance}", export::sweep::text(scenario, &curves))?,
+                Format::Text => {
+                    writeln!(out, "{}\n{provenance}", export::sweep::text(scenario, &curves))?
+                }
                 Format::Csv => export::sweep::csv(&curves, provenance.in_csv(&mut out)?)?,
-                Format::Json => print(&mut out, export::sweep::json(scenario, &curves), &notes, &provenance)?,
+                Format::Json => {
+                    print(&mut out, export::sweep::json(scenario, &curves), &notes, &provenance)?
+                }
             }
         }
     }
@@ -150,9 +172,13 @@ pub fn race(options: &Options) -> Result<ExitCode> {
 }
 
 /// Runs `work` with a progress bar. `work` receives a callback for reporting the completed fraction.
-fn with_progress<T>(work: impl FnOnce(&(dyn Fn(f64) + Sync)) -> Result<T, Refused>) -> Result<T, Refused> {
+fn with_progress<T>(
+    work: impl FnOnce(&(dyn Fn(f64) + Sync)) -> Result<T, Refused>,
+) -> Result<T, Refused> {
     let bar = progress::bar(PROGRESS_STEPS);
-    let result = work(&|fraction| progress::show(&bar, (fraction * PROGRESS_STEPS as f64) as u64, String::new));
+    let result = work(&|fraction| {
+        progress::show(&bar, (fraction * PROGRESS_STEPS as f64) as u64, String::new)
+    });
     bar.finish_and_clear();
     result
 }
@@ -172,7 +198,8 @@ fn print(
 impl Options {
     /// Returns the lanes from the flags: every combination of the `--policy` values, followed by each `--lane`.
     fn settings(&self) -> Result<Vec<Setting>, String> {
-        let mut settings = if self.axes.is_empty() { Vec::new() } else { race::product(&self.axes)? };
+        let mut settings =
+            if self.axes.is_empty() { Vec::new() } else { race::product(&self.axes)? };
         settings.extend(self.lanes.iter().cloned());
         Ok(settings)
     }

@@ -89,7 +89,10 @@ enum Format {
 
 /// Runs a protocol experiment, as opposed to a scheduler scenario, and writes its result.
 fn run_experiment(options: &Options, source: &str) -> Result<ExitCode> {
-    ensure!(options.has_only_output(), "--store, --metrics and --stop-when are for scenarios of the scheduler");
+    ensure!(
+        options.has_only_output(),
+        "--store, --metrics and --stop-when are for scenarios of the scheduler"
+    );
     let lab_input = lab::open(source, &options.overrides.pairs())?;
     let file = options.output.as_deref();
     match options.format {
@@ -116,27 +119,36 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         return run_experiment(options, source);
     }
     let mut loaded = options.columns.scenario_of_all(&sources, &options.overrides.pairs())?;
-    loaded.notes.extend(scripts::unused_notes(&options.overrides.scripts, std::iter::once(&loaded.config.scenario)));
+    loaded.notes.extend(scripts::unused_notes(
+        &options.overrides.scripts,
+        std::iter::once(&loaded.config.scenario),
+    ));
     let notes = notes::report_run_notes(&loaded.notes, loaded.config.notes());
     let world = World::from_config(&loaded.config).with_context(|| input::display_name(source))?;
     if options.stop_when.is_none() {
-        super::backlog::check_offered(&loaded.config.scenario).with_context(|| input::display_name(source))?;
+        super::backlog::check_offered(&loaded.config.scenario)
+            .with_context(|| input::display_name(source))?;
     }
     let progress_bar = match world.until() {
         Time::NEVER => progress::spinner(),
         until => progress::bar(until.0),
     };
-    let stop_condition =
-        options.stop_when.as_deref().map(|text| parse_condition(text, &loaded.config.scenario)).transpose()?;
+    let stop_condition = options
+        .stop_when
+        .as_deref()
+        .map(|text| parse_condition(text, &loaded.config.scenario))
+        .transpose()?;
     let mut out = output::open(options.output.as_deref())?;
     let monitor = Monitor::new(&options.watching, &loaded.config.scenario, source, &world)?;
     let store_writer = options.store_writer(source, &loaded.config)?;
     loaded.config.scenario.workload.iter_mut().for_each(|source| source.tasks = Vec::new()); // The world has its own copy.
-    let provenance =
-        Provenance::new(source, &options.overrides, Some(&loaded.config.scenario)).with_columns(&options.columns);
+    let provenance = Provenance::new(source, &options.overrides, Some(&loaded.config.scenario))
+        .with_columns(&options.columns);
     let fingerprint = Fingerprint::default();
-    let has_injected_bug = loaded.config.scenario.control.as_ref().is_some_and(|control| control.mistake().is_some());
-    let is_only_output = loaded.config.scenario.expect.is_empty() && options.has_only_output() && !has_injected_bug;
+    let has_injected_bug =
+        loaded.config.scenario.control.as_ref().is_some_and(|control| control.mistake().is_some());
+    let is_only_output =
+        loaded.config.scenario.expect.is_empty() && options.has_only_output() && !has_injected_bug;
     let shared_run = loaded.shared_run;
     let mut run = RunDriver {
         world,
@@ -150,7 +162,9 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         monitor,
     };
     match options.format {
-        Format::Text | Format::Json | Format::Metrics | Format::EtcdTrace => run.run_to_end(&mut (), |_, ()| Ok(()))?,
+        Format::Text | Format::Json | Format::Metrics | Format::EtcdTrace => {
+            run.run_to_end(&mut (), |_, ()| Ok(()))?
+        }
         Format::AlertRules => {
             out.write_all(alert_rules::text(&loaded.config.scenario.alarms).as_bytes())?;
             writeln!(out, "# {provenance}")?;
@@ -160,7 +174,8 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         Format::Openmetrics => {
             run.monitor.keep_history(&options.watching);
             run.run_to_end(&mut (), |_, ()| Ok(()))?;
-            run.monitor.write_history(options.watching.backfill_epoch(run.world.now()), &mut out)?;
+            run.monitor
+                .write_history(options.watching.backfill_epoch(run.world.now()), &mut out)?;
         }
         Format::Otlp => {
             let mut traces = Traces::default();
@@ -169,7 +184,11 @@ pub fn run(options: &Options) -> Result<ExitCode> {
                 Ok(())
             })?;
             let epoch = options.watching.epoch(run.world.now());
-            traces.write((&loaded.config.scenario, &run.world, run.fingerprint), epoch, &mut out)?;
+            traces.write(
+                (&loaded.config.scenario, &run.world, run.fingerprint),
+                epoch,
+                &mut out,
+            )?;
         }
         Format::Ndjson => {
             let mut lines = Lines::new(provenance.in_ndjson(&mut out)?);
@@ -193,7 +212,9 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         }
         Format::Funnels => {
             let mut placement_log = Funnels::default();
-            run.run_to_end(&mut placement_log, |world, placement_log| placement_log.write_pending(world, &mut out))?;
+            run.run_to_end(&mut placement_log, |world, placement_log| {
+                placement_log.write_pending(world, &mut out)
+            })?;
             placement_log.finish(&mut out)?;
             writeln!(out, "{provenance}")?;
         }
@@ -204,20 +225,31 @@ pub fn run(options: &Options) -> Result<ExitCode> {
             // ShiViz ignores a line that is not followed by a vector clock.
             writeln!(out, "{provenance}")?;
             if clocks.left_out() > 0 {
-                output::note(format_args!("the last {} events are left out: too many clocks", clocks.left_out()));
+                output::note(format_args!(
+                    "the last {} events are left out: too many clocks",
+                    clocks.left_out()
+                ));
             }
         }
     }
     if run.is_abandoned() {
-        return Ok(if run.world.violation().is_some() { ExitCode::from(super::EXIT_NO) } else { ExitCode::SUCCESS });
+        return Ok(if run.world.violation().is_some() {
+            ExitCode::from(super::EXIT_NO)
+        } else {
+            ExitCode::SUCCESS
+        });
     }
     run.world.skipped_steps().iter().for_each(output::note);
     let notes = run.world.notes_after(notes);
     let view = run.world.view();
     let report = Report::new(&loaded.config.scenario, &view, &run.world, run.fingerprint);
     let run_progress = run.world.progress();
-    let text =
-        || format!("{}{provenance}\n", summary::with_progress(&loaded.config.scenario, &view, &report, &run_progress));
+    let text = || {
+        format!(
+            "{}{provenance}\n",
+            summary::with_progress(&loaded.config.scenario, &view, &report, &run_progress)
+        )
+    };
     let json = || {
         Document::new(&report, &view, &provenance.full, run.stopped)
             .with_progress(&run_progress)
@@ -232,7 +264,9 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     match options.format {
         Format::Text => out.write_all(text().as_bytes())?,
         Format::Json => out.write_all(json().as_bytes())?,
-        Format::Metrics => metrics::write(&view.metrics.series, view.now, provenance.in_csv(&mut out)?)?,
+        Format::Metrics => {
+            metrics::write(&view.metrics.series, view.now, provenance.in_csv(&mut out)?)?
+        }
         Format::Ndjson
         | Format::Csv
         | Format::GanttCsv
@@ -249,7 +283,10 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         let now = run.world.now();
         let next = run.world.next_seq().0;
         if !run.stopped {
-            output::eprint_line(format_args!("condition never met: {}, until {now}", condition.text()));
+            output::eprint_line(format_args!(
+                "condition never met: {}, until {now}",
+                condition.text()
+            ));
             return Ok(ExitCode::FAILURE);
         }
         output::eprint_line(format_args!(
@@ -260,7 +297,11 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         // Expectations apply to the end of a run, so they are not checked after an early stop.
         return Ok(ExitCode::SUCCESS);
     }
-    Ok(exit_code(options, &report, run_progress.unfinished.as_ref().is_some_and(|unfinished| unfinished.broken)))
+    Ok(exit_code(
+        options,
+        &report,
+        run_progress.unfinished.as_ref().is_some_and(|unfinished| unfinished.broken),
+    ))
 }
 
 impl Options {
@@ -270,16 +311,21 @@ impl Options {
 
     fn store_writer(&self, source: &str, config: &RunConfig) -> Result<Option<StoreWriter>> {
         let Some(file) = &self.store else { return Ok(None) };
-        ensure!(self.format != Format::AlertRules, "--format alert-rules runs nothing that --store could save");
+        ensure!(
+            self.format != Format::AlertRules,
+            "--format alert-rules runs nothing that --store could save"
+        );
         let overrides = &self.overrides.pairs();
-        let origin = Origin { source, overrides, scenario: &config.scenario, all_events: self.all_events };
+        let origin =
+            Origin { source, overrides, scenario: &config.scenario, all_events: self.all_events };
         StoreWriter::begin(file, &origin, &config.additions).map(Some)
     }
 }
 
 /// Parses the `--stop-when` condition. An error quotes `text` and underlines the faulty part.
 fn parse_condition(text: &str, scenario: &Scenario) -> Result<Predicate> {
-    let parsed = Predicate::parse(text).and_then(|condition| condition.check(&scenario.names()).map(|()| condition));
+    let parsed = Predicate::parse(text)
+        .and_then(|condition| condition.check(&scenario.names()).map(|()| condition));
     parsed.map_err(|error| {
         // Quote at most 120 characters around the error.
         let before = (error.at - 1).min(60);
@@ -291,8 +337,10 @@ fn parse_condition(text: &str, scenario: &Scenario) -> Result<Predicate> {
 
 /// Returns the exit code: 1 if an expectation is unmet, 3 if safety or liveness was violated unexpectedly, and otherwise 0. Failures are also printed to standard error unless the text summary goes to standard output.
 fn exit_code(options: &Options, report: &Report, is_stalled: bool) -> ExitCode {
-    let mut violations =
-        report.claims.iter().filter(|expectation| released_name(&expectation.name) == "control.broken");
+    let mut violations = report
+        .claims
+        .iter()
+        .filter(|expectation| released_name(&expectation.name) == "control.broken");
     let is_expected = violations.any(|expectation| expectation.bounds.min > Some(0.0));
     let is_violated = (report.broken.is_some() || is_stalled) && !is_expected;
     if options.format != Format::Text || options.output.is_some() {
@@ -301,9 +349,10 @@ fn exit_code(options: &Options, report: &Report, is_stalled: bool) -> ExitCode {
         }
         match report.broken {
             _ if !is_violated => {}
-            Some(violation) => {
-                output::eprint_line(format_args!("safety violated: {}", invariant_name(violation.invariant)))
-            }
+            Some(violation) => output::eprint_line(format_args!(
+                "safety violated: {}",
+                invariant_name(violation.invariant)
+            )),
             None => output::eprint_line("liveness violated: no progress"),
         }
     }

@@ -28,7 +28,13 @@ impl ScriptFile {
         let script = Script::new(source);
         sliders(role, &script).with_context(|| input::display_name(name))?;
         let policy = serde_json::json!({ "script": script }).to_string();
-        Ok(Self { role, script, name: name.to_owned(), policy_path: format!("policies.{}", role.key()), policy })
+        Ok(Self {
+            role,
+            script,
+            name: name.to_owned(),
+            policy_path: format!("policies.{}", role.key()),
+            policy,
+        })
     }
 
     /// Reads the value of `--script`.
@@ -42,9 +48,17 @@ impl ScriptFile {
     }
 
     /// Loads the script file named by an override such as `policies.queue=mine.rhai`, using `read` to get its text. Returns `None` if the override names no script file.
-    pub fn from_override(path: &str, value: &str, read: impl FnOnce(&str) -> Result<String>) -> Result<Option<Self>> {
-        let name = serde_json::from_str(value).unwrap_or_else(|_| value.trim().trim_matches('\'').to_owned());
-        let role = path.strip_prefix("policies.").and_then(Role::from_key).filter(|_| name.ends_with(".rhai"));
+    pub fn from_override(
+        path: &str,
+        value: &str,
+        read: impl FnOnce(&str) -> Result<String>,
+    ) -> Result<Option<Self>> {
+        let name = serde_json::from_str(value)
+            .unwrap_or_else(|_| value.trim().trim_matches('\'').to_owned());
+        let role = path
+            .strip_prefix("policies.")
+            .and_then(Role::from_key)
+            .filter(|_| name.ends_with(".rhai"));
         role.map(|role| Self::new(role, &name, &read(&name)?)).transpose()
     }
 
@@ -55,12 +69,17 @@ impl ScriptFile {
 
     /// Returns the overrides that `--script` implies. They clear the scenario's expectations, which apply only to its original policies.
     pub fn pairs(&self) -> impl Iterator<Item = (&str, &str)> {
-        [(&*self.policy_path, &*self.policy), ("expect", "{}")].into_iter().chain(self.required_override())
+        [(&*self.policy_path, &*self.policy), ("expect", "{}")]
+            .into_iter()
+            .chain(self.required_override())
     }
 }
 
 /// Replaces the names of script files in a setting by their scripts. The setting keeps its name.
-pub fn inline_script_files(setting: &mut Setting, mut read: impl FnMut(&str) -> Result<String>) -> Result<()> {
+pub fn inline_script_files(
+    setting: &mut Setting,
+    mut read: impl FnMut(&str) -> Result<String>,
+) -> Result<()> {
     for (path, value) in &mut setting.sets {
         if let Some(file) = ScriptFile::from_override(path, value, &mut read)? {
             *value = file.policy;
@@ -70,9 +89,13 @@ pub fn inline_script_files(setting: &mut Setting, mut read: impl FnMut(&str) -> 
 }
 
 /// Returns a note for each `--script` file that none of the `scenarios` uses.
-pub fn unused_notes<'a>(files: &[ScriptFile], scenarios: impl Iterator<Item = &'a Scenario> + Clone) -> Vec<String> {
+pub fn unused_notes<'a>(
+    files: &[ScriptFile],
+    scenarios: impl Iterator<Item = &'a Scenario> + Clone,
+) -> Vec<String> {
     let is_replaced = |file: &&ScriptFile| {
-        let mut active_scripts = scenarios.clone().filter_map(|scenario| scenario.policies.script(file.role));
+        let mut active_scripts =
+            scenarios.clone().filter_map(|scenario| scenario.policies.script(file.role));
         active_scripts.all(|script| script.source() != file.script.source())
     };
     let note = |file: &ScriptFile| {
@@ -92,11 +115,15 @@ pub fn show_output(world: &World, lane: Option<&str>) {
     let lane = lane.map(|name| format!("{name}, ")).unwrap_or_default();
     for PrintedLine { role, text, at, .. } in world.script_output() {
         output::eprint_line(
-            output::escape_controls(&format!("[{lane}{} at {at}] {text}", role.key())).replace('\n', "\\n"),
+            output::escape_controls(&format!("[{lane}{} at {at}] {text}", role.key()))
+                .replace('\n', "\\n"),
         );
     }
     if world.is_script_output_cut() {
-        output::note(format_args!("only the first {} lines of print and debug are shown", world.script_output().len()));
+        output::note(format_args!(
+            "only the first {} lines of print and debug are shown",
+            world.script_output().len()
+        ));
     }
 }
 
@@ -112,7 +139,9 @@ pub fn show_output_of_lanes(lanes: &[LaneConfig]) -> Result<()> {
 
 /// Returns a note that script output is suppressed, if any scenario may print. Used by commands with too many runs to show it.
 pub fn silenced_note<'a>(mut scenarios: impl Iterator<Item = &'a Scenario>) -> Option<String> {
-    scenarios.any(may_print).then(|| "print and debug show nothing in a sweep: use switchyard run".to_owned())
+    scenarios
+        .any(may_print)
+        .then(|| "print and debug show nothing in a sweep: use switchyard run".to_owned())
 }
 
 fn may_print(scenario: &Scenario) -> bool {

@@ -17,7 +17,8 @@ use switchyard_serve::{Server, listen, open_browser, uncached_site_file};
 const DEFAULT_PORT: u16 = 8080;
 const SITE_VARIABLE: &str = "SWITCHYARD_SITE_DIR";
 /// The possible locations of the site, relative to the executable's folder: in the release archive, in a pip installation, and in a `pip --user` installation on Windows.
-const SITE_LOCATIONS: [&str; 3] = ["site", "../share/switchyard/site", "../../share/switchyard/site"];
+const SITE_LOCATIONS: [&str; 3] =
+    ["site", "../share/switchyard/site", "../../share/switchyard/site"];
 
 #[derive(Args)]
 pub struct Options {
@@ -36,9 +37,11 @@ pub struct Options {
 
 /// Serves the site until the process is terminated. Returns only on a startup error.
 pub fn serve(options: &Options) -> Result<ExitCode> {
-    let subject = options.file.as_deref().map_or(Ok(Subject::Page(String::new())), Subject::named)?;
+    let subject =
+        options.file.as_deref().map_or(Ok(Subject::Page(String::new())), Subject::named)?;
     let site = find_site(options.site.clone())?;
-    let listener = options.port.map_or_else(|| listen(DEFAULT_PORT).or_else(|_| listen(0)), listen)?;
+    let listener =
+        options.port.map_or_else(|| listen(DEFAULT_PORT).or_else(|_| listen(0)), listen)?;
     let page = subject.page().to_owned();
     let server = Server::start(listener, move |target| {
         subject.reply(target.path).unwrap_or_else(|| uncached_site_file(&site, target))
@@ -56,17 +59,25 @@ pub fn serve(options: &Options) -> Result<ExitCode> {
 
 fn find_site(explicit_folder: Option<PathBuf>) -> Result<PathBuf> {
     let is_site = |folder: &Path| folder.join("play/index.html").is_file();
-    if let Some(folder) =
-        explicit_folder.or_else(|| env::var_os(SITE_VARIABLE).filter(|value| !value.is_empty()).map(PathBuf::from))
+    if let Some(folder) = explicit_folder
+        .or_else(|| env::var_os(SITE_VARIABLE).filter(|value| !value.is_empty()).map(PathBuf::from))
     {
-        ensure!(is_site(&folder), "{} is not the site: it has no play/index.html\n{}", folder.display(), advice());
+        ensure!(
+            is_site(&folder),
+            "{} is not the site: it has no play/index.html\n{}",
+            folder.display(),
+            advice()
+        );
         return Ok(folder);
     }
     // Resolve symbolic links, because pipx and uv put a link to the program on the `PATH`.
-    let program =
-        env::current_exe().and_then(|path| path.canonicalize()).context("this program cannot find its folder")?;
+    let program = env::current_exe()
+        .and_then(|path| path.canonicalize())
+        .context("this program cannot find its folder")?;
     let mut candidates = SITE_LOCATIONS.iter().map(|path| program.with_file_name(path));
-    candidates.find(|folder| is_site(folder)).with_context(|| format!("no site came with this program\n{}", advice()))
+    candidates
+        .find(|folder| is_site(folder))
+        .with_context(|| format!("no site came with this program\n{}", advice()))
 }
 
 /// Returns advice on where to get the site. URLs are included only if they were set at build time.
@@ -74,10 +85,12 @@ fn advice() -> String {
     let setting = |value: Option<&'static str>| value.filter(|address| !address.is_empty());
     let lines = [
         Some("The archive and the wheel of a release include the site.".to_owned()),
-        setting(option_env!("SWITCHYARD_RELEASES")).map(|address| format!("Releases are at {address}")),
+        setting(option_env!("SWITCHYARD_RELEASES"))
+            .map(|address| format!("Releases are at {address}")),
         Some("In the source, `cargo xtask build` writes it to dist/.".to_owned()),
         Some(format!("Name its folder with --site or {SITE_VARIABLE}.")),
-        setting(option_env!("SWITCHYARD_SITE")).map(|address| format!("A hosted copy is at {address}")),
+        setting(option_env!("SWITCHYARD_SITE"))
+            .map(|address| format!("A hosted copy is at {address}")),
     ];
     lines.into_iter().flatten().collect::<Vec<_>>().join("\n")
 }

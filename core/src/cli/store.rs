@@ -83,8 +83,11 @@ fn open_immutable(file: &Path) -> Result<Connection> {
         "its latest rows are in {}, which cannot be read here: copy both to a folder that can be written",
         log.display()
     );
-    let escaped: String = file.as_os_str().as_encoded_bytes().iter().map(|byte| format!("%{byte:02x}")).collect();
-    let flags = OpenFlags::SQLITE_OPEN_READ_ONLY | OpenFlags::SQLITE_OPEN_URI | OpenFlags::SQLITE_OPEN_NO_MUTEX;
+    let escaped: String =
+        file.as_os_str().as_encoded_bytes().iter().map(|byte| format!("%{byte:02x}")).collect();
+    let flags = OpenFlags::SQLITE_OPEN_READ_ONLY
+        | OpenFlags::SQLITE_OPEN_URI
+        | OpenFlags::SQLITE_OPEN_NO_MUTEX;
     Ok(Connection::open_with_flags(format!("file:{escaped}?immutable=1"), flags)?)
 }
 
@@ -93,7 +96,9 @@ fn enable_wal(db: &Connection) -> Result<()> {
     const PAUSE: Duration = Duration::from_millis(20);
     for _ in 0..BUSY_TIMEOUT.as_millis() / PAUSE.as_millis() {
         match db.pragma_update(None, "journal_mode", "WAL") {
-            Err(error) if error.sqlite_error_code() == Some(ErrorCode::DatabaseBusy) => std::thread::sleep(PAUSE),
+            Err(error) if error.sqlite_error_code() == Some(ErrorCode::DatabaseBusy) => {
+                std::thread::sleep(PAUSE)
+            }
             result => return Ok(result?),
         }
     }
@@ -103,12 +108,15 @@ fn enable_wal(db: &Connection) -> Result<()> {
 /// Returns the schema version of the database, or 0 if it is empty.
 fn version(db: &Connection, migrations: &[&str]) -> Result<usize> {
     let header = "SELECT *, (SELECT count(*) FROM sqlite_schema) FROM pragma_application_id, pragma_user_version";
-    let (application, version, tables): (i32, i32, i64) = db.query_row(header, [], |row| row.try_into())?;
+    let (application, version, tables): (i32, i32, i64) =
+        db.query_row(header, [], |row| row.try_into())?;
     if (application, version, tables) == (0, 0, 0) {
         return Ok(0);
     }
     // The output of sqlite3's `.dump` has the tables but not the header. A future migration must distinguish its dumps from these version 1 dumps.
-    if (application, version) == (0, 0) && Table::all().all(|table| db.table_exists(None, table.name()) == Ok(true)) {
+    if (application, version) == (0, 0)
+        && Table::all().all(|table| db.table_exists(None, table.name()) == Ok(true))
+    {
         return Ok(1);
     }
     ensure!(application == APPLICATION && version > 0, "this is a database of another program");
@@ -142,7 +150,8 @@ fn header(version: usize) -> String {
 mod tests {
     use super::*;
 
-    const RENAME: &str = "ALTER TABLE task_rows RENAME COLUMN late TO missed; ALTER TABLE runs ADD COLUMN note TEXT;
+    const RENAME: &str =
+        "ALTER TABLE task_rows RENAME COLUMN late TO missed; ALTER TABLE runs ADD COLUMN note TEXT;
         UPDATE runs SET note = 'migrated'";
 
     fn version_1() -> Connection {
@@ -154,7 +163,8 @@ mod tests {
     fn rows(db: &Connection, query: &str) -> Vec<Vec<rusqlite::types::Value>> {
         let mut query = db.prepare(query).unwrap();
         let columns = 0..query.column_count();
-        let rows = query.query_map([], |row| columns.clone().map(|column| row.get(column)).collect());
+        let rows =
+            query.query_map([], |row| columns.clone().map(|column| row.get(column)).collect());
         rows.unwrap().map(Result::unwrap).collect()
     }
 
@@ -172,7 +182,12 @@ mod tests {
             assert!(rows(&db, query) == rows(&old, query), "{query}");
         }
         assert_eq!(rows(&db, "SELECT * FROM runs"), rows(&old, "SELECT *, 'migrated' FROM runs"));
-        assert!(version(&db, &migrations[..1]).unwrap_err().to_string().contains("use a newer switchyard"));
+        assert!(
+            version(&db, &migrations[..1])
+                .unwrap_err()
+                .to_string()
+                .contains("use a newer switchyard")
+        );
     }
 
     #[test]
@@ -180,7 +195,8 @@ mod tests {
         let old = version_1();
         let mut db = version_1();
         let error =
-            migrate(&mut db, &[MIGRATIONS[0], RENAME, "DELETE FROM task_rows; DROP TABLE missing"]).unwrap_err();
+            migrate(&mut db, &[MIGRATIONS[0], RENAME, "DELETE FROM task_rows; DROP TABLE missing"])
+                .unwrap_err();
         assert!(error.to_string().contains("missing"), "{error}");
         for table in ["pragma_user_version", "sqlite_schema", "runs", "task_rows"] {
             let query = format!("SELECT * FROM {table}");

@@ -120,7 +120,9 @@ fn parse_part(text: &str) -> Result<Part, String> {
     match text.split_once('/').map(|(number, part_count)| (number.parse(), part_count.parse())) {
         // Kubernetes counts from 0, and an image without a shell cannot add 1.
         Some((Ok(0), Ok(part_count @ 1..))) => Ok(Part { number: part_count, part_count }),
-        Some((Ok(number @ 1..), Ok(part_count))) if number <= part_count => Ok(Part { number, part_count }),
+        Some((Ok(number @ 1..), Ok(part_count))) if number <= part_count => {
+            Ok(Part { number, part_count })
+        }
         _ => Err("expected a part and the number of parts, such as 3/40".to_owned()),
     }
 }
@@ -129,8 +131,13 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
     let threads = options.threads.map_or_else(super::cores, NonZeroUsize::get);
     memory::allow_threads(threads);
     let sweep = LoadedSweep::read(&options.plan, &options.scripts, &options.columns)?;
-    if let (Some(Cluster::Kubernetes), Some(image), Some(volume)) = (options.on, &options.image, &options.volume) {
-        output::write(options.output.as_deref(), &kubernetes::manifest(&sweep, options.parts, image, volume)?)?;
+    if let (Some(Cluster::Kubernetes), Some(image), Some(volume)) =
+        (options.on, &options.image, &options.volume)
+    {
+        output::write(
+            options.output.as_deref(),
+            &kubernetes::manifest(&sweep, options.parts, image, volume)?,
+        )?;
         return Ok(ExitCode::SUCCESS);
     }
     output::warn_if_extension_differs(options.output.as_deref(), &options.format);
@@ -141,16 +148,19 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
     if options.on == Some(Cluster::Slurm) && !slurm::advance_job(&sweep, &mut db, options)? {
         return Ok(ExitCode::SUCCESS);
     }
-    let mut trials = Trials::load(&mut db, &sweep.design, &sweep.scenario).with_context(file_name)?;
-    let trial_count = work::run(&sweep, &mut trials, &mut db, options.part, threads).with_context(file_name)?;
+    let mut trials =
+        Trials::load(&mut db, &sweep.design, &sweep.scenario).with_context(file_name)?;
+    let trial_count =
+        work::run(&sweep, &mut trials, &mut db, options.part, threads).with_context(file_name)?;
     output::eprint_line(format_args!("ran {trial_count} trials, stored in {}", file.display()));
     if options.part.is_some() {
         // Expectations are checked only for the complete sweep, because a cluster would retry a part that exits with a failure.
         return Ok(ExitCode::SUCCESS);
     }
-    let expectations = if options.no_expect { Expectations::Optional } else { Expectations::Required };
-    let mut conclusion =
-        conclusion::from_trials_with(&sweep.design, &trials, expectations).context("trials are missing")?;
+    let expectations =
+        if options.no_expect { Expectations::Optional } else { Expectations::Required };
+    let mut conclusion = conclusion::from_trials_with(&sweep.design, &trials, expectations)
+        .context("trials are missing")?;
     if options.percentiles {
         conclusion.add_percentiles(&trials);
     }
@@ -165,7 +175,9 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
     let text = match options.format {
         Format::Text => output::escape_controls(&report::text(&conclusion)),
         Format::Csv => add_provenance(report::csv(&conclusion)?)?,
-        Format::Json => output::json(&WithNotes { result: &conclusion, notes: &sweep.notes })? + "\n",
+        Format::Json => {
+            output::json(&WithNotes { result: &conclusion, notes: &sweep.notes })? + "\n"
+        }
         Format::TrialsCsv => add_provenance(report::trials_csv(&conclusion, &trials)?)?,
     };
     output::write(options.output.as_deref(), &text)?;
@@ -187,9 +199,10 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
 
 impl Options {
     fn database(&self) -> PathBuf {
-        let extension = self
-            .part
-            .map_or_else(|| "db".to_owned(), |Part { number, part_count }| format!("{number}-of-{part_count}.db"));
+        let extension = self.part.map_or_else(
+            || "db".to_owned(),
+            |Part { number, part_count }| format!("{number}-of-{part_count}.db"),
+        );
         self.store.clone().unwrap_or_else(|| self.plan.with_extension(extension))
     }
 }

@@ -41,7 +41,9 @@ const CRASH: u8 = 255;
 
 pub fn test(options: &Options) -> ExitCode {
     let code = match plan(options) {
-        Ok((tests, script)) => run(options, &tests, script.as_ref()).map_err(|error| (CRASH, error)),
+        Ok((tests, script)) => {
+            run(options, &tests, script.as_ref()).map_err(|error| (CRASH, error))
+        }
         Err(error) => Err((USAGE, error)),
     };
     ExitCode::from(code.unwrap_or_else(|(code, error)| {
@@ -54,7 +56,9 @@ pub fn test(options: &Options) -> ExitCode {
 fn plan(options: &Options) -> Result<(Vec<Test>, Option<Script>)> {
     let mut tests = options.tests()?;
     let Some(file) = &options.replay else { return Ok((tests, None)) };
-    let script = Script::parse(&input::text(file)?, &tests[0]).map_err(Error::msg).with_context(|| file.clone())?;
+    let script = Script::parse(&input::text(file)?, &tests[0])
+        .map_err(Error::msg)
+        .with_context(|| file.clone())?;
     let test = tests.remove(if script.has_faults() { tests.len() - 1 } else { 0 });
     Ok((vec![test], Some(script)))
 }
@@ -69,24 +73,37 @@ fn run(options: &Options, tests: &[Test], script: Option<&Script>) -> Result<u8>
         progress: Some(Progress::start()),
     };
     let rules = if options.strict { Rules::Strict } else { Rules::Maelstrom };
-    let mut session = Session { options, runner, rules, console: String::new(), reports: Vec::new() };
+    let mut session =
+        Session { options, runner, rules, console: String::new(), reports: Vec::new() };
     options.misplaced_flag().into_iter().for_each(|note| session.eprint(&format!("note: {note}")));
     if options.clock == Clock::Real {
-        output::note(format_args!("running in real time: operations are issued for {}", tests[0].time_limit));
+        output::note(format_args!(
+            "running in real time: operations are issued for {}",
+            tests[0].time_limit
+        ));
     }
     let code = run_all(&mut session, tests, script, folder)?;
     if options.json {
-        output::write(None, &(output::json(&json!({"valid": code == VALID, "runs": session.reports}))? + "\n"))?;
+        output::write(
+            None,
+            &(output::json(&json!({"valid": code == VALID, "runs": session.reports}))? + "\n"),
+        )?;
     }
     Ok(code)
 }
 
 /// Runs every test with every seed, stopping at the first run that is not valid, and returns the exit code. `folder` receives the first run's files.
-fn run_all(session: &mut Session, tests: &[Test], script: Option<&Script>, folder: RunFolder) -> Result<u8> {
+fn run_all(
+    session: &mut Session,
+    tests: &[Test],
+    script: Option<&Script>,
+    folder: RunFolder,
+) -> Result<u8> {
     let options = session.options;
     let mut first = Some(folder);
     let create = || RunFolder::create(&options.store, tests[0].workload.name());
-    for (test, offset) in (0..options.test_count.get()).flat_map(|offset| tests.iter().map(move |test| (test, offset)))
+    for (test, offset) in (0..options.test_count.get())
+        .flat_map(|offset| tests.iter().map(move |test| (test, offset)))
     {
         let folder = first.take().map_or_else(create, Ok)?;
         let seed = options.seed.wrapping_add(offset);
@@ -157,13 +174,16 @@ impl Session<'_> {
             let outcome = self.play((test, &script), folder, tried == 0)?;
             tried += 1;
             let verdict = outcome.crash.is_none().then(|| outcome.run.judge());
-            let is_invalid =
-                |verdict: &Verdict| verdict.reason(self.rules).is_some_and(|reason| reason.holds == Holds::No);
+            let is_invalid = |verdict: &Verdict| {
+                verdict.reason(self.rules).is_some_and(|reason| reason.holds == Holds::No)
+            };
             match verdict {
                 Some(verdict) if is_invalid(&verdict) => break (outcome, verdict),
                 Some(_) if tried < count => {}
                 Some(_) => {
-                    self.print(&format!("No invalid run among {count} seeds. The last one follows."))?;
+                    self.print(&format!(
+                        "No invalid run among {count} seeds. The last one follows."
+                    ))?;
                     return self.conclude(&outcome, &stopwatch, folder);
                 }
                 None => return self.conclude(&outcome, &stopwatch, folder),
@@ -176,7 +196,9 @@ impl Session<'_> {
             self.print("It is not shrunk, since its runs cannot be repeated.")?;
             return self.conclude(&outcome, &stopwatch, folder);
         }
-        let mut trial = |script: &Script| self.runner.run_once(test, script, None).expect("no file is written").run;
+        let mut trial = |script: &Script| {
+            self.runner.run_once(test, script, None).expect("no file is written").run
+        };
         let (shrunk, _) = shrink(outcome.run, verdict, self.rules, &mut trial);
         let size = shrunk.script.size_text();
         let file = folder.path().join("script.json");
@@ -185,19 +207,32 @@ impl Session<'_> {
         self.conclude(&outcome, &stopwatch, folder)
     }
 
-    fn play(&mut self, run: (&Test, &Script), folder: &RunFolder, check_determinism: bool) -> Result<ProcessRun> {
+    fn play(
+        &mut self,
+        run: (&Test, &Script),
+        folder: &RunFolder,
+        check_determinism: bool,
+    ) -> Result<ProcessRun> {
         self.runner.play(run, Some(&folder.logs_path()), check_determinism, &mut |reason| {
-            let note = output::escape_controls(&format!("note: falling back to real time, because {reason}"));
+            let note = output::escape_controls(&format!(
+                "note: falling back to real time, because {reason}"
+            ));
             output::eprint_line(&note);
             self.console += &(note + "\n");
         })
     }
 
     /// Prints the verdict, saves the run's files and returns the exit code.
-    fn conclude(&mut self, outcome: &ProcessRun, stopwatch: &Stopwatch, folder: &RunFolder) -> Result<u8> {
+    fn conclude(
+        &mut self,
+        outcome: &ProcessRun,
+        stopwatch: &Stopwatch,
+        folder: &RunFolder,
+    ) -> Result<u8> {
         let ProcessRun { run, crash, notes, .. } = outcome;
         if self.options.log_net_send {
-            run.message_lines().for_each(|line| output::eprint_line(output::escape_controls(&line)));
+            run.message_lines()
+                .for_each(|line| output::eprint_line(output::escape_controls(&line)));
         }
         notes.iter().for_each(|note| self.eprint(&format!("note: {note}")));
         let clock = self.clock_summary(outcome, stopwatch);
@@ -217,9 +252,13 @@ impl Session<'_> {
         }
         let judge_stopwatch = Stopwatch::start();
         let verdict = run.judge();
-        let timing_line =
-            format!("Judged in {:.2} s. Results: {}", judge_stopwatch.elapsed().as_secs_f64(), path.display());
-        let [lenient, strict] = [Rules::Maelstrom, Rules::Strict].map(|rules| verdict.sentence(rules));
+        let timing_line = format!(
+            "Judged in {:.2} s. Results: {}",
+            judge_stopwatch.elapsed().as_secs_f64(),
+            path.display()
+        );
+        let [lenient, strict] =
+            [Rules::Maelstrom, Rules::Strict].map(|rules| verdict.sentence(rules));
         let holds = |rules| verdict.reason(rules).map_or(Holds::Yes, |reason| reason.holds);
         for (name, rules) in [("maelstrom", Rules::Maelstrom), ("strict", Rules::Strict)] {
             report[name] = json!({"holds": holds(rules), "sentence": verdict.sentence(rules)});
@@ -229,12 +268,16 @@ impl Session<'_> {
         self.reports.push(report);
         let differ = holds(Rules::Maelstrom) != holds(Rules::Strict);
         let lines = match (differ, self.rules) {
-            (true, Rules::Strict) => vec![strict, format!("By Maelstrom's rules, {}", uncapitalised(&lenient))],
+            (true, Rules::Strict) => {
+                vec![strict, format!("By Maelstrom's rules, {}", uncapitalised(&lenient))]
+            }
             (true, _) => vec![lenient, format!("Strictly, {}", uncapitalised(&strict))],
             (false, rules) => vec![verdict.sentence(rules)],
         };
         self.print(
-            &[lines, verdict.hints.clone(), verdict.facts.clone(), vec![clock, timing_line]].concat().join("\n"),
+            &[lines, verdict.hints.clone(), verdict.facts.clone(), vec![clock, timing_line]]
+                .concat()
+                .join("\n"),
         )?;
         let reason = verdict.reason(if differ { Rules::Strict } else { self.rules });
         folder.save(run, Some((&verdict, reason)), &std::mem::take(&mut self.console))?;
@@ -249,7 +292,8 @@ impl Session<'_> {
         let seed = outcome.run.script.seed;
         let simulated = outcome.run.ended_at.as_secs_f64();
         let real = stopwatch.elapsed().as_secs_f64();
-        let virtual_time = format!("Virtual time, seed {seed}: {simulated:.1} s, after {real:.1} s of real time.");
+        let virtual_time =
+            format!("Virtual time, seed {seed}: {simulated:.1} s, after {real:.1} s of real time.");
         match &outcome.divergence {
             _ if self.runner.clock == Clock::Real => {
                 format!("Real time, seed {seed}: the run cannot be repeated exactly.")

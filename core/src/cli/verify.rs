@@ -62,23 +62,30 @@ pub fn verify(options: &Options) -> Result<ExitCode> {
 
 /// Replays a completion code. Returns an error if it does not solve its exercise.
 fn replay(code: &str, custom_exercise: Option<Assignment>) -> Result<Report> {
-    if custom_exercise.is_none() && exercise::name_in(code).and_then(exercise::puzzle::solutions).is_some() {
-        return Ok(Report { exercise: exercise::puzzle::verify(code)?.to_owned(), solved: true, ..Report::default() });
+    if custom_exercise.is_none()
+        && exercise::name_in(code).and_then(exercise::puzzle::solutions).is_some()
+    {
+        return Ok(Report {
+            exercise: exercise::puzzle::verify(code)?.to_owned(),
+            solved: true,
+            ..Report::default()
+        });
     }
-    let Solved { exercise, inputs, grade, replayed } = match (&custom_exercise, exercise::name_in(code)) {
-        (Some(custom_exercise), _) => {
-            custom_exercise.verify(code).map_err(|rejection| explain(rejection, custom_exercise.name()))?
-        }
-        (None, Some(name)) if name.starts_with("own-") => {
-            bail!("the code is for a teacher's own exercise: give --exercise")
-        }
-        (None, _) => exercise::verify(code)?,
-    };
+    let Solved { exercise, inputs, grade, replayed } =
+        match (&custom_exercise, exercise::name_in(code)) {
+            (Some(custom_exercise), _) => custom_exercise
+                .verify(code)
+                .map_err(|rejection| explain(rejection, custom_exercise.name()))?,
+            (None, Some(name)) if name.starts_with("own-") => {
+                bail!("the code is for a teacher's own exercise: give --exercise")
+            }
+            (None, _) => exercise::verify(code)?,
+        };
     let note = match replayed {
         Replayed::Same => None,
-        Replayed::Changed => {
-            Some("an earlier version of the program gave the code; the same inputs solve the exercise")
-        }
+        Replayed::Changed => Some(
+            "an earlier version of the program gave the code; the same inputs solve the exercise",
+        ),
         Replayed::Near => Some(
             "an earlier version of the program gave the code; the inputs solve the exercise with other random draws, or \
              a little earlier or later",
@@ -92,7 +99,8 @@ fn replay(code: &str, custom_exercise: Option<Assignment>) -> Result<Report> {
 
 /// Reads an exercise from a file, or else from its link or key.
 pub fn read_assignment(source: &str) -> Result<Assignment> {
-    let text = if Path::new(source).is_file() { super::input::text(source)? } else { source.to_owned() };
+    let text =
+        if Path::new(source).is_file() { super::input::text(source)? } else { source.to_owned() };
     let with_advice = |message: String| {
         if Assignment::is_key(&text) {
             anyhow!("{message}{}: see switchyard list exercise", list::exercise_hint(source))
@@ -100,8 +108,9 @@ pub fn read_assignment(source: &str) -> Result<Assignment> {
             Error::msg(message)
         }
     };
-    let assignment =
-        Assignment::parse(&text).map_err(with_advice).with_context(|| format!("the exercise {source:.60}"))?;
+    let assignment = Assignment::parse(&text)
+        .map_err(with_advice)
+        .with_context(|| format!("the exercise {source:.60}"))?;
     // Skip the notes for a coding exercise, whose scenario is incomplete without a student's script.
     if assignment.coding().is_none() {
         assignment.config().notes().iter().for_each(output::note);
@@ -112,12 +121,15 @@ pub fn read_assignment(source: &str) -> Result<Assignment> {
 /// Grades the run of a link, and gives the completion code if it solves the exercise.
 fn grade_link(text: &str, custom_exercise: Option<Assignment>) -> Result<Report> {
     let link::RunLink { link, additions, .. } = link::RunLink::decode(text)?;
-    let candidate = custom_exercise.or_else(|| Assignment::released(exercise::of_scenario(&link.scenario)?));
+    let candidate =
+        custom_exercise.or_else(|| Assignment::released(exercise::of_scenario(&link.scenario)?));
     let candidate = candidate.filter(|candidate| *candidate.additions() == additions);
     let Some((exercise, assignment)) =
         candidate.and_then(|candidate| Some((candidate.exercise_in(&link.scenario)?, candidate)))
     else {
-        bail!("the link's scenario belongs to no exercise: start from an exercise's own link, and give inputs by hand");
+        bail!(
+            "the link's scenario belongs to no exercise: start from an exercise's own link, and give inputs by hand"
+        );
     };
     let exercise = &exercise;
     let grade = exercise
@@ -126,8 +138,15 @@ fn grade_link(text: &str, custom_exercise: Option<Assignment>) -> Result<Report>
     let solved = grade.is_solved(exercise);
     // A completion code for a per-student seed needs the student's ID, which a link does not contain.
     let earns_code = solved && exercise.scenario.seed == assignment.exercise().scenario.seed;
-    let code = earns_code.then(|| assignment.code(link.inputs())).transpose().context("it is solved")?;
-    Ok(Report { exercise: exercise.key.to_owned(), solved, goals: goals(exercise, &grade), code, ..Report::default() })
+    let code =
+        earns_code.then(|| assignment.code(link.inputs())).transpose().context("it is solved")?;
+    Ok(Report {
+        exercise: exercise.key.to_owned(),
+        solved,
+        goals: goals(exercise, &grade),
+        code,
+        ..Report::default()
+    })
 }
 
 /// Returns each goal of `exercise` with its result.
@@ -138,7 +157,12 @@ fn goals(exercise: &Exercise, grade: &Grade) -> Vec<GoalResult> {
     };
     for (index, condition) in exercise.reach.iter().enumerate() {
         let at = grade.reached.get(index);
-        add("reach", condition.text(), at.is_some(), at.map_or("not yet".to_owned(), |at| format!("at {at}")));
+        add(
+            "reach",
+            condition.text(),
+            at.is_some(),
+            at.map_or("not yet".to_owned(), |at| format!("at {at}")),
+        );
     }
     for (index, condition) in exercise.never.iter().enumerate() {
         let violation = grade.broken.filter(|(violated_index, _)| *violated_index == index);
@@ -154,9 +178,17 @@ fn goals(exercise: &Exercise, grade: &Grade) -> Vec<GoalResult> {
 impl Report {
     fn text(&self) -> Result<String> {
         let line = |label: &str, text: &str| format!("  {label:6} {text}\n");
-        let mut text = format!("{}: {}\n", self.exercise, if self.solved { "solved" } else { "not solved yet" });
+        let mut text = format!(
+            "{}: {}\n",
+            self.exercise,
+            if self.solved { "solved" } else { "not solved yet" }
+        );
         text.extend(self.student.iter().map(|student| line("for", student)));
-        text.extend(self.goals.iter().map(|goal| line(goal.kind, &format!("{}: {}", goal.condition, goal.result))));
+        text.extend(
+            self.goals
+                .iter()
+                .map(|goal| line(goal.kind, &format!("{}: {}", goal.condition, goal.result))),
+        );
         for step in &self.inputs {
             text += &line("by", &serde_json::to_string(step)?);
         }

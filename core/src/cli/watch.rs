@@ -53,7 +53,10 @@ fn parse_speed(text: &str) -> Result<f64, String> {
 
 /// Parses a sampling interval, which must be in whole milliseconds because that is Prometheus's resolution.
 fn parse_interval(text: &str) -> Result<Duration, String> {
-    let interval = text.parse().ok().filter(|interval: &Duration| interval.0 > 0 && interval.0.is_multiple_of(1_000));
+    let interval = text
+        .parse()
+        .ok()
+        .filter(|interval: &Duration| interval.0 > 0 && interval.0.is_multiple_of(1_000));
     interval.ok_or_else(|| "expected whole milliseconds, such as 100ms or 15s".to_owned())
 }
 
@@ -65,11 +68,15 @@ impl Options {
 
     /// Returns the Unix time in microseconds at which backfilled metrics start, for a run that ends at `end`.
     pub fn backfill_epoch(&self, end: Time) -> u64 {
-        self.epoch_before(wall_clock::seconds_since_1970().saturating_sub(BACKFILL_AGE_SECONDS), end)
+        self.epoch_before(
+            wall_clock::seconds_since_1970().saturating_sub(BACKFILL_AGE_SECONDS),
+            end,
+        )
     }
 
     fn epoch_before(&self, seconds_since_1970: u64, end: Time) -> u64 {
-        1_000_000 * self.start.unwrap_or(seconds_since_1970.saturating_sub(end.0.div_ceil(1_000_000)))
+        1_000_000
+            * self.start.unwrap_or(seconds_since_1970.saturating_sub(end.0.div_ceil(1_000_000)))
     }
 }
 
@@ -82,9 +89,16 @@ pub struct Monitor {
 }
 
 impl Monitor {
-    pub fn new(options: &Options, scenario: &Scenario, source: &str, world: &World) -> Result<Self> {
+    pub fn new(
+        options: &Options,
+        scenario: &Scenario,
+        source: &str,
+        world: &World,
+    ) -> Result<Self> {
         let info_labels = families::info_labels(scenario, source);
-        let serve = |address| MetricsServer::serve(address, options, families::scrape_text(&info_labels, world));
+        let serve = |address| {
+            MetricsServer::serve(address, options, families::scrape_text(&info_labels, world))
+        };
         Ok(Self { live: options.metrics.map(serve).transpose()?, history: None, info_labels })
     }
 
@@ -105,7 +119,9 @@ impl Monitor {
     }
 
     pub fn sample(&mut self, world: &World) {
-        if let Some(history) = self.history.as_mut().filter(|history| history.next_sample() <= world.now()) {
+        if let Some(history) =
+            self.history.as_mut().filter(|history| history.next_sample() <= world.now())
+        {
             history.add(world);
         }
         if let Some(live) = self.live.as_mut().filter(|live| live.next_sample() <= world.now()) {
@@ -116,7 +132,9 @@ impl Monitor {
     /// Takes the final sample.
     pub fn finish(&mut self, world: &World) {
         self.history.iter_mut().for_each(|history| history.add(world));
-        self.live.iter_mut().for_each(|live| live.publish(families::scrape_text(&self.info_labels, world)));
+        self.live
+            .iter_mut()
+            .for_each(|live| live.publish(families::scrape_text(&self.info_labels, world)));
     }
 
     pub fn write_history(&self, epoch: u64, out: &mut impl Write) -> io::Result<()> {

@@ -21,7 +21,8 @@ workload:
 ";
 
 fn makespan(folder: &Folder, args: &str) -> Value {
-    let report: Value = serde_json::from_str(&folder.ok(&format!("run {args} --format json"))).unwrap();
+    let report: Value =
+        serde_json::from_str(&folder.ok(&format!("run {args} --format json"))).unwrap();
     report["metrics"]["makespan"].clone()
 }
 
@@ -55,7 +56,10 @@ fn races_and_sweeps_preserve_and_vary_added_keys() {
         "{version: 1, scenario: exam.yaml, vary: {context_switch: [0s, 1s]}, metrics: [makespan], seeds: 1}",
     );
     folder.ok("sweep plan.yaml");
-    assert_eq!(folder.rows("plan.db", "SELECT cast(value AS INTEGER) FROM trials ORDER BY value"), "9\n11");
+    assert_eq!(
+        folder.rows("plan.db", "SELECT cast(value AS INTEGER) FROM trials ORDER BY value"),
+        "9\n11"
+    );
     let race = folder.ok("race exam.yaml --lane queue=fcfs --lane context_switch=0 --format json");
     let race: Value = serde_json::from_str(&race).unwrap();
     let run: Value = serde_json::from_str(&folder.ok("run exam.yaml --format json")).unwrap();
@@ -73,15 +77,24 @@ fn added_key_errors_have_locations_and_scenario_parse_rejects_added_keys() {
     assert_eq!(type_error.line, 6);
     assert_eq!(&*type_error.path, "workload.0.tasks.0.io_bursts.0.length");
     assert!(error("io_bursts", "io_burst").message.contains("did you mean \"io_bursts\""));
-    assert!(error("context_switch", "contextswitch").message.contains("did you mean \"context_switch\""));
-    let unsupported_error = Scenario::parse(&EXAM.replace("context_switch: 1s", "seed: 1")).unwrap_err();
+    assert!(
+        error("context_switch", "contextswitch")
+            .message
+            .contains("did you mean \"context_switch\"")
+    );
+    let unsupported_error =
+        Scenario::parse(&EXAM.replace("context_switch: 1s", "seed: 1")).unwrap_err();
     assert!(unsupported_error.line == 6, "{unsupported_error}");
-    assert!(unsupported_error.message.starts_with("io_bursts is not supported here"), "{unsupported_error}");
+    assert!(
+        unsupported_error.message.starts_with("io_bursts is not supported here"),
+        "{unsupported_error}"
+    );
 }
 
 #[test]
 fn a_task_that_begins_and_ends_with_io_is_done_once_whatever_happens_to_its_worker() {
-    let bursts = "io_bursts: [{after: 0s, length: 2s, device: in}, {after: 3s, length: 4s, device: out}]";
+    let bursts =
+        "io_bursts: [{after: 0s, length: 2s, device: in}, {after: 3s, length: 4s, device: out}]";
     let text = |step: &str| {
         format!(
             "{{version: 1, until: 99s, nodes: [{{count: 2}}], script: [{step}],
@@ -90,17 +103,20 @@ fn a_task_that_begins_and_ends_with_io_is_done_once_whatever_happens_to_its_work
         )
     };
     let run_to_end = |step: &str| {
-        let mut world = switchyard::world::World::from_config(&RunConfig::parse(&text(step)).unwrap()).unwrap();
+        let mut world =
+            switchyard::world::World::from_config(&RunConfig::parse(&text(step)).unwrap()).unwrap();
         world.run(Time::NEVER, &mut ());
         (world.tally().completed, world.view().metrics.all.wait.mean)
     };
     assert_eq!(run_to_end(""), (3, 0.0), "the time in a device's queue is no wait");
-    for (at, fault) in
-        [1, 4, 8, 13].into_iter().flat_map(|at| ["crash", "pause", "remove_node"].map(|fault| (at, fault)))
+    for (at, fault) in [1, 4, 8, 13]
+        .into_iter()
+        .flat_map(|at| ["crash", "pause", "remove_node"].map(|fault| (at, fault)))
     {
         assert_eq!(run_to_end(&format!("{{at: {at}s, {fault}: w1}}")).0, 3, "{fault} at {at}");
     }
-    let binding_error = RunConfig::parse_with(&text(""), &[("policies.binding", "late")]).unwrap_err();
+    let binding_error =
+        RunConfig::parse_with(&text(""), &[("policies.binding", "late")]).unwrap_err();
     assert!(binding_error.message.contains("only under early binding"), "{binding_error}");
 }
 
@@ -128,16 +144,30 @@ fn burst_columns_and_settings_take_effect_or_are_reported() {
         ("run -", mlfq("{fcfs_levels: [1], quantum: 2s}"), "level 1 has no quantum"),
         (
             "solve -",
-            solve(r#"{"preempted_to_back": true}"#, r#"{"id": 1, "arrival": 0, "length": 1, "priority": 1}"#),
+            solve(
+                r#"{"preempted_to_back": true}"#,
+                r#"{"id": 1, "arrival": 0, "length": 1, "priority": 1}"#,
+            ),
             "params.preempted_to_back",
         ),
         (
             "solve -",
-            solve(r#"{"servers": 2}"#, r#"{"id": 1, "arrival": 0, "bursts": [3, 2], "priority": 1}"#),
+            solve(
+                r#"{"servers": 2}"#,
+                r#"{"id": 1, "arrival": 0, "bursts": [3, 2], "priority": 1}"#,
+            ),
             "jobs[0].bursts",
         ),
-        ("homework - --policy fcfs --sheets 1 --next-burst", JOBS.to_owned(), "--next-burst has no effect"),
-        ("homework - --policy fcfs --sheets 1 --context-switch 1", JOBS.to_owned(), "<i>switch</i>"),
+        (
+            "homework - --policy fcfs --sheets 1 --next-burst",
+            JOBS.to_owned(),
+            "--next-burst has no effect",
+        ),
+        (
+            "homework - --policy fcfs --sheets 1 --context-switch 1",
+            JOBS.to_owned(),
+            "<i>switch</i>",
+        ),
     ];
     const JOBS: &str = "name,arrival,burst\nA,0,7\nB,1,4\nC,2,9\n";
     for (args, input, expected) in cases {
@@ -176,7 +206,8 @@ fn a_scale_up_of_900_percent_takes_2_replicas_to_20() {
     folder.ok("run scale.yaml");
     let link = RunLink::from_session(&Session::from_config(config.clone()).unwrap()).encode();
     assert_eq!(RunLink::decode(&link).unwrap().to_config(), config);
-    let (_, summary, _) = folder.call(&format!("run {link} --set autoscale.services.0.up.policies.1.by=300%"));
+    let (_, summary, _) =
+        folder.call(&format!("run {link} --set autoscale.services.0.up.policies.1.by=300%"));
     assert!(summary.contains("8, expected 20"), "{summary}");
 
     config.scenario.autoscale = None;

@@ -25,7 +25,10 @@ fn assert_within_intervals<const N: usize>(text: &str, names: [&str; N], expecte
     let runs: Vec<_> = (1..=10).map(|seed| measure(text, seed, names)).collect();
     for (index, (name, expected)) in names.iter().zip(expected).enumerate() {
         let [low, high] =
-            Estimate::from_values(&runs.iter().map(|run| run[index]).collect::<Vec<_>>()).unwrap().interval.unwrap();
+            Estimate::from_values(&runs.iter().map(|run| run[index]).collect::<Vec<_>>())
+                .unwrap()
+                .interval
+                .unwrap();
         assert!((low..high).contains(&expected), "{name}: {expected} beside {low} to {high}");
         assert!(high < 1.3 * low, "{name}: {expected} beside {low} to {high}");
     }
@@ -33,9 +36,14 @@ fn assert_within_intervals<const N: usize>(text: &str, names: [&str; N], expecte
 
 /// Returns the mean wait in an M/M/c queue with a mean service time of 1.
 fn erlang_c_wait(servers: u32, load: f64) -> f64 {
-    let blocking = (1..=servers).fold(1.0, |blocking, n| load * blocking / (f64::from(n) + load * blocking));
+    let blocking =
+        (1..=servers).fold(1.0, |blocking, n| load * blocking / (f64::from(n) + load * blocking));
     let spare = f64::from(servers) - load;
-    if spare <= 0.0 { f64::INFINITY } else { blocking / (1.0 - load / f64::from(servers) * (1.0 - blocking)) / spare }
+    if spare <= 0.0 {
+        f64::INFINITY
+    } else {
+        blocking / (1.0 - load / f64::from(servers) * (1.0 - blocking)) / spare
+    }
 }
 
 fn search(text: &str, start: u32, metric: &str) -> Findings {
@@ -44,7 +52,8 @@ fn search(text: &str, start: u32, metric: &str) -> Findings {
 
 /// Searches for the minimum server count with `concurrency` trials at a time. Each batch finishes in reverse order of urgency.
 fn search_concurrently(text: &str, start: u32, metric: &str, concurrency: usize) -> Findings {
-    let plan = FewestPlan { path: "nodes.0.count".to_owned(), start, metric: metric.to_owned(), seeds: 5 };
+    let plan =
+        FewestPlan { path: "nodes.0.count".to_owned(), start, metric: metric.to_owned(), seeds: 5 };
     let config = RunConfig::parse(text).unwrap();
     let mut search = FewestSearch::new(&plan);
     while let due = search.due()
@@ -67,14 +76,18 @@ fn pool(load: f64, wait: f64) -> String {
 #[test]
 fn minimum_server_count_matches_erlang_c_or_is_reported_as_uncertain() {
     let mut exact_count = 0;
-    for (load, wait) in
-        [0.7, 1.5, 2.6, 4.0, 7.5].into_iter().flat_map(|load| [1.5, 0.5, 0.1, 0.02].map(|wait| (load, wait)))
+    for (load, wait) in [0.7, 1.5, 2.6, 4.0, 7.5]
+        .into_iter()
+        .flat_map(|load| [1.5, 0.5, 0.1, 0.02].map(|wait| (load, wait)))
     {
         let exact = (1..).find(|servers| erlang_c_wait(*servers, load) <= wait).unwrap();
         let found = search(&pool(load, wait), 4, "all.wait.mean");
         exact_count += u32::from(found.fewest == Some(exact));
         let is_uncertain = found.doubtful().any(|(servers, _)| *servers == exact);
-        assert!(found.fewest == Some(exact) || is_uncertain, "{load} erlangs, {wait} s: {exact}, but {found:?}");
+        assert!(
+            found.fewest == Some(exact) || is_uncertain,
+            "{load} erlangs, {wait} s: {exact}, but {found:?}"
+        );
     }
     println!("{exact_count} of 20 are equal");
     assert!(exact_count >= 15, "{exact_count}");
@@ -84,8 +97,8 @@ fn minimum_server_count_matches_erlang_c_or_is_reported_as_uncertain() {
 fn the_findings_do_not_depend_on_how_many_trials_run_at_once() {
     let text = pool(2.6, 0.3).replace("2500", "200");
     for start in [1, 3, 4, 9] {
-        let [sequential, concurrent] =
-            [1, 4].map(|concurrency| search_concurrently(&text, start, "all.wait.mean", concurrency));
+        let [sequential, concurrent] = [1, 4]
+            .map(|concurrency| search_concurrently(&text, start, "all.wait.mean", concurrency));
         assert!(sequential.fewest.is_some(), "from {start}: {sequential:?}, but {concurrent:?}");
         assert!(sequential == concurrent, "from {start}: {sequential:?}, but {concurrent:?}");
     }
@@ -110,7 +123,10 @@ fn a_sweep_gives_the_answer_of_the_search_and_calls_no_failing_setting_best() {
     let (_, stdout, _) = folder.call("sweep plan.yaml");
     assert_eq!(search(&text, 1, "all.wait.mean").fewest, Some(4));
     assert!(stdout.contains("These meet them with every seed: count=4, count=5."), "{stdout}");
-    assert!(stdout.lines().any(|line| line.contains("count=3") && line.ends_with("fails expectations")), "{stdout}");
+    assert!(
+        stdout.lines().any(|line| line.contains("count=3") && line.ends_with("fails expectations")),
+        "{stdout}"
+    );
 }
 
 #[test]
@@ -119,7 +135,8 @@ fn a_jackson_network_has_the_means_of_its_stations() {
         {class: a, nodes: [a], arrivals: {poisson: {rate: 10}}, service: {exponential: {mean: 120ms}}, calls: [b, {class: c, probability: 0.3}]},
         {class: b, nodes: [b], service: {exponential: {mean: 50ms}}},
         {class: c, nodes: [c], service: {exponential: {mean: 200ms}}}]}";
-    let station = |servers, rate: f64, mean: f64| mean * (1.0 + erlang_c_wait(servers, rate * mean));
+    let station =
+        |servers, rate: f64, mean: f64| mean * (1.0 + erlang_c_wait(servers, rate * mean));
     let [a, b, c] = [station(2, 10.0, 0.12), station(1, 10.0, 0.05), station(1, 3.0, 0.2)];
     let names = [
         "classes.a.turnaround.mean",
@@ -133,7 +150,8 @@ fn a_jackson_network_has_the_means_of_its_stations() {
 /// Patience and service time have the same mean here, so the number of callers in the system is that of M/M/∞, and each waiting caller abandons at rate 1.
 #[test]
 fn abandonment_rate_matches_erlang_a() {
-    let text = "{version: 1, nodes: [{cpu: 2}], workload: [{arrivals: {poisson: {rate: 2}}, limit: 2000,
+    let text =
+        "{version: 1, nodes: [{cpu: 2}], workload: [{arrivals: {poisson: {rate: 2}}, limit: 2000,
         service: {exponential: {mean: 1s}}, patience: {exponential: {mean: 1s}}}]}";
     // The mean of max(N - 2, 0) for a Poisson N with the mean 2 is 4/e².
     assert_within_intervals(text, ["clients.success"], [1.0 - 4.0 / (E * E) / 2.0]);
@@ -149,7 +167,10 @@ fn sequential_calls_add_up_and_parallel_calls_take_the_longest() {
         measure(&text, 1, ["requests.latency.max"])[0]
     };
     let both = "{class: a, parallel: true}, {class: b, parallel: true}";
-    assert_eq!([latency("[a, b]"), latency(&format!("[{both}]")), latency(&format!("[{both}, a]"))], [7.0, 5.0, 7.0]);
+    assert_eq!(
+        [latency("[a, b]"), latency(&format!("[{both}]")), latency(&format!("[{both}, a]"))],
+        [7.0, 5.0, 7.0]
+    );
 }
 
 #[test]
@@ -162,8 +183,7 @@ fn a_failed_request_counts_as_too_slow() {
 
 #[test]
 fn a_warm_up_leaves_out_what_began_in_it() {
-    let text =
-        "{version: 1, warm_up: 5s, nodes: [{cpu: 2}], workload: [{tasks: [{work: 9s}, {arrival: 6s, work: 1s}]}]}";
+    let text = "{version: 1, warm_up: 5s, nodes: [{cpu: 2}], workload: [{tasks: [{work: 9s}, {arrival: 6s, work: 1s}]}]}";
     assert_eq!(measure(text, 1, ["all.turnaround.max", "tally.completed"]), [1.0, 2.0]);
 }
 
@@ -177,14 +197,19 @@ fn workers_that_wait_for_themselves_are_reported_as_a_deadlock() {
 #[test]
 fn call_cycles_and_excessive_fan_out_are_errors_with_a_location() {
     let error = |calls: &dyn Fn(usize) -> String| {
-        let tiers: String =
-            (0..12).map(|n| format!("\n  - {{class: t{n}, service: {{fixed: 1s}}, calls: {}}}", calls(n))).collect();
-        let error = RunConfig::parse(&format!("version: 1\nnodes: [{{}}]\nworkload:{tiers}")).unwrap_err();
+        let tiers: String = (0..12)
+            .map(|n| format!("\n  - {{class: t{n}, service: {{fixed: 1s}}, calls: {}}}", calls(n)))
+            .collect();
+        let error =
+            RunConfig::parse(&format!("version: 1\nnodes: [{{}}]\nworkload:{tiers}")).unwrap_err();
         assert!(error.line > 3, "{error}");
         assert!(error.path.ends_with("calls"), "{error}");
         error.message
     };
-    assert!(error(&|n| if n == 2 { "[t0]".to_owned() } else { "[t2]".to_owned() }).ends_with("cycle: t0 → t2 → t0"));
+    assert!(
+        error(&|n| if n == 2 { "[t0]".to_owned() } else { "[t2]".to_owned() })
+            .ends_with("cycle: t0 → t2 → t0")
+    );
     let doubling = |n| if n < 11 { format!("[t{0}, t{0}]", n + 1) } else { "null".to_owned() };
     assert!(error(&doubling).ends_with("calls: expected at most 1000"));
 }
@@ -194,7 +219,11 @@ fn crashing_a_region_crashes_its_workers_and_control_nodes() {
     let text = "{version: 1, until: 5s, control: raft, network: {control: [eu, us, us], regions: {eu: {us: 40ms}}},
         nodes: [{name: a, count: 2, region: eu}, {name: b, region: us}], script: [{at: 1s, crash: eu}]}";
     let view = run(&RunConfig::parse(text).unwrap()).view();
-    let healths = view.workers.iter().map(|node| node.health).chain(view.control.iter().map(|node| node.health));
+    let healths = view
+        .workers
+        .iter()
+        .map(|node| node.health)
+        .chain(view.control.iter().map(|node| node.health));
     let down: Vec<_> = healths.map(|health| health == switchyard::view::Health::Crashed).collect();
     assert_eq!(down, [true, true, false, true, false, false]);
 }
@@ -209,21 +238,26 @@ fn units_and_ranges_are_read_as_people_type_them() {
         ))
         .unwrap()
     };
-    assert_eq!(parse_with("1800/h", ["200ms", "50%", "5..9"]), parse_with("0.5", ["0.2", "0.5", "{min: 5, max: 9}"]));
+    assert_eq!(
+        parse_with("1800/h", ["200ms", "50%", "5..9"]),
+        parse_with("0.5", ["0.2", "0.5", "{min: 5, max: 9}"])
+    );
 }
 
 /// A write goes to the leader, to a follower and back, and back to the client: 4 messages.
 #[test]
 fn the_write_latency_of_the_control_plane_follows_the_network() {
     let text = "{version: 1, until: 20s, control: {raft: {nodes: 3}}, network: {latency: {fixed: LATENCY}}, nodes: [{}], compare: {probe: 100ms}}";
-    let [near, far] =
-        ["5ms", "15ms"].map(|latency| measure(&text.replace("LATENCY", latency), 1, ["probe.latency.p50"])[0]);
+    let [near, far] = ["5ms", "15ms"]
+        .map(|latency| measure(&text.replace("LATENCY", latency), 1, ["probe.latency.p50"])[0]);
     assert!((far - near - 0.04).abs() < 1e-3, "{near} {far}");
 }
 
 #[test]
 fn a_replacement_serves_its_tier_once_its_joining_is_committed() {
-    for (tier, balance) in [("w3", "round_robin"), ("w2, w3", "round_robin"), ("w2, w3", "least_connections")] {
+    for (tier, balance) in
+        [("w3", "round_robin"), ("w2, w3", "round_robin"), ("w2, w3", "least_connections")]
+    {
         let text = format!(
             "{{version: 1, until: 20s, control: raft, network: {{latency: {{fixed: 20ms}}}}, nodes: [{{count: 3}}],
               workload: [{{nodes: [{tier}], arrivals: {{poisson: {{rate: 100}}}}, service: {{fixed: 1ms}}, limit: 600}}],

@@ -12,7 +12,11 @@ const STALE: &str = "A,write,x,1,0,10\nA,write,x,2,20,30\nB,read,x,1,30.29,50\n"
 /// Runs `switchyard` with the space-separated `args`, and returns its exit code, standard output and standard error.
 pub fn call(args: &str, stdin: &str) -> (i32, String, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_switchyard"));
-    command.args(args.split(' ')).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
+    command
+        .args(args.split(' '))
+        .stdin(Stdio::piped())
+        .stdout(Stdio::piped())
+        .stderr(Stdio::piped());
     let mut child = command.spawn().expect("the program starts");
     // Ignore write errors, because a command that fails early does not read its input.
     let _ = child.stdin.take().expect("a pipe").write_all(stdin.as_bytes());
@@ -31,9 +35,19 @@ fn the_exit_code_is_the_verdict() {
     for (args, text, code, expected) in [
         ("check -", lists, 0, "It does not respect real-time order (G-single-realtime)"),
         ("check - --consistency strict-serializable", lists, 3, "Not strictly serializable"),
-        ("check - --consistency strict-serializable --json", lists, 3, r#""anomalies":["G-single-realtime"]"#),
+        (
+            "check - --consistency strict-serializable --json",
+            lists,
+            3,
+            r#""anomalies":["G-single-realtime"]"#,
+        ),
         ("check - --consistency read-uncommitted", lists, 0, "Read uncommitted."),
-        ("check -", "0 :invoke :read nil\nnoise\n0 :ok :read nil", 0, "Line 2 is not a client operation"),
+        (
+            "check -",
+            "0 :invoke :read nil\nnoise\n0 :ok :read nil",
+            0,
+            "Line 2 is not a client operation",
+        ),
         ("check -", STALE, 3, "Not linearizable: B's read x → 1 (line 3) fits nowhere."),
         ("check - --consistency sequential", STALE, 0, "Sequentially consistent."),
         ("check - --max-versions 1", STALE, 0, "Within the bound"),
@@ -41,13 +55,21 @@ fn the_exit_code_is_the_verdict() {
         ("check - --max-behind 0.28", STALE, 3, "was answered 0.29 before it began"),
         ("check - --initial 7", "A,read,x,7,0,1", 0, "starting at 7"),
         ("check - --consistency snapshot-isolation", undecidable, 4, "Unknown whether"),
-        ("check - --model queue", STALE, 1, "standard input: line 1, column 1: the model queue cannot take this write"),
+        (
+            "check - --model queue",
+            STALE,
+            1,
+            "standard input: line 1, column 1: the model queue cannot take this write",
+        ),
         ("check -", "A,read,x,1,soon,2", 1, "standard input: line 1, column 12: expected a time"),
         ("check - --consistency casual", STALE, 2, "did you mean"),
     ] {
         let (exit_code, out, error) = call(args, text);
         assert_eq!(exit_code, code, "{args}: {out}{error}");
-        assert!(if matches!(code, 1 | 2) { &error } else { &out }.contains(expected), "{args}: {out}{error}");
+        assert!(
+            if matches!(code, 1 | 2) { &error } else { &out }.contains(expected),
+            "{args}: {out}{error}"
+        );
     }
 }
 
@@ -57,7 +79,10 @@ fn json_has_linearization_points_and_no_control_characters() {
     assert!(!out.trim_end().contains(char::is_control), "{out:?}");
     let report: Value = serde_json::from_str(&out).unwrap();
     assert_eq!(report["order"], json!([{"operation": 0, "at": 500}, {"operation": 1, "at": 2500}]));
-    assert_eq!(report["misfit"]["alternatives"], json!([{"source": 0, "obstacle": {"between": 1}}]));
+    assert_eq!(
+        report["misfit"]["alternatives"],
+        json!([{"source": 0, "obstacle": {"between": 1}}])
+    );
     assert_eq!(&report["holds"], &json!("no"));
     assert_eq!(&report["history"]["clients"], &json!(["A", "\u{9b}"]));
 }
@@ -68,16 +93,20 @@ fn solve_answers_every_kind_about_histories_and_stores() {
     let (code, out, _) = call("solve", oracles);
     assert_eq!(code, 0, "{out}");
     assert_eq!(out.lines().count(), switchyard_history::cases::kinds().count(), "{out}");
-    for (document, line) in serde_json::Deserializer::from_str(oracles).into_iter::<Value>().zip(out.lines()) {
+    for (document, line) in
+        serde_json::Deserializer::from_str(oracles).into_iter::<Value>().zip(out.lines())
+    {
         let labelled = |case: &Value| {
             let mut answer = case["then"].clone();
             answer["id"] = case["id"].clone();
             answer
         };
-        let expected: Value = document.unwrap()["cases"].as_array().unwrap().iter().map(labelled).collect();
+        let expected: Value =
+            document.unwrap()["cases"].as_array().unwrap().iter().map(labelled).collect();
         assert_eq!(serde_json::from_str::<Value>(line).unwrap(), expected);
     }
-    let (code, out, _) = call("solve", r#"{"kind": "etcd/script", "cases": [{"steps": [["fly"]]}]}"#);
+    let (code, out, _) =
+        call("solve", r#"{"kind": "etcd/script", "cases": [{"steps": [["fly"]]}]}"#);
     assert!(code == 1, "{out}");
     assert!(out.contains(r#""path":"cases[0].steps[0][0]""#), "{out}");
 }

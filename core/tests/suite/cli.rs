@@ -70,7 +70,8 @@ impl Drop for Temporary {
     }
 }
 
-const SMALL: &str = "version: 1\ntitle: Small\nnodes: [{name: A}]\nworkload: [{tasks: [{work: 2s}, {work: 3s}]}]\n";
+const SMALL: &str =
+    "version: 1\ntitle: Small\nnodes: [{name: A}]\nworkload: [{tasks: [{work: 2s}, {work: 3s}]}]\n";
 
 #[test]
 fn run_prints_every_format() {
@@ -120,22 +121,36 @@ fn every_output_includes_its_provenance() {
     let flags = ["-", "--set", "policies.queue=sjf", "--seed", "3", "--format"];
     let run: &[&str] = &["run"];
     let race: &[&str] = &["race", "--policy", "balance=random,round_robin"];
-    let output = |command: &[&str], format| run_ok(&[command, &flags, &[format]].concat(), &scenario);
+    let output =
+        |command: &[&str], format| run_ok(&[command, &flags, &[format]].concat(), &scenario);
     let assert_provenance = |json: &serde_json::Value| {
-        let actual = (&json["version"], &json["source"], &json["overrides"][0][1], &json["policies"]["queue"]);
+        let actual = (
+            &json["version"],
+            &json["source"],
+            &json["overrides"][0][1],
+            &json["policies"]["queue"],
+        );
         assert_eq!(actual, (&version.into(), &"-".into(), &"sjf".into(), &"sjf".into()));
     };
-    for (command, format) in [(run, "text"), (run, "funnels"), (run, "shiviz"), (run, "alert-rules"), (race, "text")] {
-        let expected = format!("made by switchyard {version} from standard input, policies.queue=sjf, ");
-        assert!(output(command, format).lines().last().is_some_and(|last| last.contains(&expected)), "{format}");
+    for (command, format) in
+        [(run, "text"), (run, "funnels"), (run, "shiviz"), (run, "alert-rules"), (race, "text")]
+    {
+        let expected =
+            format!("made by switchyard {version} from standard input, policies.queue=sjf, ");
+        assert!(
+            output(command, format).lines().last().is_some_and(|last| last.contains(&expected)),
+            "{format}"
+        );
     }
     for (command, format) in [(run, "json"), (run, "ndjson"), (race, "json")] {
         let output = output(command, format);
-        let first = serde_json::Deserializer::from_str(&output).into_iter::<serde_json::Value>().next();
+        let first =
+            serde_json::Deserializer::from_str(&output).into_iter::<serde_json::Value>().next();
         assert_provenance(&first.expect("a document").expect("JSON")["made_by"]);
     }
     for (command, format) in [(run, "csv"), (run, "gantt-csv"), (run, "metrics"), (race, "csv")] {
-        let column: Vec<_> = records(&output(command, format)).into_iter().filter_map(|mut row| row.pop()).collect();
+        let column: Vec<_> =
+            records(&output(command, format)).into_iter().filter_map(|mut row| row.pop()).collect();
         assert!(column[0] == "made_by", "{format}: {column:?}");
         assert!(column[2..].iter().all(String::is_empty), "{format}: {column:?}");
         assert_provenance(&serde_json::from_str(&column[1]).expect("JSON"));
@@ -170,10 +185,24 @@ fn summary_includes_protocol_metrics() {
 
 #[test]
 fn values_can_be_replaced() {
-    let tasks = run_ok(&["run", "-", "--set", "nodes.0.speed=2", "--until", "2s", "--format", "gantt-csv"], SMALL);
+    let tasks = run_ok(
+        &["run", "-", "--set", "nodes.0.speed=2", "--until", "2s", "--format", "gantt-csv"],
+        SMALL,
+    );
     assert!(tasks.ends_with("A,T2,tasks,1,1,,running,\n"), "{tasks}");
     let seeded = |seed| {
-        let args = ["run", "playground", "--until", "5s", "--seed", seed, "--set", "expect={}", "--format", "csv"];
+        let args = [
+            "run",
+            "playground",
+            "--until",
+            "5s",
+            "--seed",
+            seed,
+            "--set",
+            "expect={}",
+            "--format",
+            "csv",
+        ];
         without_provenance(&run_ok(&args, ""))
     };
     assert_eq!(seeded("7"), seeded("7"));
@@ -192,7 +221,10 @@ fn values_can_be_replaced() {
 #[test]
 fn unmet_expectation_fails_the_run() {
     let with_expectation = |bounds: &str| format!("{SMALL}expect: {{makespan: {bounds}}}\n");
-    assert!(run_ok(&["run", "-"], &with_expectation("{max: 5}")).contains("✓ makespan: 5 s, expected at most 5 s"));
+    assert!(
+        run_ok(&["run", "-"], &with_expectation("{max: 5}"))
+            .contains("✓ makespan: 5 s, expected at most 5 s")
+    );
     let output = call(&["run", "-"], with_expectation("{max: 4}").as_bytes());
     assert_eq!(output.status.code(), Some(1));
     assert!(text(&output.stdout).contains("✗ makespan: 5 s, expected at most 4 s"));
@@ -203,7 +235,9 @@ fn unmet_expectation_fails_the_run() {
 
 #[test]
 fn run_stops_when_its_condition_holds() {
-    let call = |condition: &str| call(&["run", "stale-leader", "--stop-when", condition, "--format", "ndjson"], b"");
+    let call = |condition: &str| {
+        call(&["run", "stale-leader", "--stop-when", condition, "--format", "ndjson"], b"")
+    };
     let output = call("on leader change");
     assert_eq!(output.status.code(), Some(0));
     assert!(text(&output.stdout).lines().any(|line| line.contains("became_leader")));
@@ -228,12 +262,14 @@ fn run_stops_when_its_condition_holds() {
 fn a_shared_link_runs() {
     let scenario = builtin::scenario("convoy-sjf").expect("it is in the table");
     let shared = link::encode(&scenario, &[], Time::ZERO, None);
-    let metrics = |summary: String| summary.split_once("made by").expect("the last line").0.to_owned();
+    let metrics =
+        |summary: String| summary.split_once("made by").expect("the last line").0.to_owned();
     let expected = metrics(run_ok(&["run", "convoy-sjf"], ""));
     assert_eq!(metrics(run_ok(&["run", &shared], "")), expected);
     assert!(run_ok(&["run", &format!("https://example.org/#{shared}")], "").contains("Convoy"));
     assert_eq!(metrics(run_ok(&["run", "-"], &format!("{shared}\n"))), expected, "saved as a file");
-    let mut session = Session::new(builtin::scenario("playground").expect("it is in the table")).expect("it is sound");
+    let mut session = Session::new(builtin::scenario("playground").expect("it is in the table"))
+        .expect("it is sound");
     session.seek(Time(3_000_000));
     session.act(Input::Crash("w1".to_owned())).expect("w1 is up");
     session.seek(Time(9_000_000));
@@ -253,14 +289,24 @@ fn a_shared_link_runs() {
     };
     let (summary, note) = run_link(&other);
     assert_eq!(metrics(summary), expected);
-    assert_eq!(note, "note: this version runs the shared scenario differently: equal for 0 events\n");
+    assert_eq!(
+        note,
+        "note: this version runs the shared scenario differently: equal for 0 events\n"
+    );
     // The note names the two checkpoint hashes between which the runs diverge.
     let mut shared = Link { fingerprint: Some(1), ..Link::from_session(&session) };
     assert!(shared.marks.len() > 3, "{:?}", shared.marks);
     let [equal_count, diverged_by] = [shared.marks[1].seq.0 + 1, shared.marks[2].seq.0];
     shared.marks[2..].iter_mut().for_each(|mark| mark.hash ^= 1);
-    let last = session.trace().since(switchyard::ids::Seq(equal_count - 1)).next().expect("it is known").at;
-    let expected_suffix = format!("equal for {equal_count} events, until {last}, and not after event {diverged_by}\n");
+    let last = session
+        .trace()
+        .since(switchyard::ids::Seq(equal_count - 1))
+        .next()
+        .expect("it is known")
+        .at;
+    let expected_suffix = format!(
+        "equal for {equal_count} events, until {last}, and not after event {diverged_by}\n"
+    );
     let (_, note) = run_link(&shared.encode());
     assert!(note.ends_with(&expected_suffix), "{note}: {expected_suffix}");
 }
@@ -272,7 +318,11 @@ fn invalid_input_is_rejected_with_its_location() {
         let error_message = run_err(&["run", file.path()], b"", 1);
         assert!(error_message.len() < 600, "{} bytes of complaint", error_message.len());
         let start = format!("error: {}: ", file.path());
-        error_message.strip_prefix(&start).unwrap_or_else(|| panic!("{error_message}")).trim_end().to_owned()
+        error_message
+            .strip_prefix(&start)
+            .unwrap_or_else(|| panic!("{error_message}"))
+            .trim_end()
+            .to_owned()
     };
     let scenario_with = |rest: &str| format!("{SMALL}{rest}").into_bytes();
     assert!(
@@ -303,15 +353,24 @@ fn invalid_input_is_rejected_with_its_location() {
         error_for("table.csv", b"arrival,length\n0,-1\n")
             .starts_with("line 2, column 2, length: \"-1\" where a number of seconds")
     );
-    assert!(error_for("binary.yaml", b"\x7fELF\x00\x01").starts_with("line 1, column 1: a text was expected"));
-    let garbage: Vec<u8> = (0..10_000_001_u32).map(|i| b'!' + (i.wrapping_mul(2_654_435_761) >> 27) as u8).collect();
+    assert!(
+        error_for("binary.yaml", b"\x7fELF\x00\x01")
+            .starts_with("line 1, column 1: a text was expected")
+    );
+    let garbage: Vec<u8> =
+        (0..10_000_001_u32).map(|i| b'!' + (i.wrapping_mul(2_654_435_761) >> 27) as u8).collect();
     let file = Temporary::new("garbage", &garbage);
     assert_eq!(
         run_err(&["run", file.path()], b"", 1),
         format!("error: {} has 11 MB: expected at most 10 MB\n", file.path())
     );
     error_for("garbage.yaml", &garbage[..9_999_999]);
-    let shared = link::encode(&builtin::scenario("playground").expect("it is in the table"), &[], Time(5), None);
+    let shared = link::encode(
+        &builtin::scenario("playground").expect("it is in the table"),
+        &[],
+        Time(5),
+        None,
+    );
     let error_message = run_err(&["run", &shared[..shared.len() / 2]], b"", 1);
     assert!(error_message.starts_with("error: the link ends after "), "{error_message}");
 }
@@ -319,9 +378,13 @@ fn invalid_input_is_rejected_with_its_location() {
 #[test]
 fn errors_name_missing_inputs() {
     assert!(run_err(&["run", "playgroud"], b"", 1).contains("(did you mean \"playground\"?)"));
-    assert!(run_err(&["check", env!("CARGO_TARGET_TMPDIR")], b"", 1).contains(" is a directory: expected a file"));
     assert!(
-        run_err(&["import", "swf", "/no/such/file"], b"", 1).starts_with("error: /no/such/file cannot be opened: ")
+        run_err(&["check", env!("CARGO_TARGET_TMPDIR")], b"", 1)
+            .contains(" is a directory: expected a file")
+    );
+    assert!(
+        run_err(&["import", "swf", "/no/such/file"], b"", 1)
+            .starts_with("error: /no/such/file cannot be opened: ")
     );
     run_err(&["frobnicate"], b"", 2);
 }
@@ -330,7 +393,10 @@ fn errors_name_missing_inputs() {
 fn every_command_that_reads_a_table_takes_its_columns() {
     let table = "Tilaus,Saapui,Kesto\nA,0,2\nB,1,5\n";
     let file = Temporary::new("orders.txt", table.as_bytes());
-    let plan = Temporary::new("orders-plan.yaml", b"version: 1\nscenario: orders.txt\nseeds: 2\nmetrics: [makespan]\n");
+    let plan = Temporary::new(
+        "orders-plan.yaml",
+        b"version: 1\nscenario: orders.txt\nseeds: 2\nmetrics: [makespan]\n",
+    );
     let store = Temporary::new("orders-plan.db", b"");
     for (args, expected) in [
         (&["run", "-", "--until", "1h30m"][..], "makespan 7.000 s"),
@@ -340,20 +406,32 @@ fn every_command_that_reads_a_table_takes_its_columns() {
         (&["homework", "-", "--format", "json", "--sheets", "1"], "\"B\""),
     ] {
         assert!(run_err(args, table.as_bytes(), 1).contains("--column work=HEADING"), "{args:?}");
-        let columns = ["--column", "work=Kesto", "--column", "arrival=Saapui", "--column", "name=Tilaus"];
+        let columns =
+            ["--column", "work=Kesto", "--column", "arrival=Saapui", "--column", "name=Tilaus"];
         let printed = run_ok(&[args, &columns].concat(), table);
         assert!(printed.contains(expected), "{args:?}: {printed}");
     }
-    assert!(run_ok(&["run", "-", "--column", "work=Kesto"], table).contains("from standard input, column work=Kesto"));
-    assert!(run_err(&["run", "-", "--column", "wrok=Kesto"], b"", 2).contains("did you mean \"work\""));
-    for args in [&["run", "bursts"][..], &["run", plan.path()], &["import", "swf", "-"], &["run", "a", "b"]] {
-        assert!(run_err(&[args, &["--column", "work=Kesto"]].concat(), b"", 1).contains("--column applies to a table"));
+    assert!(
+        run_ok(&["run", "-", "--column", "work=Kesto"], table)
+            .contains("from standard input, column work=Kesto")
+    );
+    assert!(
+        run_err(&["run", "-", "--column", "wrok=Kesto"], b"", 2).contains("did you mean \"work\"")
+    );
+    for args in
+        [&["run", "bursts"][..], &["run", plan.path()], &["import", "swf", "-"], &["run", "a", "b"]]
+    {
+        assert!(
+            run_err(&[args, &["--column", "work=Kesto"]].concat(), b"", 1)
+                .contains("--column applies to a table")
+        );
     }
 }
 
 #[test]
 fn solve_names_the_fields_that_it_does_not_read() {
-    let document = br#"{"kind": "history/session", "cases": [{"sessions": {}, "order": [], "strict": true}]}"#;
+    let document =
+        br#"{"kind": "history/session", "cases": [{"sessions": {}, "order": [], "strict": true}]}"#;
     let output = call(&["solve"], document);
     assert!(output.status.success());
     assert!(text(&output.stderr).starts_with("note: cases[0].strict: has no effect"));
@@ -361,18 +439,30 @@ fn solve_names_the_fields_that_it_does_not_read() {
 
 #[test]
 fn imports_become_scenarios_that_run() {
-    let scenario = run_ok(&["import", "csv", "-"], "arrival,length,colour\n0,2\n0,3\n".replace(",colour", "").as_str());
+    let scenario = run_ok(
+        &["import", "csv", "-"],
+        "arrival,length,colour\n0,2\n0,3\n".replace(",colour", "").as_str(),
+    );
     assert!(scenario.starts_with("version: 1\n"), "{scenario}");
     assert!(run_ok(&["run", "-"], &scenario).contains("makespan 5.000 s"));
     let file = Temporary::new("imported.yaml", b"");
-    let output = call(&["import", "csv", "-", "-o", file.path()], b"arrival,length,colour\n0,2,red\n");
+    let output =
+        call(&["import", "csv", "-", "-o", file.path()], b"arrival,length,colour\n0,2,red\n");
     assert_eq!(output.status.code(), Some(0));
     assert_eq!(text(&output.stderr).as_str(), "note: the column \"colour\" is not used\n");
     assert!(run_ok(&["run", file.path()], "").contains("1 arrived, 1 completed"));
     for (format, foreign, expected) in [
         ("compose", "services: {web: {image: x}}", "1 of 1 containers ready"),
-        ("kubernetes", "kind: Pod\nmetadata: {name: a}\nspec: {containers: [{image: x}]}\n", "1 of 1 containers ready"),
-        ("wfcommons", r#"{"name": "w", "workflow": {"tasks": [{"name": "a", "runtimeInSeconds": 2}]}}"#, "1 completed"),
+        (
+            "kubernetes",
+            "kind: Pod\nmetadata: {name: a}\nspec: {containers: [{image: x}]}\n",
+            "1 of 1 containers ready",
+        ),
+        (
+            "wfcommons",
+            r#"{"name": "w", "workflow": {"tasks": [{"name": "a", "runtimeInSeconds": 2}]}}"#,
+            "1 completed",
+        ),
         ("dot", "digraph { a -> b }", "2 arrived, 2 completed"),
     ] {
         let scenario = run_ok(&["import", format, "-"], foreign);
@@ -393,10 +483,14 @@ fn funnels_format_explains_placements() {
     }
     let tasks = format!("{SMALL}policies: {{binding: late, place: kube}}\n");
     let printed = run_ok(&["run", "-", "--format", "funnels"], &tasks);
-    assert!(printed.contains("T1 goes to A, attempt 1\n  nodes                    1\n"), "{printed}");
+    assert!(
+        printed.contains("T1 goes to A, attempt 1\n  nodes                    1\n"),
+        "{printed}"
+    );
     assert!(printed.contains("T2 goes to A"), "{printed}");
     assert!(
-        run_ok(&["run", "-", "--format", "funnels"], SMALL).starts_with("no placement by the kube-scheduler's rules\n")
+        run_ok(&["run", "-", "--format", "funnels"], SMALL)
+            .starts_with("no placement by the kube-scheduler's rules\n")
     );
 }
 
@@ -404,7 +498,8 @@ fn funnels_format_explains_placements() {
 fn the_tables_and_the_schema_are_printed() {
     assert!(run_ok(&["list", "queue"], "").starts_with("fcfs"));
     for listing in ["queue", "balance", "scenario", "format", "figure", "metric"] {
-        let list: serde_json::Value = serde_json::from_str(&run_ok(&["list", listing, "--json"], "")).expect("JSON");
+        let list: serde_json::Value =
+            serde_json::from_str(&run_ok(&["list", listing, "--json"], "")).expect("JSON");
         assert!(list[0]["key"].is_string(), "{listing}");
     }
     let schema: serde_json::Value = serde_json::from_str(&run_ok(&["schema"], "")).expect("JSON");
@@ -472,16 +567,23 @@ first difference from fcfs
   sjf: at 0s it starts P2 on cpu, and fcfs starts P1 on cpu
 "
     );
-    let rows =
-        without_provenance(&run_ok(&["race", "convoy-fcfs", "--policy", "queue=fcfs,sjf", "--format", "csv"], ""));
+    let rows = without_provenance(&run_ok(
+        &["race", "convoy-fcfs", "--policy", "queue=fcfs,sjf", "--format", "csv"],
+        "",
+    ));
     let rows: Vec<_> = rows.lines().map(|row| row.split(',').collect::<Vec<_>>()).collect();
-    let column = |name: &str| rows[0].iter().position(|heading| *heading == name).expect("the column is there");
+    let column = |name: &str| {
+        rows[0].iter().position(|heading| *heading == name).expect("the column is there")
+    };
     let cells = |name: &str| [rows[1][column(name)], rows[2][column(name)]];
     assert_eq!(
         [cells("lane"), cells("turnaround_mean"), cells("difference")],
         [["fcfs", "sjf"], ["27", "13"], ["", "-14"]]
     );
-    let json = run_ok(&["race", "convoy-fcfs", "--policy", "queue=fcfs,sjf", "--seeds", "2", "--format", "json"], "");
+    let json = run_ok(
+        &["race", "convoy-fcfs", "--policy", "queue=fcfs,sjf", "--seeds", "2", "--format", "json"],
+        "",
+    );
     let json: serde_json::Value = serde_json::from_str(&json).expect("JSON");
     let lane = &json["lanes"][1];
     assert_eq!(lane["sets"]["policies.queue"], "sjf");
@@ -489,8 +591,19 @@ first difference from fcfs
     assert_eq!(lane["figures"]["wait_mean"]["best"], true);
     assert_eq!(lane["against_first"]["sooner"], 4);
     // A lane of the race has the same fingerprint as `switchyard run` with that setting.
-    let run =
-        run_ok(&["run", "convoy-fcfs", "--set", "policies.queue=sjf", "--set", "expect={}", "--format", "json"], "");
+    let run = run_ok(
+        &[
+            "run",
+            "convoy-fcfs",
+            "--set",
+            "policies.queue=sjf",
+            "--set",
+            "expect={}",
+            "--format",
+            "json",
+        ],
+        "",
+    );
     let run: serde_json::Value = serde_json::from_str(&run).expect("JSON");
     assert_eq!(lane["fingerprint"], run["fingerprint"]);
 }
@@ -498,8 +611,16 @@ first difference from fcfs
 #[test]
 fn load_sweep_prints_every_format() {
     let call = |format: &str| {
-        let args =
-            ["race", "-", "--policy", "nodes=[{speed: 2}],[{count: 2}]", "--sweep", "rho=0.1,0.8", "--seeds", "6"];
+        let args = [
+            "race",
+            "-",
+            "--policy",
+            "nodes=[{speed: 2}],[{count: 2}]",
+            "--sweep",
+            "rho=0.1,0.8",
+            "--seeds",
+            "6",
+        ];
         run_ok(&[&args[..], &["--format", format]].concat(), FAST_OR_TWO)
     };
     let summary = call("text");
@@ -514,12 +635,17 @@ fn load_sweep_prints_every_format() {
     assert_eq!(crossing["clear"], true);
     let rho = crossing["rho"].as_f64().expect("a load");
     assert!(
-        summary.contains(&format!("from rho {rho:.3} on nodes=[count: 2] is better than nodes=[speed: 2]")),
+        summary.contains(&format!(
+            "from rho {rho:.3} on nodes=[count: 2] is better than nodes=[speed: 2]"
+        )),
         "{summary}"
     );
     let csv = without_provenance(&call("csv"));
     let rows: Vec<_> = csv.lines().collect();
-    assert_eq!(rows[0], "rho,lane,seeds,completed,mean,mean_low,mean_high,best_mean,p99,p99_low,p99_high,best_p99");
+    assert_eq!(
+        rows[0],
+        "rho,lane,seeds,completed,mean,mean_low,mean_high,best_mean,p99,p99_low,p99_high,best_p99"
+    );
     let first = &json["points"][0]["lanes"][0]["mean"]["mean"];
     assert!(rows[1].starts_with(&format!("0.1,nodes=[speed: 2],6,1500,{first},")), "{csv}");
     assert!(rows.len() == 5, "{csv}");
@@ -527,9 +653,14 @@ fn load_sweep_prints_every_format() {
 
 #[test]
 fn load_sweep_names_no_winner_without_a_significant_difference() {
-    let args = ["race", "bursts", "--policy", "queue=fcfs,sjf", "--sweep", "rho=0.2,0.5", "--seeds", "2"];
+    let args =
+        ["race", "bursts", "--policy", "queue=fcfs,sjf", "--sweep", "rho=0.2,0.5", "--seeds", "2"];
     let summary = run_ok(&args, "");
-    assert_eq!(summary.matches("no lane is significantly better at any load").count(), 2, "{summary}");
+    assert_eq!(
+        summary.matches("no lane is significantly better at any load").count(),
+        2,
+        "{summary}"
+    );
     assert_eq!(summary.matches('*').count(), 1, "only the legend has one: {summary}");
 }
 
@@ -543,14 +674,22 @@ workload: [{arrivals: {poisson: {rate: 1}}, service: {hyperexponential: {p: 0.95
 #[test]
 fn a_link_that_was_shared_as_a_race_brings_its_lanes() {
     let scenario = builtin::scenario("convoy-fcfs").expect("it is in the table");
-    let policies_with = |queue: &str| scenario.with(&[("policies.queue", queue)]).expect("it is a discipline").policies;
+    let policies_with = |queue: &str| {
+        scenario.with(&[("policies.queue", queue)]).expect("it is a discipline").policies
+    };
     let lanes = [policies_with("fcfs"), policies_with("sjf"), policies_with("srtf")];
-    let shared = Link { at: Time(1_000_000), lanes: lanes.to_vec(), ..Link::to(scenario.clone()) }.encode();
+    let shared =
+        Link { at: Time(1_000_000), lanes: lanes.to_vec(), ..Link::to(scenario.clone()) }.encode();
     let rows = without_provenance(&run_ok(&["race", &shared, "--format", "csv"], ""));
-    let expected_rows =
-        without_provenance(&run_ok(&["race", "convoy-fcfs", "--policy", "queue=fcfs,sjf,srtf", "--format", "csv"], ""));
-    let metrics =
-        |text: &str| text.lines().map(|line| line.split_once(',').map(|(_, rest)| rest.to_owned())).collect::<Vec<_>>();
+    let expected_rows = without_provenance(&run_ok(
+        &["race", "convoy-fcfs", "--policy", "queue=fcfs,sjf,srtf", "--format", "csv"],
+        "",
+    ));
+    let metrics = |text: &str| {
+        text.lines()
+            .map(|line| line.split_once(',').map(|(_, rest)| rest.to_owned()))
+            .collect::<Vec<_>>()
+    };
     assert_eq!(rows.lines().count(), 4);
     assert_eq!(metrics(&rows), metrics(&expected_rows));
     assert!(rows.lines().nth(2).is_some_and(|row| row.starts_with("sjf,")), "{rows}");
@@ -559,26 +698,46 @@ fn a_link_that_was_shared_as_a_race_brings_its_lanes() {
     assert!(overridden.lines().count() == 3, "{overridden}");
     assert!(overridden.contains("\nlpt,"), "{overridden}");
     let link_without_lanes = link::encode(&scenario, &[], Time::ZERO, None);
-    assert!(run_err(&["race", &link_without_lanes], b"", 2).contains("a link that was shared as a race"));
+    assert!(
+        run_err(&["race", &link_without_lanes], b"", 2)
+            .contains("a link that was shared as a race")
+    );
 }
 
 #[test]
 fn invalid_race_is_rejected_with_its_location() {
-    let error_for = |args: &[&str], code: i32| run_err(&[&["race"], args].concat(), SMALL.as_bytes(), code);
+    let error_for =
+        |args: &[&str], code: i32| run_err(&[&["race"], args].concat(), SMALL.as_bytes(), code);
     let policy = ["-", "--policy", "queue=fcfs,sjf"];
     for (args, code, expected) in [
         (&["-"][..], 2, "--policy"),
         (&["-", "--policy", "queue"], 2, "expected a path and its values, such as queue=fcfs,sjf"),
-        (&["-", "--policy", "queue=fcfs"], 1, "error: standard input: a race has 2 to 6 lanes, not 1"),
-        (&["-", "--policy", "queue=fcfs,sjf", "--policy", "nodes.0.cpu=1,2,3,4"], 1, "more than 6 lanes"),
-        (&["-", "--policy", "queue=fcfs,fifo"], 1, "lane fifo: policies.queue: there is no queue policy \"fifo\""),
+        (
+            &["-", "--policy", "queue=fcfs"],
+            1,
+            "error: standard input: a race has 2 to 6 lanes, not 1",
+        ),
+        (
+            &["-", "--policy", "queue=fcfs,sjf", "--policy", "nodes.0.cpu=1,2,3,4"],
+            1,
+            "more than 6 lanes",
+        ),
+        (
+            &["-", "--policy", "queue=fcfs,fifo"],
+            1,
+            "lane fifo: policies.queue: there is no queue policy \"fifo\"",
+        ),
         (
             &["-", "--policy", "workload.0.tasks=[{work: 1s}],[{work: 2s}]"],
             1,
             "workload: the lanes of a race have the same tasks",
         ),
         (&["-", "--lane", "as-is", "--lane", "queue"], 2, "or as-is"),
-        (&[&policy[..], &["--sweep", "rho=0.5..0.1"]].concat(), 2, "a smaller load before a larger one"),
+        (
+            &[&policy[..], &["--sweep", "rho=0.5..0.1"]].concat(),
+            2,
+            "a smaller load before a larger one",
+        ),
         (&[&policy[..], &["--sweep", "speed=1,2"]].concat(), 2, "expected rho and its loads"),
         (
             &[&policy[..], &["--sweep", "rho=0.5"]].concat(),
@@ -602,7 +761,11 @@ fn solving_link_earns_a_valid_completion_code() {
     let solved: Vec<_> = inputs("[{at: 4s, isolate: n1}, {at: 8s, heal: all}]");
     let printed = run_ok(&["verify-code", &shared(&solved)], "");
     assert!(printed.starts_with("partition: solved\n  reach  two leaders: at 4."), "{printed}");
-    let code = printed.lines().find_map(|line| line.trim().strip_prefix("code ")).expect("a code is printed").trim();
+    let code = printed
+        .lines()
+        .find_map(|line| line.trim().strip_prefix("code "))
+        .expect("a code is printed")
+        .trim();
     let printed = run_ok(&["verify-code", code], "");
     assert!(printed.contains(r#"  by     {"at":"4s","isolate":"n1"}"#), "{printed}");
 
@@ -617,17 +780,27 @@ fn solving_link_earns_a_valid_completion_code() {
 fn the_code_of_a_teachers_exercise_is_verified_against_its_link() {
     let file = "scenario: first-election\nset: [until=2s]\nmay: [crash]\ninputs_max: 1\nreach: [n2 is down]";
     let assignment = switchyard::exercise::Assignment::parse(file).unwrap();
-    let code = assignment.code(&switchyard::scenario::from_text::<Vec<_>>("[{at: 1s, crash: n2}]").unwrap()).unwrap();
+    let code = assignment
+        .code(&switchyard::scenario::from_text::<Vec<_>>("[{at: 1s, crash: n2}]").unwrap())
+        .unwrap();
     let printed = run_ok(&["verify-code", &code, "--exercise", &assignment.link()], "");
-    assert!(printed.starts_with(&format!("{}: solved\n  reach  n2 is down: at 1s", assignment.name())), "{printed}");
+    assert!(
+        printed.starts_with(&format!("{}: solved\n  reach  n2 is down: at 1s", assignment.name())),
+        "{printed}"
+    );
     assert!(run_err(&["verify-code", &code], b"", 1).contains("give --exercise"));
-    assert!(run_err(&["verify-code", &code, "--exercise", "queues"], b"", 1).contains("not for queues"));
+    assert!(
+        run_err(&["verify-code", &code, "--exercise", "queues"], b"", 1).contains("not for queues")
+    );
 }
 
 #[test]
 fn puzzle_code_is_verified() {
     assert_eq!(
-        run_ok(&["verify-code", &switchyard::exercise::puzzle::code("quorums", &[1, 2]).unwrap()], ""),
+        run_ok(
+            &["verify-code", &switchyard::exercise::puzzle::code("quorums", &[1, 2]).unwrap()],
+            ""
+        ),
         "quorums: solved\n"
     );
 }

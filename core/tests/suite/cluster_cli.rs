@@ -15,7 +15,12 @@ const POD: &str = "kind: Pod\nmetadata: {name: web}\nspec: {containers: [{resour
 /// Runs `switchyard cluster` and returns its exit code, standard output and standard error.
 fn run_cluster(args: &[&str], stdin: &str) -> (i32, String, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_switchyard"));
-    command.arg("cluster").args(args).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
+    command
+        .arg("cluster")
+        .args(args)
+        .stdin(Stdio::piped())
+        .stdout(Stdio::piped())
+        .stderr(Stdio::piped());
     let mut child = command.spawn().unwrap();
     // Ignore write errors, because a command that fails early does not read its input.
     let _ = child.stdin.take().unwrap().write_all(stdin.as_bytes());
@@ -47,7 +52,10 @@ fn the_exit_code_is_the_answer() {
     ] {
         let (exit_code, out, error) = run_cluster(&call.split(' ').collect::<Vec<_>>(), "");
         assert_eq!(exit_code, code, "{call}: {out}{error}");
-        assert!(if matches!(code, 0 | 3) { &out } else { &error }.contains(expected), "{call}: {out}{error}");
+        assert!(
+            if matches!(code, 0 | 3) { &out } else { &error }.contains(expected),
+            "{call}: {out}{error}"
+        );
     }
 }
 
@@ -55,10 +63,13 @@ fn the_exit_code_is_the_answer() {
 fn a_folder_is_read_and_the_answer_is_json() {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("cluster-folder");
     fs::create_dir_all(folder.join("nodes")).unwrap();
-    for (name, text) in [("nodes/n1.yml", NODE), ("pod.yaml", POD), ("notes.txt", "{"), (".hidden.yaml", "{")] {
+    for (name, text) in
+        [("nodes/n1.yml", NODE), ("pod.yaml", POD), ("notes.txt", "{"), (".hidden.yaml", "{")]
+    {
         fs::write(folder.join(name), text).unwrap();
     }
-    let (code, out, _) = run_cluster(&[folder.to_str().unwrap(), "fits", "-", "--format", "json"], POD);
+    let (code, out, _) =
+        run_cluster(&[folder.to_str().unwrap(), "fits", "-", "--format", "json"], POD);
     assert_eq!(code, 0);
     assert_eq!(&serde_json::from_str::<Value>(&out).unwrap()["count"], &Value::from(2));
 }

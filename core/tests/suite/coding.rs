@@ -28,8 +28,10 @@ fn every_exercise_has_texts_in_both_languages() {
     for (key, _) in CODE_EXERCISES {
         let assignment = Assignment::parse(key).unwrap();
         let file = assignment.file();
-        let mut texts =
-            [&file.title, &file.task].into_iter().chain(&file.hints).chain(file.tests.iter().map(|test| &test.say));
+        let mut texts = [&file.title, &file.task]
+            .into_iter()
+            .chain(&file.hints)
+            .chain(file.tests.iter().map(|test| &test.say));
         assert!(texts.all(|text| text.translate("en") != text.translate("zh")), "{key}");
         assert!(assignment.link() == *key, "{key}");
     }
@@ -37,10 +39,15 @@ fn every_exercise_has_texts_in_both_languages() {
 
 #[test]
 fn seeds_cycle_through_the_variants() {
-    let varied =
-        Assignment::parse(&format!("{CUSTOM_EXERCISE}\nvariants: [[nodes.0.count=3], [nodes.0.count=4]]")).unwrap();
+    let varied = Assignment::parse(&format!(
+        "{CUSTOM_EXERCISE}\nvariants: [[nodes.0.count=3], [nodes.0.count=4]]"
+    ))
+    .unwrap();
     let coding = varied.coding().unwrap();
-    let counts = coding.seeds_from(1_000).into_iter().map(|seed| coding.scenario(&coding.start(), seed).nodes[0].count);
+    let counts = coding
+        .seeds_from(1_000)
+        .into_iter()
+        .map(|seed| coding.scenario(&coding.start(), seed).nodes[0].count);
     assert_eq!(counts.map(usize::from).sum::<usize>(), 2 + 3 + 4);
     assert_ne!(varied.name(), Assignment::parse(CUSTOM_EXERCISE).unwrap().name());
 }
@@ -48,8 +55,10 @@ fn seeds_cycle_through_the_variants() {
 #[test]
 fn a_script_that_halts_is_slow_or_leaves_tasks_undone_fails() {
     assert!(grade_script(CUSTOM_EXERCISE, "fn score(task, node) { 0 }", &[]).passed);
-    let large_exercise =
-        CUSTOM_EXERCISE.replace("limit: 20", "limit: 5000").replace("rate: 2", "rate: 100").replace("1s", "1ms");
+    let large_exercise = CUSTOM_EXERCISE
+        .replace("limit: 20", "limit: 5000")
+        .replace("rate: 2", "rate: 100")
+        .replace("1s", "1ms");
     for (file, body, expected) in [
         (CUSTOM_EXERCISE, "()", "only 0 tasks were completed"),
         (CUSTOM_EXERCISE, "if task.id < 2 { 0 }", "only 2 tasks were completed"),
@@ -83,7 +92,10 @@ fn exercise_name_depends_on_its_rules_and_it_has_no_completion_code() {
     let assignment = Assignment::parse(CUSTOM_EXERCISE).unwrap();
     assert!(Assignment::is_file(CUSTOM_EXERCISE));
     assert!(assignment.code(&[]).is_err());
-    assert_eq!([name(&assignment.link()), name(&CUSTOM_EXERCISE.replace("{ 0 }", "{ 1 }"))], [assignment.name(); 2]);
+    assert_eq!(
+        [name(&assignment.link()), name(&CUSTOM_EXERCISE.replace("{ 0 }", "{ 1 }"))],
+        [assignment.name(); 2]
+    );
     assert_ne!(name(&CUSTOM_EXERCISE.replace("1.0", "1.5")), assignment.name());
 }
 
@@ -108,10 +120,16 @@ fn a_wrong_file_is_refused() {
 
 #[test]
 fn a_statistic_without_samples_meets_no_bound() {
-    let file = CUSTOM_EXERCISE.replace("1.0, reference: as-is", "100").replace("fixed: 1s", "fixed: 2m");
+    let file =
+        CUSTOM_EXERCISE.replace("1.0, reference: as-is", "100").replace("fixed: 1s", "fixed: 2m");
     for metric in ["all.wait.mean", "turns.longest_wait"] {
         assert!(
-            !grade_script(&file.replace("all.wait.mean", metric), "fn score(task, node) { 0 }", &[1]).passed,
+            !grade_script(
+                &file.replace("all.wait.mean", metric),
+                "fn score(task, node) { 0 }",
+                &[1]
+            )
+            .passed,
             "{metric}"
         );
     }

@@ -73,15 +73,17 @@ fn a_leader_that_stays_has_no_failover() {
 
 #[test]
 fn a_leader_that_returns_during_the_election_does_not_shorten_the_failover() {
-    let progress = run(&raft("{at: 1s, isolate: n1}, {at: 1.5s, timeout: n2}, {at: 1515ms, heal: all}"));
+    let progress =
+        run(&raft("{at: 1s, isolate: n1}, {at: 1.5s, timeout: n2}, {at: 1515ms, heal: all}"));
     assert_eq!(progress.failover.unwrap().max, 0.54);
 }
 
 #[test]
 fn every_protocol_has_one_failover_after_one_crash() {
     for protocol in ["raft", "multi_paxos", "zab", "vr", "primary_backup"] {
-        let text =
-            format!("{{version: 1, until: 9s, nodes: [], control: {protocol}, script: [{{at: 4s, crash: leader}}]}}");
+        let text = format!(
+            "{{version: 1, until: 9s, nodes: [], control: {protocol}, script: [{{at: 4s, crash: leader}}]}}"
+        );
         let progress = run(&text);
         assert_eq!(progress.failovers, 1, "{protocol}");
         assert_eq!(progress.leader_failed_at, None, "{protocol}");
@@ -90,15 +92,25 @@ fn every_protocol_has_one_failover_after_one_crash() {
 
 #[test]
 fn an_unfinished_failover_counts_with_its_time_so_far() {
-    let folder = folder_with("unfinished-failover", &raft(&format!("{ONE_FAILOVER}, {{at: 2s, crash: n2}}")));
+    let folder = folder_with(
+        "unfinished-failover",
+        &raft(&format!("{ONE_FAILOVER}, {{at: 2s, crash: n2}}")),
+    );
     let summary = folder.ok("run raft.yaml");
-    assert_has_line(&summary, "1 failover and 1 unfinished: mean 1.270 s, p50 540.0 ms, p99 2.000 s, max 2.000 s");
-    assert_has_line(&summary, "the last leader has been unable to commit since 2s, and has no successor");
+    assert_has_line(
+        &summary,
+        "1 failover and 1 unfinished: mean 1.270 s, p50 540.0 ms, p99 2.000 s, max 2.000 s",
+    );
+    assert_has_line(
+        &summary,
+        "the last leader has been unable to commit since 2s, and has no successor",
+    );
 }
 
 #[test]
 fn a_run_reports_its_failover_without_a_probe() {
-    let expectations = "expect: {control.failovers: 1, control.failover.p50: 540ms, failover_max: 540ms}";
+    let expectations =
+        "expect: {control.failovers: 1, control.failover.p50: 540ms, failover_max: 540ms}";
     let folder = folder_with("failover-outputs", &(raft(ONE_FAILOVER) + expectations));
     let summary = folder.ok("run raft.yaml");
     assert_has_line(&summary, "1 failover: 540.0 ms from the leader's failure to its successor");
@@ -108,14 +120,21 @@ fn a_run_reports_its_failover_without_a_probe() {
 
 #[test]
 fn an_expectation_on_the_failover_time_fails_without_a_failover() {
-    let folder = folder_with("no-failover", &(raft("") + "expect: {control.failover.max: {max: 1s}}"));
-    assert_has_line(&folder.call("run raft.yaml").1, "✗ max failover time: no value, expected at most 1 s");
+    let folder =
+        folder_with("no-failover", &(raft("") + "expect: {control.failover.max: {max: 1s}}"));
+    assert_has_line(
+        &folder.call("run raft.yaml").1,
+        "✗ max failover time: no value, expected at most 1 s",
+    );
 }
 
 #[test]
 fn a_write_takes_a_round_trip_to_the_leader_and_one_to_a_follower() {
     let folder = folder_with("write-latency", &(raft("") + "compare: {probe: 100ms}"));
-    assert_has_line(&folder.ok("run raft.yaml"), "write latency: mean 40.0 ms, p50 40.0 ms, p99 40.0 ms, max 40.0 ms");
+    assert_has_line(
+        &folder.ok("run raft.yaml"),
+        "write latency: mean 40.0 ms, p50 40.0 ms, p99 40.0 ms, max 40.0 ms",
+    );
     assert_eq!(json_of(&folder, "run raft.yaml")["progress"]["write_latency"]["p50"], 0.04);
 }
 
@@ -142,9 +161,13 @@ fn races_and_sweeps_report_write_latency_and_failover_time() {
 
 #[test]
 fn stale_reads_are_reported_without_an_expectation() {
-    let steps = "{at: 0.5s, read: n1}, {at: 1s, isolate: n1}, {at: 1.5s, timeout: n2}, {at: 2s, read: n1}";
+    let steps =
+        "{at: 0.5s, read: n1}, {at: 1s, isolate: n1}, {at: 1.5s, timeout: n2}, {at: 2s, read: n1}";
     let folder = folder_with("stale-reads", &raft(steps));
-    assert_has_line(&folder.ok("run raft.yaml --set control.raft.reads=local"), "1 stale read of 2 requested");
+    assert_has_line(
+        &folder.ok("run raft.yaml --set control.raft.reads=local"),
+        "1 stale read of 2 requested",
+    );
     let race = json_of(&folder, "race raft.yaml --policy control.raft.reads=local,read_index");
     assert_eq!(race["lanes"][0]["figures"]["stale_reads"]["mean"], 1.0);
     assert_eq!(race["lanes"][1]["figures"]["stale_reads"]["mean"], 0.0);

@@ -12,7 +12,10 @@ fn folder(name: &str) -> Folder {
     let folder = Folder::new(name);
     folder.write("jobs.csv", "name,arrival,length\nA,0,3\nB,1,2\n");
     folder.write("history.csv", "client,operation,key,value,called,answered\nA,write,x,1,0,10\n");
-    folder.write("plan.yaml", "{version: 1, scenario: jobs.csv, vary: {queue: [fcfs, rr]}, seeds: 2}");
+    folder.write(
+        "plan.yaml",
+        "{version: 1, scenario: jobs.csv, vary: {queue: [fcfs, rr]}, seeds: 2}",
+    );
     fs::create_dir_all(folder.0.join("in[1]")).unwrap();
     folder.write("in[1]/ada.txt", &puzzle::code("clocks", &[1, 2, 1]).unwrap());
     folder.write("in[1]/bo.txt", "I gave up");
@@ -20,7 +23,8 @@ fn folder(name: &str) -> Folder {
     fs::create_dir_all(folder.0.join("k8s")).unwrap();
     for name in ["a", "b"] {
         let spec = json!({"containers": [{"name": name, "resources": {"requests": {"cpu": "1"}}}]});
-        let pod = json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name}, "spec": spec});
+        let pod =
+            json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name}, "spec": spec});
         folder.write(&format!("k8s/{name}.json"), &pod.to_string());
     }
     folder
@@ -37,7 +41,11 @@ fn two_spellings_give_the_same_output() {
         ("homework jobs.csv --sheets 1 {} zh", "--lang", "--language"),
         ("class in[1] {} zh", "--lang", "--language"),
         ("draw history.csv {} zh", "--lang", "--language"),
-        ("race bursts --until 5s --policy queue=fcfs,sjf --seeds 1 {}", "--load 0.5", "--sweep rho=0.5"),
+        (
+            "race bursts --until 5s --policy queue=fcfs,sjf --seeds 1 {}",
+            "--load 0.5",
+            "--sweep rho=0.5",
+        ),
         ("list {}", "scenario", "scenarios"),
         ("import {}", "jobs.csv", "csv jobs.csv"),
         ("import {}", "k8s/*.json", "k8s/a.json k8s/b.json"),
@@ -58,7 +66,8 @@ fn two_spellings_give_the_same_output() {
 #[test]
 fn scenario_accepts_policy_and_metric_aliases() {
     let folder = folder("names");
-    let text = folder.ok("run jobs.csv --set queue=rr --set expect={\"wait_mean\":{\"min\":1.5,\"max\":1.5}}");
+    let text = folder
+        .ok("run jobs.csv --set queue=rr --set expect={\"wait_mean\":{\"min\":1.5,\"max\":1.5}}");
     assert!(text.contains("round_robin"), "{text}");
     assert!(text.contains("wait_mean"), "{text}");
 }
@@ -83,7 +92,11 @@ fn a_result_goes_to_a_file_and_a_misleading_extension_is_noted() {
             assert_eq!(code, 0, "{call}: {stderr}");
             assert_eq!(&*out, "", "{call}: {stderr}");
             assert_eq!(stderr.contains("add --format json"), !is_json, "{call}: {stderr}");
-            assert_eq!(serde_json::from_str::<Value>(&folder.read("out.json")).is_ok(), is_json, "{call}");
+            assert_eq!(
+                serde_json::from_str::<Value>(&folder.read("out.json")).is_ok(),
+                is_json,
+                "{call}"
+            );
         }
     }
     folder.fails("show runs.db -o runs.db", "would replace the database");
@@ -94,8 +107,12 @@ fn grades_and_codes_are_printed_as_json() {
     let folder = folder("json");
     let print = |args: &str| serde_json::from_str::<Value>(&folder.call(args).1).unwrap();
     let graded = print("grade clocks in[1]/* missing.txt --json");
-    let scores: Vec<_> =
-        graded["submissions"].as_array().unwrap().iter().map(|submission| &submission["score"]).collect();
+    let scores: Vec<_> = graded["submissions"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|submission| &submission["score"])
+        .collect();
     assert_eq!(json!(scores), json!([1, 0, null]));
     let verified = print(&format!("verify-code {} --json", folder.read("in[1]/ada.txt")));
     assert_eq!(&verified["exercise"], &json!("clocks"));
@@ -115,7 +132,11 @@ fn a_list_is_grouped_and_filtered() {
     assert!(folder.ok("list queue").contains("--script queue="));
     assert!(!folder.ok("list guard").contains("--script"));
     let exercises = folder.ok("list exercise");
-    assert!(["queues", "clocks", "write-shortest"].iter().all(|key| exercises.contains(&format!("  {key} "))));
+    assert!(
+        ["queues", "clocks", "write-shortest"]
+            .iter()
+            .all(|key| exercises.contains(&format!("  {key} ")))
+    );
 }
 
 #[test]
@@ -156,7 +177,11 @@ print(os.read(ours, 10000).decode())";
 fn command_announces_terminal_input_and_stops_at_the_first_ctrl_d() {
     let folder = Folder::new("terminal");
     for call in ["solve", "class", "run -", "check -", "cluster -"] {
-        assert_eq!(on_terminal(&folder, call, "x\n\x04").matches("until Ctrl-D").count(), 1, "{call}");
+        assert_eq!(
+            on_terminal(&folder, call, "x\n\x04").matches("until Ctrl-D").count(),
+            1,
+            "{call}"
+        );
     }
     assert!(!folder.call("solve").2.contains("Ctrl-D"));
 }
@@ -169,8 +194,14 @@ fn delete_asks_on_a_terminal_and_supports_dry_run() {
         folder.ok("run jobs.csv --store runs.db");
     }
     assert!(folder.ok("show runs.db 1 --delete --dry-run").starts_with("would delete run 1"));
-    for (args, typed, remaining_runs) in [("1", "\n", "1\n2"), ("1", "y\n", "2"), ("2 --yes", "", "")] {
+    for (args, typed, remaining_runs) in
+        [("1", "\n", "1\n2"), ("1", "y\n", "2"), ("2 --yes", "", "")]
+    {
         on_terminal(&folder, &format!("show runs.db {args} --delete"), typed);
-        assert_eq!(folder.rows("runs.db", "SELECT run FROM runs"), remaining_runs, "{args} {typed:?}");
+        assert_eq!(
+            folder.rows("runs.db", "SELECT run FROM runs"),
+            remaining_runs,
+            "{args} {typed:?}"
+        );
     }
 }

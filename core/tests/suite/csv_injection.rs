@@ -18,8 +18,7 @@ fn text_that_a_spreadsheet_would_evaluate_gets_an_apostrophe() {
 #[test]
 fn csv_outputs_escape_names_but_not_negative_numbers() {
     let folder = super::store_cli::Folder::new("formulas");
-    let tasks =
-        "{version: 1, nodes: [{name: '@n'}], workload: [{class: +c, tasks: [{name: =t, work: 1s, priority: -2}]}]}";
+    let tasks = "{version: 1, nodes: [{name: '@n'}], workload: [{class: +c, tasks: [{name: =t, work: 1s, priority: -2}]}]}";
     folder.write("tasks.yaml", tasks);
     assert!(folder.ok("run tasks.yaml --format csv").contains("\n'=t,'+c,-2,0,1,completed,'@n,"));
     assert!(folder.ok("run tasks.yaml --format gantt-csv").contains("\n'@n,'=t,'+c,1,"));
@@ -28,13 +27,15 @@ fn csv_outputs_escape_names_but_not_negative_numbers() {
 #[test]
 fn race_csv_escapes_setting_names() {
     use switchyard::race::{Race, Setting, Sweep};
-    let text =
-        "{version: 1, nodes: [{}], workload: [{arrivals: {poisson: {rate: 0.5}}, service: {fixed: 1s}, limit: 5}]}";
+    let text = "{version: 1, nodes: [{}], workload: [{arrivals: {poisson: {rate: 0.5}}, service: {fixed: 1s}, limit: 5}]}";
     let scenario = switchyard::scenario::Scenario::parse(text).unwrap();
     let lanes = ["=a", "@b"].map(|name| Setting { name: name.to_owned(), sets: Vec::new() });
     let mut csv = Vec::new();
-    switchyard::export::race::csv(&Race::new(&scenario, &lanes, 1).unwrap().finish(&|_| ()).unwrap(), &mut csv)
-        .unwrap();
+    switchyard::export::race::csv(
+        &Race::new(&scenario, &lanes, 1).unwrap().finish(&|_| ()).unwrap(),
+        &mut csv,
+    )
+    .unwrap();
     let curves = Sweep::new(&scenario, &lanes, vec![0.5], 1).unwrap().finish(&|_| ()).unwrap();
     switchyard::export::sweep::csv(&curves, &mut csv).unwrap();
     let csv = String::from_utf8(csv).unwrap();

@@ -7,8 +7,7 @@ use super::store_cli::{ENDLESS, Folder, eventually};
 use serde_json::{Value, json};
 use std::io::Read as _;
 
-const PLAN: &str =
-    "{version: 1, title: two, scenario: convoy-fcfs, set: {expect: {}}, vary: {queue: [fcfs, sjf]}, seeds: 2}";
+const PLAN: &str = "{version: 1, title: two, scenario: convoy-fcfs, set: {expect: {}}, vary: {queue: [fcfs, sjf]}, seeds: 2}";
 
 /// Returns a folder whose `a.db` holds two runs and a sweep.
 fn folder_with_database(name: &str) -> Folder {
@@ -22,8 +21,12 @@ fn folder_with_database(name: &str) -> Folder {
 
 /// Returns the number of rows, over all tables, in which `column` equals `number`.
 fn count(folder: &Folder, column: &str, number: u32) -> u32 {
-    let tables = format!("SELECT t.name FROM sqlite_schema t, pragma_table_info(t.name) c WHERE c.name = '{column}'");
-    let rows = |table| folder.rows("a.db", &format!("SELECT count(*) FROM {table} WHERE {column} = {number}"));
+    let tables = format!(
+        "SELECT t.name FROM sqlite_schema t, pragma_table_info(t.name) c WHERE c.name = '{column}'"
+    );
+    let rows = |table| {
+        folder.rows("a.db", &format!("SELECT count(*) FROM {table} WHERE {column} = {number}"))
+    };
     folder.rows("a.db", &tables).lines().map(|table| rows(table).parse::<u32>().unwrap()).sum()
 }
 
@@ -35,9 +38,13 @@ fn execute_sql(folder: &Folder, statements: &str) {
 fn delete_removes_exactly_the_rows_of_its_run_or_sweep() {
     let folder = folder_with_database("deleted");
     let listed: Value = serde_json::from_str(&folder.ok("show a.db --format json")).unwrap();
-    let sweep = ["sweep", "title", "state", "trials", "planned"].map(|field| &listed["sweeps"][0][field]);
+    let sweep =
+        ["sweep", "title", "state", "trials", "planned"].map(|field| &listed["sweeps"][0][field]);
     assert_eq!(json!(sweep), json!([1, "two", "finished", 4, 4]));
-    let counts = || [("run", 1), ("run", 2), ("sweep", 1)].map(|(column, number)| count(&folder, column, number));
+    let counts = || {
+        [("run", 1), ("run", 2), ("sweep", 1)]
+            .map(|(column, number)| count(&folder, column, number))
+    };
     let [first, _, sweep_rows] = counts();
     assert_eq!(folder.ok("show a.db 2 --delete"), "deleted run 2\n");
     assert_eq!(counts(), [first, 0, sweep_rows]);
@@ -83,14 +90,19 @@ fn a_writer_ends_when_its_run_or_sweep_is_deleted() {
 #[test]
 fn restored_dump_with_added_columns_accepts_runs_and_trials() {
     let folder = folder_with_database("columns");
-    for table in folder.rows("a.db", "SELECT name FROM sqlite_schema WHERE type = 'table'").lines() {
+    for table in folder.rows("a.db", "SELECT name FROM sqlite_schema WHERE type = 'table'").lines()
+    {
         execute_sql(&folder, &format!("ALTER TABLE {table} ADD COLUMN note TEXT DEFAULT 'mine'"));
     }
     // Imitate a database restored from `.dump`, which omits these header fields.
     execute_sql(&folder, "PRAGMA application_id = 0; PRAGMA user_version = 0");
     assert!(folder.ok("show a.db 1").contains("finished"));
     folder.ok("run convoy-fcfs --store a.db");
-    assert_eq!(folder.rows("a.db", "SELECT note, user_version FROM runs, pragma_user_version WHERE run = 3"), "mine,1");
+    assert_eq!(
+        folder
+            .rows("a.db", "SELECT note, user_version FROM runs, pragma_user_version WHERE run = 3"),
+        "mine,1"
+    );
     folder.write("plan.yaml", &PLAN.replace("seeds: 2", "seeds: 3"));
     assert_eq!(folder.ok("sweep plan.yaml --store a.db"), folder.ok("sweep plan.yaml"));
 }

@@ -29,32 +29,49 @@ pub fn workbook(sheets: &[(&str, Vec<Vec<&str>>)]) -> Vec<u8> {
     let cell = |text: &&str| match text.parse::<f64>() {
         Ok(number) => format!("<c><v>{number}</v></c>"),
         Err(_) if text.starts_with("<c ") => (*text).to_owned(),
-        Err(_) => format!("<c t=\"inlineStr\"><is><t>{}</t></is></c>", text.replace('&', "&amp;").replace('<', "&lt;")),
+        Err(_) => format!(
+            "<c t=\"inlineStr\"><is><t>{}</t></is></c>",
+            text.replace('&', "&amp;").replace('<', "&lt;")
+        ),
     };
     let relation = |id: usize, kind: &str, target: &str| {
-        let kind = format!("http://schemas.openxmlformats.org/officeDocument/2006/relationships/{kind}");
+        let kind =
+            format!("http://schemas.openxmlformats.org/officeDocument/2006/relationships/{kind}");
         format!("<Relationship Id=\"r{id}\" Type=\"{kind}\" Target=\"{target}\"/>")
     };
     let styles = [0, 22, 21, 46].map(|format| format!("<xf numFmtId=\"{format}\"/>")).concat();
-    let mut parts = vec![("xl/styles.xml".to_owned(), format!("<styleSheet><cellXfs>{styles}</cellXfs></styleSheet>"))];
+    let mut parts = vec![(
+        "xl/styles.xml".to_owned(),
+        format!("<styleSheet><cellXfs>{styles}</cellXfs></styleSheet>"),
+    )];
     let mut tabs = String::new();
     let mut relations = String::new();
     for (id, (name, rows)) in sheets.iter().enumerate() {
         let rows: Vec<String> = rows.iter().map(|row| row.iter().map(cell).collect()).collect();
-        let xml = format!("<worksheet><sheetData><row>{}</row></sheetData></worksheet>", rows.join("</row><row>"));
+        let xml = format!(
+            "<worksheet><sheetData><row>{}</row></sheetData></worksheet>",
+            rows.join("</row><row>")
+        );
         parts.push((format!("xl/worksheets/{id}.xml"), xml));
         tabs += &format!("<sheet name=\"{name}\" r:id=\"r{id}\"/>");
         relations += &relation(id, "worksheet", &format!("worksheets/{id}.xml"));
     }
     let root = relation(0, "officeDocument", "xl/workbook.xml");
     parts.push(("_rels/.rels".to_owned(), format!("<Relationships>{root}</Relationships>")));
-    parts.push(("xl/workbook.xml".to_owned(), format!("<workbook><sheets>{tabs}</sheets></workbook>")));
-    parts.push(("xl/_rels/workbook.xml.rels".to_owned(), format!("<Relationships>{relations}</Relationships>")));
+    parts.push((
+        "xl/workbook.xml".to_owned(),
+        format!("<workbook><sheets>{tabs}</sheets></workbook>"),
+    ));
+    parts.push((
+        "xl/_rels/workbook.xml.rels".to_owned(),
+        format!("<Relationships>{relations}</Relationships>"),
+    ));
     zipped(&parts.iter().map(|(path, xml)| (path.as_str(), xml.as_bytes())).collect::<Vec<_>>())
 }
 
 pub fn csv_file(rows: &[Vec<&str>], delimiter: u8) -> Vec<u8> {
-    let mut writer = csv::WriterBuilder::new().delimiter(delimiter).flexible(true).from_writer(Vec::new());
+    let mut writer =
+        csv::WriterBuilder::new().delimiter(delimiter).flexible(true).from_writer(Vec::new());
     rows.iter().for_each(|row| writer.write_record(row).unwrap());
     writer.into_inner().unwrap()
 }
@@ -71,8 +88,11 @@ pub fn folder(name: &str, files: &[(&str, &[u8])]) -> PathBuf {
 
 /// Runs `switchyard` in `folder` and returns its standard output and standard error.
 pub fn call(folder: &Path, args: &str) -> [String; 2] {
-    let output =
-        Command::new(env!("CARGO_BIN_EXE_switchyard")).args(args.split(' ')).current_dir(folder).output().unwrap();
+    let output = Command::new(env!("CARGO_BIN_EXE_switchyard"))
+        .args(args.split(' '))
+        .current_dir(folder)
+        .output()
+        .unwrap();
     [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap())
 }
 
@@ -81,14 +101,21 @@ pub fn grades(folder: &Path, args: &str, columns: &[&str]) -> (Vec<String>, Stri
     let [csv, notes] = call(folder, &format!("grade {args} --seed 1000 --format csv"));
     let mut reader = csv::Reader::from_reader(csv.as_bytes());
     let header = reader.headers().unwrap().clone();
-    let indices: Vec<_> =
-        columns.iter().map(|column| header.iter().position(|heading| heading == *column).expect(&notes)).collect();
+    let indices: Vec<_> = columns
+        .iter()
+        .map(|column| header.iter().position(|heading| heading == *column).expect(&notes))
+        .collect();
     let rows = reader.records().map(Result::unwrap);
-    (rows.map(|row| indices.iter().map(|index| &row[*index]).collect::<Vec<_>>().join("|")).collect(), notes)
+    (
+        rows.map(|row| indices.iter().map(|index| &row[*index]).collect::<Vec<_>>().join("|"))
+            .collect(),
+        notes,
+    )
 }
 
 pub fn code_for(student: &str) -> String {
-    let inputs: Vec<Step> = from_text(include_str!("../../../tests/solutions/queues.yaml")).unwrap();
+    let inputs: Vec<Step> =
+        from_text(include_str!("../../../tests/solutions/queues.yaml")).unwrap();
     Assignment::builtin("queues").unwrap().for_student(student).code(&inputs).unwrap()
 }
 
@@ -113,7 +140,10 @@ fn a_download_of_moodle_has_the_same_grades_as_a_folder_and_as_a_zip() {
             "F_6_assignsubmission_file/a.rhai",
             "fn key(task, now) { 0 – 0 + task.remaining }\nfn preemptive（） { true }".as_bytes(),
         ),
-        ("G_7_assignsubmission_file/a.rhai", &[b"// \xd7\xee\xb6\xcc\xca\xa3\xd3\xe0\n", PASSING_SCRIPT].concat()),
+        (
+            "G_7_assignsubmission_file/a.rhai",
+            &[b"// \xd7\xee\xb6\xcc\xca\xa3\xd3\xe0\n", PASSING_SCRIPT].concat(),
+        ),
     ];
     let expected = [
         "A|1|2|graded|1",
@@ -153,9 +183,15 @@ fn each_student_is_one_row_whatever_the_layout() {
         ("quiz.csv", b"Name,Script\na,\"fn key(task, now) { task.remaining }\nfn preemptive() { true }\"\nb,\na,fn {"),
     ];
     let folder = folder("layouts", &files);
-    for arguments in
-        ["canvas", "flat", "nested", "nested/a nested/b", "flat/a.rhai flat/b.rhai", "quiz.csv", "quiz.txt"]
-    {
+    for arguments in [
+        "canvas",
+        "flat",
+        "nested",
+        "nested/a nested/b",
+        "flat/a.rhai flat/b.rhai",
+        "quiz.csv",
+        "quiz.txt",
+    ] {
         assert_eq!(
             grades(&folder, &format!("write-shortest {arguments}"), &["student", "score"]).0,
             ["a|2", "b|0"],
@@ -182,7 +218,8 @@ fn a_workbook_is_read_by_both_commands_and_a_code_counts_for_its_owner() {
     let folder = folder("workbook", &[("class.xlsx", &workbook)]);
     let [gradebook, notes] = call(&folder, "class class.xlsx --format gradebook --bom");
     assert_eq!(
-        gradebook, "\u{feff}Student,queues,Solved,ID\n甲,1,1,2027001\n乙,0,0,2027002\n丙,,,2027003\n",
+        gradebook,
+        "\u{feff}Student,queues,Solved,ID\n甲,1,1,2027001\n乙,0,0,2027002\n丙,,,2027003\n",
         "{notes}"
     );
     assert!(notes.contains("not read: 1 of 3"), "{notes}");
@@ -206,8 +243,11 @@ fn an_archive_that_is_too_large_or_leaves_its_folder_is_refused() {
         (zipped(&[("C:\\a.rhai", PASSING_SCRIPT)]), "outside its folder"),
         (with_size(5), "not read"),
     ] {
-        let (rows, _) =
-            grades(&folder("refused", &[("all.zip", &zip)]), "write-shortest all.zip", &["score", "state", "failure"]);
+        let (rows, _) = grades(
+            &folder("refused", &[("all.zip", &zip)]),
+            "write-shortest all.zip",
+            &["score", "state", "failure"],
+        );
         assert!(rows.len() == 1, "{rows:?}");
         assert!(rows[0].starts_with("|not read|"), "{rows:?}");
         assert!(rows[0].contains(expected), "{rows:?}");
@@ -218,7 +258,11 @@ fn an_archive_that_is_too_large_or_leaves_its_folder_is_refused() {
 fn one_archive_that_is_too_large_leaves_the_other_students_their_grades() {
     let folder = folder(
         "large",
-        &[("all/a.rhai", PASSING_SCRIPT), ("all/b.zip", b"PK\x03\x04"), ("all/c.rhai", PASSING_SCRIPT)],
+        &[
+            ("all/a.rhai", PASSING_SCRIPT),
+            ("all/b.zip", b"PK\x03\x04"),
+            ("all/c.rhai", PASSING_SCRIPT),
+        ],
     );
     let large = folder.join("all/b.zip");
     fs::File::options().write(true).open(&large).unwrap().set_len(500_000_001).unwrap();
@@ -242,12 +286,18 @@ fn a_script_that_a_table_may_have_damaged_has_no_score() {
         vec!["wrong", "fn key(task, now) { task.arrival }"],
         vec!["lines", "// Mine\nfn key(task, now) {"],
         vec!["empty", "-"],
-        vec!["comment", "fn key(task, now) { task.remaining }   // Preempt   fn preemptive() { true }"],
+        vec![
+            "comment",
+            "fn key(task, now) { task.remaining }   // Preempt   fn preemptive() { true }",
+        ],
         vec!["cut", "fn key(task, now) { if task.remaining"],
         vec!["cut early", "// Runs a first if a"],
         vec!["gap", "fn key(task, now) { if task.remaining0 { 1 } else { 2 } }"],
         vec!["retry", "fn key(task, now) { task.remaining }"],
-        vec!["retry", "// Better   fn key(task, now) { task.remaining }   fn preemptive() { true }"],
+        vec![
+            "retry",
+            "// Better   fn key(task, now) { task.remaining }   fn preemptive() { true }",
+        ],
     ];
     let files: [(&str, &[u8]); 4] = [
         ("quiz.csv", &csv_file(&rows, b',')),
@@ -266,24 +316,34 @@ fn a_script_that_a_table_may_have_damaged_has_no_score() {
         ("junit", "<error ", 10),
         ("gradescope", "Not read", 1),
     ] {
-        let [output, _] = call(&folder, &format!("grade write-shortest quiz.csv --seed 1000 --format {format}"));
+        let [output, _] =
+            call(&folder, &format!("grade write-shortest quiz.csv --seed 1000 --format {format}"));
         assert_eq!(output.matches(marker).count(), count, "{output}");
     }
-    assert_eq!(grades(&folder, "write-shortest cut.rhai", &["score"]).0, ["0"], "a file is not damaged by an export");
+    assert_eq!(
+        grades(&folder, "write-shortest cut.rhai", &["score"]).0,
+        ["0"],
+        "a file is not damaged by an export"
+    );
 }
 
 #[test]
 fn a_participant_number_of_moodle_is_not_an_id() {
     let code = code_for("2");
-    let zip =
-        zipped(&[("A_1_assignsubmission_file/a.txt", code.as_bytes()), ("B_2_assignsubmission_file/b.txt", b"-")]);
-    let worksheet = format!("Identifier,Full name,Online text\nParticipant 1,A,{code}\nParticipant 2,B,");
-    let folder = folder("participants", &[("all.zip", &zip), ("worksheet.csv", worksheet.as_bytes())]);
+    let zip = zipped(&[
+        ("A_1_assignsubmission_file/a.txt", code.as_bytes()),
+        ("B_2_assignsubmission_file/b.txt", b"-"),
+    ]);
+    let worksheet =
+        format!("Identifier,Full name,Online text\nParticipant 1,A,{code}\nParticipant 2,B,");
+    let folder =
+        folder("participants", &[("all.zip", &zip), ("worksheet.csv", worksheet.as_bytes())]);
     for file in ["all.zip", "worksheet.csv"] {
         let [gradebook, notes] = call(&folder, &format!("class {file} --format gradebook"));
         assert_eq!(gradebook, "Student,queues,Solved,Moodle participant\nA,1,1,1\nB,0,0,2\n");
         assert!(notes.contains("not a user id"), "{notes}");
-        let (rows, notes) = grades(&folder, &format!("queues {file}"), &["id", "moodle_participant", "score"]);
+        let (rows, notes) =
+            grades(&folder, &format!("queues {file}"), &["id", "moodle_participant", "score"]);
         assert_eq!(rows, ["|1|1", "|2|0"]);
         assert!(notes.contains("not a user id"), "{notes}");
     }
@@ -294,7 +354,14 @@ fn only_sheets_with_answers_or_a_header_for_students_are_read() {
     let code = code_for("");
     let sheets = [
         ("Scale", vec![vec!["Grade", "From"], vec!["F", "0"]]),
-        ("Monday", vec![vec!["Name", "ID", "Code"], vec!["A", "1", &code], vec!["B", "2", "\n# Sheet: Mine\nX"]]),
+        (
+            "Monday",
+            vec![
+                vec!["Name", "ID", "Code"],
+                vec!["A", "1", &code],
+                vec!["B", "2", "\n# Sheet: Mine\nX"],
+            ],
+        ),
         ("Late", vec![vec!["C", "3", &code]]),
         ("Weights", vec![vec!["Name", "Weight"], vec!["Exam", "60"]]),
         ("Friday", vec![vec!["Week 3"], vec!["ID", "Name"], vec!["4", "D"]]),
@@ -314,7 +381,8 @@ fn a_table_of_a_class_is_not_one_students_submission() {
     let code = code_for("");
     let table = format!("Name,Code\nA,{code}\nB,");
     let form = format!("Name, C\nID, 3\nCode, {code}");
-    let folder = folder("nested-table", &[("c.txt", form.as_bytes()), ("monday.csv", table.as_bytes())]);
+    let folder =
+        folder("nested-table", &[("c.txt", form.as_bytes()), ("monday.csv", table.as_bytes())]);
     let [gradebook, notes] = call(&folder, "class . --format gradebook");
     assert_eq!(gradebook, "Student,queues,Solved\nc,1,1\nmonday,,\n");
     assert!(notes.contains("tables of several students"), "{notes}");
@@ -331,14 +399,19 @@ fn a_folder_with_one_answer_is_a_class_if_other_files_are_of_its_type() {
         ("c/notes.txt", b"Thanks"),
         ("c/essay.pdf", b"%PDF-1.7"),
     ];
-    let (rows, notes) = grades(&folder("one-answer", &files), "queues all c", &["student", "score"]);
+    let (rows, notes) =
+        grades(&folder("one-answer", &files), "queues all c", &["student", "score"]);
     assert_eq!(rows, ["a|1", "b|0", "c|1"]);
     assert!(notes.contains("read as one student: c\n"), "{notes}");
 }
 
 #[test]
 fn dates_and_times_in_a_workbook_are_not_serial_numbers() {
-    let cells = vec!["<c s='1'><v>46388.375</v></c>", "<c s='2'><v>0.0625</v></c>", "<c s='3'><v>1.50001</v></c>"];
+    let cells = vec![
+        "<c s='1'><v>46388.375</v></c>",
+        "<c s='2'><v>0.0625</v></c>",
+        "<c s='3'><v>1.50001</v></c>",
+    ];
     let text = switchyard_office::class_text(&workbook(&[("Times", vec![cells])])).unwrap();
     assert_eq!(text, "\"2027-01-01 09:00:00\",\"1:30:00\",\"36:00:00.864\"\n");
 }

@@ -11,7 +11,8 @@ use std::process::Command;
 const WORKBOOK: &[u8] = include_bytes!("../tables.xlsx");
 const JOBS: &str = "Process,Arrival,Burst\nP1,0,8\nP2,1,4\nP3,2,9\nP4,3,5.5\n";
 const ORDERS: &str = "Order,Received,Picking\nA,0,8\nB,2,4\n";
-const HISTORY: &str = "client,operation,key,value,called,answered\na,write,x,1,0,1\nb,read,x,1,2,3\nc,write,x,2,4,\n";
+const HISTORY: &str =
+    "client,operation,key,value,called,answered\na,write,x,1,0,1\nb,read,x,1,2,3\nc,write,x,2,4,\n";
 
 struct Output {
     is_success: bool,
@@ -26,14 +27,19 @@ fn call(test: &str, command: &str, content: &[u8]) -> Output {
     fs::create_dir_all(&folder).unwrap();
     fs::write(folder.join("input"), content).unwrap();
     fs::write(folder.join("jobs.csv"), JOBS).unwrap();
-    fs::write(folder.join("plan.yaml"), "{version: 1, scenario: input, seeds: 1, vary: {queue: [fcfs, sjf]}}").unwrap();
+    fs::write(
+        folder.join("plan.yaml"),
+        "{version: 1, scenario: input, seeds: 1, vary: {queue: [fcfs, sjf]}}",
+    )
+    .unwrap();
     let output = Command::new(env!("CARGO_BIN_EXE_switchyard"))
         .args(command.split(' '))
         .stdin(File::open(folder.join("input")).unwrap())
         .current_dir(folder)
         .output()
         .unwrap();
-    let [stdout, stderr] = [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap());
+    let [stdout, stderr] =
+        [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap());
     Output { is_success: output.status.success(), stdout, stderr }
 }
 
@@ -47,7 +53,11 @@ fn a_workbook_gives_the_result_of_its_sheet() {
     for (command, sheet, text) in [
         ("run input --format csv", "Jobs", JOBS),
         ("run - --format csv", "Jobs", JOBS),
-        ("run input --format csv --column work=Picking --column arrival=Received", "Orders", ORDERS),
+        (
+            "run input --format csv --column work=Picking --column arrival=Received",
+            "Orders",
+            ORDERS,
+        ),
         ("race input --policy queue=fcfs,sjf --format csv", "Jobs", JOBS),
         ("sweep plan.yaml --format csv", "Jobs", JOBS),
         ("homework input --sheets 2 --format json", "Jobs", JOBS),
@@ -58,7 +68,12 @@ fn a_workbook_gives_the_result_of_its_sheet() {
         let output = call("workbook", command, WORKBOOK);
         assert!(output.is_success, "{command}: {}", output.stderr);
         assert_eq!(output.stdout, call("workbook", command, text.as_bytes()).stdout, "{command}");
-        assert_eq!(output.stderr.matches(&format!("the sheet {sheet:?}")).count(), 1, "{command}: {}", output.stderr);
+        assert_eq!(
+            output.stderr.matches(&format!("the sheet {sheet:?}")).count(),
+            1,
+            "{command}: {}",
+            output.stderr
+        );
     }
 }
 
@@ -76,16 +91,24 @@ fn an_error_in_a_workbook_names_its_sheet_and_row() {
 
 #[test]
 fn a_truncated_workbook_is_called_damaged() {
-    assert!(call("truncated", "run input", &WORKBOOK[..WORKBOOK.len() / 2]).stderr.contains("is damaged"));
+    assert!(
+        call("truncated", "run input", &WORKBOOK[..WORKBOOK.len() / 2])
+            .stderr
+            .contains("is damaged")
+    );
 }
 
 #[test]
 fn homework_reports_how_it_read_the_table() {
     let table = b"Job,Arrival,CPU,I/O (tape),CPU\nP1,0,8,2,9\nP2,1,6,4,3\nP3,4,12,1,7\n";
-    for command in
-        ["homework input --policy fcfs --sheets 1", "homework input --policy fcfs --sheets 1 --column name=Job"]
-    {
-        assert!(call("homework", command, table).stderr.contains("\"tape\" is read as a device"), "{command}");
+    for command in [
+        "homework input --policy fcfs --sheets 1",
+        "homework input --policy fcfs --sheets 1 --column name=Job",
+    ] {
+        assert!(
+            call("homework", command, table).stderr.contains("\"tape\" is read as a device"),
+            "{command}"
+        );
     }
 }
 
@@ -96,7 +119,10 @@ fn every_example_is_named_by_its_program() {
         for command in ["run -", "check input", "hunt input"] {
             let stderr = call("examples", command, &fs::read(entry.path()).unwrap()).stderr;
             let (kind, _) = stderr.split_once("cannot be used here").expect(&name);
-            assert!(kind.to_lowercase().contains(name.split(['-', '.']).next().unwrap()), "{name}: {stderr}");
+            assert!(
+                kind.to_lowercase().contains(name.split(['-', '.']).next().unwrap()),
+                "{name}: {stderr}"
+            );
         }
     }
 }
@@ -126,13 +152,17 @@ fn every_command_names_a_foreign_file() {
     ] {
         let Output { is_success, stdout, stderr } = call("commands", command, &log);
         assert!(!is_success, "{command}");
-        assert!(format!("{stdout}{stderr}").contains("nginx or Apache access log"), "{command}: {stdout}{stderr}");
+        assert!(
+            format!("{stdout}{stderr}").contains("nginx or Apache access log"),
+            "{command}: {stdout}{stderr}"
+        );
     }
 }
 
 #[test]
 fn the_advised_scenario_runs() {
-    let stderr = call("scenario", "run input", &fs::read(examples().join("prometheus.txt")).unwrap()).stderr;
+    let stderr =
+        call("scenario", "run input", &fs::read(examples().join("prometheus.txt")).unwrap()).stderr;
     let scenario = &stderr[stderr.find('{').unwrap()..];
     assert!(call("scenario", "run input", scenario.as_bytes()).is_success);
 }

@@ -33,17 +33,26 @@ fn grade(folder: &Path, args: &[&str]) -> (i32, String) {
 fn switchyard(folder: &Path, name: &str, args: &[&str]) -> (i32, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_switchyard"));
     let output = command.arg(name).args(args).current_dir(folder).output().unwrap();
-    (output.status.code().unwrap(), String::from_utf8([output.stdout, output.stderr].concat()).unwrap())
+    (
+        output.status.code().unwrap(),
+        String::from_utf8([output.stdout, output.stderr].concat()).unwrap(),
+    )
 }
 
 #[test]
 fn a_hundred_submissions_are_graded_and_a_parser_reads_the_junit_file() {
-    let kinds = [(SRTF, "0"), (SJF, "1"), (FCFS, "2"), (ENDLESS, "2"), ("def key(task, now):", "2")];
+    let kinds =
+        [(SRTF, "0"), (SJF, "1"), (FCFS, "2"), (ENDLESS, "2"), ("def key(task, now):", "2")];
     let names: Vec<_> = (0..100).map(|number| format!("{number}.rhai")).collect();
-    let files: Vec<_> = names.iter().zip(kinds.iter().cycle()).map(|(name, kind)| (name.as_str(), kind.0)).collect();
+    let files: Vec<_> = names
+        .iter()
+        .zip(kinds.iter().cycle())
+        .map(|(name, kind)| (name.as_str(), kind.0))
+        .collect();
     let args = ["write-shortest", "--seed", "1000", "--format", "junit"].into_iter();
     let folder = folder("hundred", &files);
-    let (code, xml) = grade(&folder, &args.chain(files.iter().map(|file| file.0)).collect::<Vec<_>>());
+    let (code, xml) =
+        grade(&folder, &args.chain(files.iter().map(|file| file.0)).collect::<Vec<_>>());
     let document = roxmltree::Document::parse(&xml).unwrap();
     let root = document.root_element();
     assert_eq!(code, 3);
@@ -54,9 +63,13 @@ fn a_hundred_submissions_are_graded_and_a_parser_reads_the_junit_file() {
     for ((suite, name), (source, failures)) in suites.iter().zip(&names).zip(kinds.iter().cycle()) {
         assert_eq!(suite.attribute("name"), Some(&**name));
         assert_eq!(suite.attribute("failures"), Some(*failures));
-        let failed: Vec<_> = suite.descendants().filter(|node| node.has_tag_name("failure")).collect();
+        let failed: Vec<_> =
+            suite.descendants().filter(|node| node.has_tag_name("failure")).collect();
         assert_eq!(failed.len().to_string(), *failures);
-        assert!(*source != ENDLESS || failed[0].attribute("message").unwrap().contains("operations in one call"));
+        assert!(
+            *source != ENDLESS
+                || failed[0].attribute("message").unwrap().contains("operations in one call")
+        );
     }
 }
 
@@ -64,9 +77,13 @@ fn a_hundred_submissions_are_graded_and_a_parser_reads_the_junit_file() {
 fn a_failed_test_links_to_its_run_and_the_link_can_be_handed_in() {
     let folder = folder("link", &[("sjf.rhai", SJF)]);
     let flags = ["--seed", "1000", "--format", "gradescope", "--site", "https://example.org/sy/"];
-    let results = |submission: &str| grade(&folder, &[&["write-shortest", submission], &flags[..]].concat()).1;
+    let results = |submission: &str| {
+        grade(&folder, &[&["write-shortest", submission], &flags[..]].concat()).1
+    };
     let json: Value = serde_json::from_str(&results("sjf.rhai")).unwrap();
-    for (test, (score, status)) in json["tests"].as_array().unwrap().iter().zip([(1, "passed"), (0, "failed")]) {
+    for (test, (score, status)) in
+        json["tests"].as_array().unwrap().iter().zip([(1, "passed"), (0, "failed")])
+    {
         assert!(test["score"] == score, "{test}");
         assert!(test["max_score"] == 1, "{test}");
         assert!(test["status"] == status, "{test}");
@@ -94,9 +111,12 @@ fn seeds_are_new_each_time_and_the_printed_one_repeats_the_result() {
 
 #[test]
 fn student_text_is_escaped_in_every_format() {
-    let throwing_script = "fn key(task, now) { throw \"</failure>&\\x1b[2J\\uffff\\nforged.rhai  1/1\" }";
+    let throwing_script =
+        "fn key(task, now) { throw \"</failure>&\\x1b[2J\\uffff\\nforged.rhai  1/1\" }";
     let folder = folder("text", &[("=1+1&.rhai", throwing_script)]);
-    let printed = |format| grade(&folder, &["write-queues", "=1+1&.rhai", "missing.rhai", "--format", format]).1;
+    let printed = |format| {
+        grade(&folder, &["write-queues", "=1+1&.rhai", "missing.rhai", "--format", format]).1
+    };
     let [table, csv, xml] = ["text", "csv", "junit"].map(printed);
     assert!(table.contains("</failure>"), "{table}");
     assert!(!table.contains('\x1b'), "{table}");
@@ -112,9 +132,12 @@ fn student_text_is_escaped_in_every_format() {
 
 #[test]
 fn a_completion_code_or_a_run_counts_for_its_own_exercise_only() {
-    let inputs: Vec<Step> = from_text(include_str!("../../../tests/solutions/queues.yaml")).unwrap();
+    let inputs: Vec<Step> =
+        from_text(include_str!("../../../tests/solutions/queues.yaml")).unwrap();
     let queues = Assignment::builtin("queues").unwrap();
-    let run = |inputs| format!("#{}", link::encode(&queues.exercise().scenario, inputs, Time::ZERO, None));
+    let run = |inputs| {
+        format!("#{}", link::encode(&queues.exercise().scenario, inputs, Time::ZERO, None))
+    };
     let code = queues.code(&inputs).unwrap();
     let clocks = puzzle::code("clocks", puzzle::solutions("clocks").unwrap()[0]).unwrap();
     let folder = folder("codes", &[("code.txt", &format!("{code}\n"))]);
@@ -145,7 +168,11 @@ fn no_command_reports_a_run_that_a_script_has_stopped() {
         policies: {queue: {script: {source: "fn key(task, now) { task.wrok }"}}}}"#;
     let folder = folder(
         "stopped",
-        &[("slip.yaml", scenario), ("plan.yaml", plan), ("slip.rhai", "fn key(task, now) { task.wrok }")],
+        &[
+            ("slip.yaml", scenario),
+            ("plan.yaml", plan),
+            ("slip.rhai", "fn key(task, now) { task.wrok }"),
+        ],
     );
     for line in [
         "run convoy-fcfs --script queue=slip.rhai",
@@ -159,6 +186,9 @@ fn no_command_reports_a_run_that_a_script_has_stopped() {
         let args: Vec<_> = line.split(' ').collect();
         let (code, output) = switchyard(&folder, args[0], &args[1..]);
         assert!(code == 1, "{line}: {output}");
-        assert!(output.contains("line 1 of the script: task has no field \"wrok\""), "{line}: {output}");
+        assert!(
+            output.contains("line 1 of the script: task has no field \"wrok\""),
+            "{line}: {output}"
+        );
     }
 }

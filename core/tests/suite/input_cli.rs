@@ -16,7 +16,10 @@ fn deployment(name: &str, replicas: &str) -> String {
 fn application(name: &str) -> Folder {
     let folder = Folder::new(name);
     fs::create_dir_all(folder.0.join("app/jobs")).unwrap();
-    folder.write("app/api.yaml", &format!("---\n{}\n---\n{}\n", deployment("api", "2"), deployment("cache", "1")));
+    folder.write(
+        "app/api.yaml",
+        &format!("---\n{}\n---\n{}\n", deployment("api", "2"), deployment("cache", "1")),
+    );
     let pod = r#"{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "cron"}, "spec": {"containers": [{"image": "x"}]}}"#;
     folder.write("app/jobs/cron.json", pod);
     folder.write("app/mail.yml", &deployment("mail", "4").replace('\n', "\r\n"));
@@ -36,7 +39,11 @@ fn manifests_are_run_together() {
         ("app/api.yaml app/mail.yml", 7, ""),
         ("app app/mail.yml", 8, ""),
         ("app/jobs", 1, "cron.json from the folder"),
-        ("app more.yaml", 11, "Deployment api is defined in app/api.yaml and in more.yaml: the later counts"),
+        (
+            "app more.yaml",
+            11,
+            "Deployment api is defined in app/api.yaml and in more.yaml: the later counts",
+        ),
     ] {
         let (code, summary, notes) = folder.call(&format!("run {args}"));
         let is_ready = summary.contains(&format!("{ready} of {ready} containers ready"));
@@ -52,9 +59,14 @@ fn compose_files_are_merged_in_their_order() {
     folder.write("large.yaml", "services: {web: {scale: 5}}");
     folder.write("volumes.yaml", "volumes: {data: {}}");
     folder.write("compose.override.yaml", "services: {db: {scale: 7}}");
-    for (args, ready) in [("compose.yaml large.yaml volumes.yaml", 6), ("large.yaml compose.yaml", 3), (".", 9)] {
+    for (args, ready) in
+        [("compose.yaml large.yaml volumes.yaml", 6), ("large.yaml compose.yaml", 3), (".", 9)]
+    {
         let summary = folder.ok(&format!("run {args}"));
-        assert!(summary.contains(&format!("{ready} of {ready} containers ready")), "{args}: {summary}");
+        assert!(
+            summary.contains(&format!("{ready} of {ready} containers ready")),
+            "{args}: {summary}"
+        );
     }
 }
 
@@ -70,11 +82,17 @@ fn error_location_is_the_same_for_one_file_and_for_several() {
     ] {
         folder.write("app/later.yaml", &text);
         let single_file_result = folder.call("run app/later.yaml");
-        assert!(single_file_result.2.starts_with("error: app/later.yaml: line "), "{single_file_result:?}");
+        assert!(
+            single_file_result.2.starts_with("error: app/later.yaml: line "),
+            "{single_file_result:?}"
+        );
         assert_eq!(folder.call("run app"), single_file_result);
     }
     folder.write("bad.yaml", "services:\n  web:\n    scale: many\n");
-    folder.fails("run compose.yaml bad.yaml", "error: bad.yaml: line 3, column 12, services.web.scale: ");
+    folder.fails(
+        "run compose.yaml bad.yaml",
+        "error: bad.yaml: line 3, column 12, services.web.scale: ",
+    );
 }
 
 #[test]
@@ -83,8 +101,14 @@ fn other_mixtures_are_refused() {
     folder.write("own.yaml", "{version: 1, nodes: [{}]}");
     folder.write("jobs.csv", "arrival,length\n0,1\n");
     fs::create_dir(folder.0.join("nothing")).unwrap();
-    folder.fails("run app compose.yaml", "compose.yaml is a Compose file, and app/api.yaml is a Kubernetes manifest");
-    folder.fails("run app own.yaml", "own.yaml is a scenario: only Kubernetes manifests, or Compose files, are run");
+    folder.fails(
+        "run app compose.yaml",
+        "compose.yaml is a Compose file, and app/api.yaml is a Kubernetes manifest",
+    );
+    folder.fails(
+        "run app own.yaml",
+        "own.yaml is a scenario: only Kubernetes manifests, or Compose files, are run",
+    );
     folder.fails("run jobs.csv app", "jobs.csv is a table: only");
     folder.fails("run app/api.yaml app/lint.yaml", "app/lint.yaml is not a manifest: only");
     folder.fails("run app gone.yaml", "gone.yaml cannot be opened");
@@ -96,7 +120,8 @@ fn policies_have_short_paths() {
     let folder = Folder::new("short");
     folder.write("jobs.csv", "arrival,length\n0,9\n0,1\n");
     for set in ["queue=sjf", "queue.round_robin.quantum=2s", "queue_limit=1", "balance=random"] {
-        let [short, long] = ["", "policies."].map(|start| folder.ok(&format!("run jobs.csv --set {start}{set}")));
+        let [short, long] =
+            ["", "policies."].map(|start| folder.ok(&format!("run jobs.csv --set {start}{set}")));
         assert_eq!(short, long);
     }
 }
@@ -111,7 +136,10 @@ fn a_log_beyond_a_limit_is_refused_until_the_flag_raises_it() {
     folder.write("line.csv", &format!("arrival,length\n0,1{}", " ".repeat(50_001)));
     folder.write(
         "tasks.yaml",
-        &format!("version: 1\nnodes: [{{}}]\nworkload:\n- tasks:\n{}", "  - work: 1\n".repeat(20_010)),
+        &format!(
+            "version: 1\nnodes: [{{}}]\nworkload:\n- tasks:\n{}",
+            "  - work: 1\n".repeat(20_010)
+        ),
     );
     for (file, excess) in [
         ("jobs.swf", "more than 20000 lines"),
@@ -120,8 +148,9 @@ fn a_log_beyond_a_limit_is_refused_until_the_flag_raises_it() {
         ("line.csv", "a line of more than 0.05MB"),
         ("tasks.yaml", "more than 20000 tasks"),
     ] {
-        let expected =
-            format!("error: {file}: it has {excess}: raise the limit with --max-memory, such as --max-memory 20MB\n");
+        let expected = format!(
+            "error: {file}: it has {excess}: raise the limit with --max-memory, such as --max-memory 20MB\n"
+        );
         folder.fails(&format!("run {file} --max-memory 10MB"), &expected);
         folder.ok(&format!("run {file} --max-memory 0.1G"));
     }
@@ -141,7 +170,8 @@ fn tasks_that_pile_up_end_at_the_memory_limit() {
     folder.write("calm.yaml", &folder.read("flood.yaml").replace("fixed: 1s", "fixed: 1us"));
     let backlog_error = "more than 10000 tasks wait";
     let memory_error = "more memory than the limit of 10MB";
-    let upfront_error = "workload.0: about 360000000 tasks arrive, 100000 times as fast as they can end";
+    let upfront_error =
+        "workload.0: about 360000000 tasks arrive, 100000 times as fast as they can end";
     for (args, expected) in [
         ("run flood.yaml", upfront_error),
         ("race flood.yaml --policy queue=fcfs,sjf", upfront_error),
@@ -156,7 +186,11 @@ fn tasks_that_pile_up_end_at_the_memory_limit() {
         folder.fails(&format!("{args} --max-memory 10MB"), expected);
     }
     assert!(
-        fs::read_dir(&folder.0).unwrap().all(|file| !file.unwrap().file_name().to_string_lossy().starts_with("out"))
+        fs::read_dir(&folder.0).unwrap().all(|file| !file
+            .unwrap()
+            .file_name()
+            .to_string_lossy()
+            .starts_with("out"))
     );
     folder.ok("run flood.yaml --until 150ms --max-memory 20MB");
 }
@@ -173,8 +207,13 @@ fn a_stored_scenario_of_any_length_runs_again() {
         let scenario = folder.ok(&format!("show runs.db {run} --format scenario"));
         assert_eq!(scenario.len() > switchyard::scenario::TEXT_LIMIT, run == 1);
         folder.write("shown", &scenario);
-        let rerun = folder.command("run -").stdin(File::open(folder.0.join("shown")).unwrap()).output().unwrap();
-        let fingerprint = folder.rows("runs.db", &format!("SELECT fingerprint FROM runs WHERE run = {run}"));
+        let rerun = folder
+            .command("run -")
+            .stdin(File::open(folder.0.join("shown")).unwrap())
+            .output()
+            .unwrap();
+        let fingerprint =
+            folder.rows("runs.db", &format!("SELECT fingerprint FROM runs WHERE run = {run}"));
         assert!(String::from_utf8_lossy(&rerun.stdout).contains(&fingerprint), "{rerun:?}");
     }
 }

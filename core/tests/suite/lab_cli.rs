@@ -67,7 +67,10 @@ script: [{at: 0s, drift: {node: n1, rate: 0.5}}, {at: 1s, partition: [[n1], [n2,
     let (code, out, _) = call("run -", violating_scenario);
     assert!(code == 3, "{out}");
     assert!(out.contains("leaves the protocol's assumptions"), "{out}");
-    assert_eq!(call("run -", &format!("{violating_scenario}expect: {{control.broken: {{min: 1}}}}")).0, 0);
+    assert_eq!(
+        call("run -", &format!("{violating_scenario}expect: {{control.broken: {{min: 1}}}}")).0,
+        0
+    );
 }
 
 #[test]

@@ -24,7 +24,12 @@ fn repository() -> &'static Path {
 fn bash(script: &str, folder: &Path) -> (Option<i32>, String) {
     let programs = Path::new(env!("CARGO_BIN_EXE_switchyard")).parent().unwrap();
     let output = Command::new("bash")
-        .args(["-ec", &format!("exec 2>&1; PATH=\"$PROGRAMS:$PATH\"; kubectl() {{ cat \"$DUMP\"; }}\n{script}")])
+        .args([
+            "-ec",
+            &format!(
+                "exec 2>&1; PATH=\"$PROGRAMS:$PATH\"; kubectl() {{ cat \"$DUMP\"; }}\n{script}"
+            ),
+        ])
         .env("PROGRAMS", programs)
         .env("DUMP", repository().join("static/clusters/shop.yaml"))
         .current_dir(folder)
@@ -38,13 +43,16 @@ fn bash(script: &str, folder: &Path) -> (Option<i32>, String) {
 fn parsed_only(script: &str) -> String {
     let script = script.replace("\\\n", " ");
     let calls = script.lines().filter(|line| line.starts_with("switchyard "));
-    calls.map(|line| format!("{} --help\n", line.split(['#', '|', '>', '&']).next().unwrap_or(line))).collect()
+    calls
+        .map(|line| format!("{} --help\n", line.split(['#', '|', '>', '&']).next().unwrap_or(line)))
+        .collect()
 }
 
 /// Runs the examples in `chapter` and returns a description of each failure.
 fn example_failures(chapter: &Path) -> Vec<String> {
     switchyard::script::install();
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("manual").join(chapter.file_stem().unwrap());
+    let folder =
+        Path::new(env!("CARGO_TARGET_TMPDIR")).join("manual").join(chapter.file_stem().unwrap());
     let _ = fs::remove_dir_all(&folder);
     fs::create_dir_all(&folder).unwrap();
     let mut failures = Vec::new();
@@ -53,12 +61,13 @@ fn example_failures(chapter: &Path) -> Vec<String> {
         let (info_string, body) = block.split_once('\n').unwrap();
         let (language, option) = info_string.split_once(',').unwrap_or((info_string, ""));
         let failure = match (language, option.split_once('=').unwrap_or((option, ""))) {
-            (_, ("file", name)) => {
-                fs::write(folder.join(name), format!("{body}\n")).err().map(|error| error.to_string())
-            }
-            ("yaml", _) => {
-                Scenario::parse(body).err().filter(|_| LabInput::open(body).is_err()).map(|error| error.to_string())
-            }
+            (_, ("file", name)) => fs::write(folder.join(name), format!("{body}\n"))
+                .err()
+                .map(|error| error.to_string()),
+            ("yaml", _) => Scenario::parse(body)
+                .err()
+                .filter(|_| LabInput::open(body).is_err())
+                .map(|error| error.to_string()),
             ("sh", (option, value)) => {
                 let script = if option == "needs" { parsed_only(body) } else { body.to_owned() };
                 let expected = if option == "exit" { value.parse().unwrap() } else { 0 };
@@ -72,14 +81,17 @@ fn example_failures(chapter: &Path) -> Vec<String> {
                 .map(|line| format!("{line:?} is not in\n{output}")),
             _ => None,
         };
-        failures.extend(failure.map(|failure| format!("{}:\n{body}\n=> {failure}", chapter.display())));
+        failures
+            .extend(failure.map(|failure| format!("{}:\n{body}\n=> {failure}", chapter.display())));
     }
     failures
 }
 
 #[test]
 fn every_example_runs() {
-    let manual = fs::read_dir(repository().join("static/manual/en")).unwrap().map(|entry| entry.unwrap().path());
+    let manual = fs::read_dir(repository().join("static/manual/en"))
+        .unwrap()
+        .map(|entry| entry.unwrap().path());
     let chapters: Vec<PathBuf> = manual.chain([repository().join("README.md")]).collect();
     assert!(chapters.len() > 20);
     let failures: Vec<_> = chapters.iter().flat_map(|chapter| example_failures(chapter)).collect();
@@ -88,10 +100,12 @@ fn every_example_runs() {
 
 #[test]
 fn the_tutorial_shows_the_example_nodes_as_they_are() {
-    let read = |file: &str| fs::read_to_string(repository().join("static/manual").join(file)).unwrap();
+    let read =
+        |file: &str| fs::read_to_string(repository().join("static/manual").join(file)).unwrap();
     let chapter = read("en/nodes-tutorial.md");
     let blocks = chapter.split("\n```python,file=").skip(1);
-    let shown: Vec<_> = blocks.map(|block| block.split("```").next().unwrap().split_once('\n').unwrap()).collect();
+    let shown: Vec<_> =
+        blocks.map(|block| block.split("```").next().unwrap().split_once('\n').unwrap()).collect();
     assert!(!shown.is_empty());
     for (name, text) in shown {
         assert_eq!(text, read(&format!("nodes/python/{name}")), "{name}");
@@ -104,7 +118,8 @@ mod library {
     #[test]
     fn the_example_runs_and_is_shown_as_it_is() {
         main().unwrap();
-        let example = concat!("main.rs\n", include_str!("../../../static/manual/library.rs"), "```");
+        let example =
+            concat!("main.rs\n", include_str!("../../../static/manual/library.rs"), "```");
         assert!(include_str!("../../../static/manual/en/library.md").contains(example));
     }
 }
@@ -120,7 +135,8 @@ fn every_kind_of_solve_has_an_example_with_its_answer() {
         assert_eq!(answers.text, answer, "{input}");
         shown.push(input.split('"').nth(3).unwrap());
     }
-    let mut kinds: Vec<_> = switchyard::solve::kinds().chain(switchyard_history::cases::kinds()).collect();
+    let mut kinds: Vec<_> =
+        switchyard::solve::kinds().chain(switchyard_history::cases::kinds()).collect();
     kinds.sort_unstable();
     shown.sort_unstable();
     assert_eq!(shown, kinds);
@@ -143,6 +159,10 @@ fn a_wrong_example_is_noticed() {
 fn the_readme_is_short() {
     for file in ["README.md", ".github/CONTRIBUTING.md"].map(|file| repository().join(file)) {
         let text = fs::read_to_string(&file).unwrap();
-        assert!(text.split_whitespace().count() <= 600, "{}: move the rest into the manual", file.display());
+        assert!(
+            text.split_whitespace().count() <= 600,
+            "{}: move the rest into the manual",
+            file.display()
+        );
     }
 }

@@ -53,7 +53,8 @@ fn serve(folder: &Folder, args: &str) -> (Running, String) {
     let mut running = folder.start(&format!("run {args} --metrics 127.0.0.1:0"));
     let mut line = String::new();
     BufReader::new(running.0.stderr.as_mut().unwrap()).read_line(&mut line).unwrap();
-    let address = line.trim().strip_prefix("serving http://").and_then(|rest| rest.strip_suffix("/metrics"));
+    let address =
+        line.trim().strip_prefix("serving http://").and_then(|rest| rest.strip_suffix("/metrics"));
     (running, address.unwrap_or_else(|| panic!("{line}")).to_owned())
 }
 
@@ -63,7 +64,10 @@ fn has_prometheus() -> bool {
 
 fn promtool(folder: &Folder, args: &str, input: &str) {
     let mut command = Command::new("promtool");
-    command.args(args.split(' ')).current_dir(&folder.0).stdin(File::open(folder.0.join(input)).unwrap());
+    command
+        .args(args.split(' '))
+        .current_dir(&folder.0)
+        .stdin(File::open(folder.0.join(input)).unwrap());
     let output = command.output().unwrap();
     assert!(output.status.success(), "{args}: {output:?}");
 }
@@ -75,7 +79,11 @@ fn dashboard_panels(folder: &Folder) -> Vec<Value> {
 
 /// Returns the arguments of the manual's call of `switchyard` that contains `option`.
 fn manual_call(option: &str) -> &'static str {
-    MANUAL.lines().filter_map(|line| line.strip_prefix("switchyard ")).find(|call| call.contains(option)).unwrap()
+    MANUAL
+        .lines()
+        .filter_map(|line| line.strip_prefix("switchyard "))
+        .find(|call| call.contains(option))
+        .unwrap()
 }
 
 struct Prometheus {
@@ -90,16 +98,25 @@ impl Prometheus {
         folder.write("prometheus.yml", config);
         let address = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().to_string();
         let mut command = Command::new("prometheus");
-        command.args(["--config.file=prometheus.yml", "--storage.tsdb.path=data", "--web.listen-address", &address]);
-        let process = Running(command.current_dir(&folder.0).stderr(Stdio::null()).spawn().unwrap());
-        eventually("Prometheus", || get(&address, "/-/ready").is_some_and(|(head, _)| head.contains(" 200 ")));
+        command.args([
+            "--config.file=prometheus.yml",
+            "--storage.tsdb.path=data",
+            "--web.listen-address",
+            &address,
+        ]);
+        let process =
+            Running(command.current_dir(&folder.0).stderr(Stdio::null()).spawn().unwrap());
+        eventually("Prometheus", || {
+            get(&address, "/-/ready").is_some_and(|(head, _)| head.contains(" 200 "))
+        });
         Self { address, time: String::new(), _process: process }
     }
 
     /// Evaluates a PromQL query and returns its values, without any NaN.
     fn query(&self, query: &str) -> Vec<f64> {
         let query: String = query.bytes().map(|byte| format!("%{byte:02x}")).collect();
-        let (_, body) = get(&self.address, &format!("/api/v1/query?query={query}&time={}", self.time)).unwrap();
+        let (_, body) =
+            get(&self.address, &format!("/api/v1/query?query={query}&time={}", self.time)).unwrap();
         let response: Value = serde_json::from_str(&body).unwrap();
         let series = response["data"]["result"].as_array().unwrap_or_else(|| panic!("{body}"));
         series
@@ -121,7 +138,10 @@ impl Prometheus {
     /// Asserts that a run of `alarms` fills every panel except those that ask for a control plane.
     fn assert_shows_alarms(&self, panels: &[Value]) {
         for panel in panels {
-            let applies = !panel["fieldConfig"]["defaults"]["noValue"].as_str().unwrap().contains("control plane");
+            let applies = !panel["fieldConfig"]["defaults"]["noValue"]
+                .as_str()
+                .unwrap()
+                .contains("control plane");
             for target in panel["targets"].as_array().unwrap() {
                 assert_eq!(!self.peaks(target).is_empty(), applies, "{target}");
             }
@@ -132,8 +152,9 @@ impl Prometheus {
     fn assert_matches_run(&self, folder: &Folder) {
         let panels = dashboard_panels(folder);
         let targets = panels.iter().flat_map(|panel| panel["targets"].as_array().unwrap());
-        let mut queries: Vec<_> =
-            targets.map(|target| target["expr"].as_str().unwrap().replace("$__rate_interval", "2m")).collect();
+        let mut queries: Vec<_> = targets
+            .map(|target| target["expr"].as_str().unwrap().replace("$__rate_interval", "2m"))
+            .collect();
         let rules = folder.ok("run watched.yaml --format alert-rules");
         let rules = rules.lines().filter_map(|line| line.trim().strip_prefix("expr: "));
         queries.extend(rules.map(|rule| serde_json::from_str::<String>(rule).unwrap()));
@@ -141,8 +162,12 @@ impl Prometheus {
         for query in queries {
             assert!(!self.query(&query).is_empty(), "{query}");
         }
-        let report: Value = serde_json::from_str(&folder.ok("run watched.yaml --format json")).unwrap();
-        assert_eq!(self.query("switchyard_tasks_completed_total"), [report["tally"]["completed"].as_f64().unwrap()]);
+        let report: Value =
+            serde_json::from_str(&folder.ok("run watched.yaml --format json")).unwrap();
+        assert_eq!(
+            self.query("switchyard_tasks_completed_total"),
+            [report["tally"]["completed"].as_f64().unwrap()]
+        );
         assert_eq!(self.query(r#"switchyard_run_info{scenario='a "b" \\ c'}"#), [1.0]);
     }
 }
@@ -182,7 +207,10 @@ fn burn_rate_alert_fires_only_during_the_outage_at_common_scrape_intervals() {
         let alerts = [at("3m", json!([])), at("7m", json!([{}])), at("11m", json!([]))];
         json!({"interval": format!("{seconds}s"), "input_series": series, "alert_rule_test": alerts})
     };
-    folder.write("test.yml", &json!({"rule_files": ["rules.yml"], "tests": ([1, 15, 60, 120].map(test))}).to_string());
+    folder.write(
+        "test.yml",
+        &json!({"rule_files": ["rules.yml"], "tests": ([1, 15, 60, 120].map(test))}).to_string(),
+    );
     promtool(&folder, "test rules test.yml", "test.yml");
 }
 
@@ -193,7 +221,8 @@ fn last_timestamp(openmetrics: &str) -> f64 {
 
 #[test]
 fn backfilled_samples_end_before_the_head_block_of_prometheus() {
-    let last = last_timestamp(&folder_with_scenario("age").ok("run watched.yaml --format openmetrics"));
+    let last =
+        last_timestamp(&folder_with_scenario("age").ok("run watched.yaml --format openmetrics"));
     let hours = (std::time::UNIX_EPOCH.elapsed().unwrap().as_secs_f64() - last) / 3_600.0;
     assert!((4.0..4.1).contains(&hours), "{hours}");
 }
@@ -206,10 +235,13 @@ fn prometheus_scrapes_a_live_run() {
     let folder = folder_with_scenario("scraped");
     // Prometheus needs five seconds until its first scrape, so choose the address now and start the run after that scrape.
     let address = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().to_string();
-    let job = format!("{{job_name: run, scrape_interval: 300ms, static_configs: [{{targets: ['{address}']}}]}}");
+    let job = format!(
+        "{{job_name: run, scrape_interval: 300ms, static_configs: [{{targets: ['{address}']}}]}}"
+    );
     let prometheus = Prometheus::start(&folder, &format!("scrape_configs: [{job}]"));
     eventually("the first scrape", || !prometheus.query("up").is_empty());
-    let _running = folder.start(&format!("run watched.yaml --metrics {address} --speed 3 --linger 5m"));
+    let _running =
+        folder.start(&format!("run watched.yaml --metrics {address} --speed 3 --linger 5m"));
     eventually("the end of the run", || prometheus.query("switchyard_simulated_seconds") == [10.0]);
     prometheus.assert_matches_run(&folder);
     folder.write("scraped", &get(&address, "/metrics").unwrap().1);
@@ -224,12 +256,16 @@ fn the_live_example_of_the_manual_fills_the_dashboard() {
     }
     let folder = Folder::new("manual-live");
     let address = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().to_string();
-    let config = MANUAL.split("```").find_map(|block| block.strip_prefix("yaml,file=prometheus.yml")).unwrap();
+    let config = MANUAL
+        .split("```")
+        .find_map(|block| block.strip_prefix("yaml,file=prometheus.yml"))
+        .unwrap();
     let prometheus = Prometheus::start(&folder, &config.replace(MANUAL_ADDRESS, &address));
     eventually("the first scrape", || !prometheus.query("up").is_empty());
     // At the manual's speed, the run takes 50 s.
     let speed = switchyard_support::scope::cases("--speed 12 ", "--speed 1 ");
-    let call = manual_call("--speed 1 ").replace(MANUAL_ADDRESS, &address).replace("--speed 1 ", speed);
+    let call =
+        manual_call("--speed 1 ").replace(MANUAL_ADDRESS, &address).replace("--speed 1 ", speed);
     let _running = folder.start(&call);
     eventually("the end of the run", || prometheus.query("switchyard_simulated_seconds") == [50.0]);
     prometheus.assert_shows_alarms(&dashboard_panels(&folder));
@@ -248,17 +284,23 @@ fn the_backfill_of_the_manual_shows_the_outage_on_the_dashboard() {
     let panels = dashboard_panels(&folder);
     prometheus.assert_shows_alarms(&panels);
     let mut targets = panels.iter().flat_map(|panel| panel["targets"].as_array().unwrap());
-    let rejections = prometheus.peaks(targets.find(|target| target["legendFormat"] == "rejected").unwrap());
+    let rejections =
+        prometheus.peaks(targets.find(|target| target["legendFormat"] == "rejected").unwrap());
     assert!(rejections[0] > 8.0, "{rejections:?}");
     let processors = panels.iter().find(|panel| panel["title"] == "Processors in use").unwrap();
-    let shares =
-        prometheus.query(&processors["targets"][0]["expr"].as_str().unwrap().replace("$__rate_interval", "1m"));
-    assert_eq!(shares.iter().map(|share| (100.0 * share).round()).collect::<Vec<_>>(), [86.0, 43.0]);
+    let shares = prometheus.query(
+        &processors["targets"][0]["expr"].as_str().unwrap().replace("$__rate_interval", "1m"),
+    );
+    assert_eq!(
+        shares.iter().map(|share| (100.0 * share).round()).collect::<Vec<_>>(),
+        [86.0, 43.0]
+    );
 }
 
 #[test]
 fn a_live_run_prints_its_scrape_configuration() {
-    let (_, _, stderr) = Folder::new("scrape-config").call("run alarms --metrics 127.0.0.1:0 --speed 1e6");
+    let (_, _, stderr) =
+        Folder::new("scrape-config").call("run alarms --metrics 127.0.0.1:0 --speed 1e6");
     let config = stderr.lines().find_map(|line| line.strip_prefix("for prometheus.yml: ")).unwrap();
     let config: Value = switchyard::scenario::from_text(config).unwrap();
     let job = &config["scrape_configs"][0];
@@ -276,7 +318,12 @@ fn a_live_run_keeps_to_its_speed_and_serves_nothing_but_metrics() {
     assert!(get(&address, "/metrics").unwrap().1.contains("\nswitchyard_simulated_seconds 0.0"));
     assert!(get(&address, "/other").unwrap().0.contains("404"));
     folder.fails(&format!("run watched.yaml --metrics {address}"), "cannot be used");
-    for args in ["--speed 2", "--metrics 127.0.0.1:0 --speed 0", "--metrics 127.0.0.1:0 --speed NaN", "--every 1us"] {
+    for args in [
+        "--speed 2",
+        "--metrics 127.0.0.1:0 --speed 0",
+        "--metrics 127.0.0.1:0 --speed NaN",
+        "--every 1us",
+    ] {
         assert_eq!(folder.call(&format!("run watched.yaml {args}")).0, 2, "{args}");
     }
 }
@@ -296,9 +343,15 @@ fn monitoring_does_not_change_a_run() {
 #[test]
 fn samples_have_the_time_of_the_run_from_its_start_to_its_end() {
     let folder = Folder::new("samples");
-    folder.write("two.yaml", "{version: 1, nodes: [{}], workload: [{tasks: [{work: 1s}, {work: 1500001us}]}]}");
+    folder.write(
+        "two.yaml",
+        "{version: 1, nodes: [{}], workload: [{tasks: [{work: 1s}, {work: 1500001us}]}]}",
+    );
     let text = folder.ok("run two.yaml --format openmetrics --start 100");
-    let done: Vec<_> = text.lines().filter_map(|line| line.strip_prefix("switchyard_tasks_completed_total ")).collect();
+    let done: Vec<_> = text
+        .lines()
+        .filter_map(|line| line.strip_prefix("switchyard_tasks_completed_total "))
+        .collect();
     assert_eq!(done, ["0 100.000", "1 101.000", "1 102.000", "2 102.501"]);
     assert!(text.ends_with("\n# EOF\n"));
 }
@@ -323,9 +376,11 @@ fn busy_seconds_count_the_work_between_samples() {
 #[test]
 fn every_task_is_a_span_below_its_request_and_above_its_attempts() {
     let folder = folder_with_scenario("traces");
-    let traces: Value = serde_json::from_str(&folder.ok("run watched.yaml --format otlp --start 100")).unwrap();
+    let traces: Value =
+        serde_json::from_str(&folder.ok("run watched.yaml --format otlp --start 100")).unwrap();
     let spans = traces["resourceSpans"][0]["scopeSpans"][0]["spans"].as_array().unwrap();
-    let by_id: BTreeMap<_, _> = spans.iter().map(|span| (span["spanId"].as_str().unwrap(), span)).collect();
+    let by_id: BTreeMap<_, _> =
+        spans.iter().map(|span| (span["spanId"].as_str().unwrap(), span)).collect();
     let nanos = |span: &Value, key: &str| span[key].as_str().unwrap().parse::<u64>().unwrap();
     for span in spans {
         let from = nanos(span, "startTimeUnixNano");
@@ -339,11 +394,15 @@ fn every_task_is_a_span_below_its_request_and_above_its_attempts() {
             parent.and_then(|parent| parent["name"].as_str()),
             parent_names.get(span["name"].as_str().unwrap()).copied()
         );
-        assert!(parent.is_none_or(|parent| parent["traceId"] == span["traceId"] && nanos(parent, "startTimeUnixNano") <= from));
+        assert!(parent.is_none_or(|parent| parent["traceId"] == span["traceId"]
+            && nanos(parent, "startTimeUnixNano") <= from));
     }
     let report: Value = serde_json::from_str(&folder.ok("run watched.yaml --format json")).unwrap();
     let tasks = spans.iter().filter(|span| span["name"] == "task web").count();
-    let failed = spans.iter().filter(|span| span["name"] == "request" && span["status"]["code"] == 2).count();
+    let failed = spans
+        .iter()
+        .filter(|span| span["name"] == "request" && span["status"]["code"] == 2)
+        .count();
     assert!(by_id.len() == spans.len());
     assert!(report["tally"]["arrived"] == tasks);
     assert!(failed > 0);

@@ -16,7 +16,10 @@ fn each_command_prints_a_note_once() {
         "s.yaml",
         &format!("{{version: 1, until: 2s, nodes: [{{}}], workload: [{{tasks: [{{work: 1}}]}}], {policies}}}"),
     );
-    folder.write("plan.yaml", "{version: 1, scenario: s.yaml, vary: {queue: [fcfs, easy]}, seeds: 2}");
+    folder.write(
+        "plan.yaml",
+        "{version: 1, scenario: s.yaml, vary: {queue: [fcfs, easy]}, seeds: 2}",
+    );
     for (args, lane) in [
         ("run s.yaml", None),
         ("race s.yaml --policy queue=easy,conservative", None),
@@ -29,7 +32,10 @@ fn each_command_prints_a_note_once() {
         assert_eq!(code, 0, "{args}");
         assert_eq!(notes, vec![&*format!("{prefix}policies.place: {REASON}")], "{args}");
         let note = &serde_json::from_str::<Value>(&out).unwrap()["notes"][0];
-        assert_eq!(json!([note["lane"], note["path"], note["reason"]]), json!([lane, "policies.place", REASON]));
+        assert_eq!(
+            json!([note["lane"], note["path"], note["reason"]]),
+            json!([lane, "policies.place", REASON])
+        );
     }
     assert!(folder.call("hunt s.yaml --seeds 1").2.contains(REASON));
     assert!(folder.call("run s.yaml").1.contains("queue easy, nodes by backfilling, seed"));
@@ -61,7 +67,8 @@ fn a_step_that_cannot_be_taken_gets_a_note_and_a_random_fault_gets_none() {
     let folder = Folder::new("skipped-step");
     let script = "script: [{at: 1s, crash: w1}, {at: 2s, crash: w1}], faults: {random: {worker_crash: 9}, until: 8s}";
     folder.write("s.yaml", &format!("{{version: 1, until: 9s, nodes: [{{count: 2}}], {script}}}"));
-    let (_, out, stderr) = folder.call("run s.yaml --set faults.random.worker_crash=0 --format json");
+    let (_, out, stderr) =
+        folder.call("run s.yaml --set faults.random.worker_crash=0 --format json");
     assert!(stderr.starts_with("note: script.1: was skipped at 2s, because w1 "), "{stderr}");
     assert_eq!(serde_json::from_str::<Value>(&out).unwrap()["notes"][0]["path"], "script.1");
     assert_eq!(folder.call("run s.yaml --set script=[]").2, "");

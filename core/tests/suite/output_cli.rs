@@ -18,7 +18,10 @@ const CALLS: &[(&str, &str)] = &[
     ("sweep plan.yaml -o", "plan.yaml shop.yaml queue.rhai"),
     ("sweep plan.yaml --chart", "plan.yaml shop.yaml queue.rhai"),
     ("sweep plan.yaml --store", "plan.yaml shop.yaml queue.rhai"),
-    ("sweep plan.yaml --on kubernetes --image image --volume claim -o", "plan.yaml shop.yaml queue.rhai"),
+    (
+        "sweep plan.yaml --on kubernetes --image image --volume claim -o",
+        "plan.yaml shop.yaml queue.rhai",
+    ),
     ("import jobs.csv -o", "jobs.csv"),
     ("import compose -o", "compose/compose.yaml compose/.env"),
     ("show runs.db -o", "runs.db"),
@@ -57,9 +60,16 @@ fn folder_with_inputs(name: &str) -> Folder {
         ("3/teaching/mails.txt", "class/mails.txt"),
         ("4/teaching/responses.xlsx", "responses.xlsx"),
     ] {
-        fs::copy(format!("{}/../tests/released/{released}", env!("CARGO_MANIFEST_DIR")), folder.0.join(copy)).unwrap();
+        fs::copy(
+            format!("{}/../tests/released/{released}", env!("CARGO_MANIFEST_DIR")),
+            folder.0.join(copy),
+        )
+        .unwrap();
     }
-    folder.write("plan.yaml", "{version: 1, scenario: shop.yaml, seeds: 1, vary: {queue: [fcfs, queue.rhai]}}");
+    folder.write(
+        "plan.yaml",
+        "{version: 1, scenario: shop.yaml, seeds: 1, vary: {queue: [fcfs, queue.rhai]}}",
+    );
     folder.write("jobs.csv", "name,arrival,burst\nP1,0,3\nP2,1,2\n");
     folder.write("students.txt", "Student A\n");
     folder.write("compose/compose.yaml", "services: {web: {image: '${IMAGE:-web}'}}");
@@ -98,7 +108,8 @@ fn no_command_replaces_a_database() {
 fn the_calls_cover_every_command_with_an_output_file() {
     let reference = concat!(env!("CARGO_MANIFEST_DIR"), "/../static/manual/commands.md");
     let reference = fs::read_to_string(reference).unwrap();
-    let sections = reference.split("\n## switchyard ").filter(|section| section.contains("`--output <"));
+    let sections =
+        reference.split("\n## switchyard ").filter(|section| section.contains("`--output <"));
     let documented: BTreeSet<_> = sections.map(|section| section.lines().next()).collect();
     assert_eq!(documented, CALLS.iter().map(|(call, _)| call.split(' ').next()).collect());
 }
@@ -113,7 +124,8 @@ fn merging_a_database_into_itself_keeps_its_trials() {
 
 #[test]
 fn two_outputs_need_two_files() {
-    folder_with_inputs("two-outputs").fails("sweep plan.yaml -o out --chart ./out", "named for two outputs");
+    folder_with_inputs("two-outputs")
+        .fails("sweep plan.yaml -o out --chart ./out", "named for two outputs");
 }
 
 #[cfg(unix)]
@@ -147,7 +159,10 @@ fn a_failure_leaves_the_old_output() {
     std::os::unix::fs::symlink(&longest_name, folder.0.join("link")).unwrap();
     for output in ["link", &longest_name] {
         // The output is opened before the database.
-        folder.fails(&format!("run convoy-fcfs -o {output} --store missing/runs.db"), "missing/runs.db");
+        folder.fails(
+            &format!("run convoy-fcfs -o {output} --store missing/runs.db"),
+            "missing/runs.db",
+        );
         assert_eq!(folder.read(output), "old");
     }
     assert_eq!(fs::read_dir(&folder.0).unwrap().count(), 2);

@@ -13,8 +13,15 @@ fn compiled_in(folder: &Path) -> Vec<String> {
         } else {
             let source = fs::read_to_string(path).unwrap_or_default();
             let code = source.split("#[cfg(test)]\nmod tests").next().unwrap_or_default();
-            assert!(!code.contains("../static/"), "{}: a package has no such path; use static_text!", path.display());
-            code.split("static_text!(\"").skip(1).map(|rest| rest.split('"').next().unwrap().to_owned()).collect()
+            assert!(
+                !code.contains("../static/"),
+                "{}: a package has no such path; use static_text!",
+                path.display()
+            );
+            code.split("static_text!(\"")
+                .skip(1)
+                .map(|rest| rest.split('"').next().unwrap().to_owned())
+                .collect()
         }
     };
     fs::read_dir(folder).unwrap().flat_map(|entry| embedded_paths(&entry.unwrap().path())).collect()
@@ -23,10 +30,12 @@ fn compiled_in(folder: &Path) -> Vec<String> {
 #[test]
 fn each_package_includes_its_licences_and_every_file_that_is_compiled_in() {
     let core = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let folders = fs::read_dir(core).unwrap().map(|entry| entry.unwrap().path()).chain([core.to_owned()]);
+    let folders =
+        fs::read_dir(core).unwrap().map(|entry| entry.unwrap().path()).chain([core.to_owned()]);
     let mut seen = 0;
     for package in folders.filter(|folder| folder.join("Cargo.toml").exists()) {
-        let compiled = compiled_in(&package.join("src")).into_iter().map(|path| format!("static/{path}"));
+        let compiled =
+            compiled_in(&package.join("src")).into_iter().map(|path| format!("static/{path}"));
         for path in compiled.inspect(|_| seen += 1) {
             assert!(package.join(&path).exists(), "{} has no link to {path}", package.display());
         }

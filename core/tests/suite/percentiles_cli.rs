@@ -11,11 +11,16 @@ const NAMES: [&str; 3] = ["median", "p99", "max"];
 
 /// Sweeps one random task, and returns the 100th, 198th and 200th smallest of its 200 makespans.
 fn sweep(folder: &Folder) -> [f64; 3] {
-    let source = "{arrivals: {poisson: {rate: 1}}, service: {uniform: {low: 1s, high: 9s}}, limit: 1}";
+    let source =
+        "{arrivals: {poisson: {rate: 1}}, service: {uniform: {low: 1s, high: 9s}}, limit: 1}";
     folder.write("task.yaml", &format!("{{version: 1, nodes: [{{}}], workload: [{source}]}}"));
-    folder.write("plan.yaml", "{version: 1, scenario: task.yaml, seeds: 200, metrics: [makespan, failover_max]}");
+    folder.write(
+        "plan.yaml",
+        "{version: 1, scenario: task.yaml, seeds: 200, metrics: [makespan, failover_max]}",
+    );
     let trials = folder.ok("sweep plan.yaml --format trials-csv");
-    let mut values: Vec<f64> = column(&trials, "makespan").iter().map(|cell| cell.parse().unwrap()).collect();
+    let mut values: Vec<f64> =
+        column(&trials, "makespan").iter().map(|cell| cell.parse().unwrap()).collect();
     values.sort_by(f64::total_cmp);
     [values[99], values[197], values[199]]
 }
@@ -28,7 +33,10 @@ fn column<'a>(csv: &'a str, name: &str) -> Vec<&'a str> {
 
 #[track_caller]
 fn assert_has_row(text: &str, expected: &str) {
-    assert!(text.lines().any(|line| line.split_whitespace().eq(expected.split(' '))), "{expected} in {text}");
+    assert!(
+        text.lines().any(|line| line.split_whitespace().eq(expected.split(' '))),
+        "{expected} in {text}"
+    );
 }
 
 #[test]
@@ -52,7 +60,8 @@ fn a_stored_sweep_has_percentiles_in_every_format() {
     let text = folder.ok("show plan.db --sweep 1 --percentiles");
     assert!(text.contains(&format!("{median:.4}  {p99:.4}  {max:.4}")), "{text}");
     let csv = folder.ok("sweep plan.yaml --percentiles --format csv");
-    let json: Value = serde_json::from_str(&folder.ok("sweep plan.yaml --percentiles --format json")).unwrap();
+    let json: Value =
+        serde_json::from_str(&folder.ok("sweep plan.yaml --percentiles --format json")).unwrap();
     for (name, value) in NAMES.into_iter().zip(expected) {
         assert_eq!(column(&csv, name), [value.to_string().as_str(), ""]);
         assert_eq!(json["comparisons"][0]["rows"][0]["percentiles"][name], value);
@@ -62,6 +71,8 @@ fn a_stored_sweep_has_percentiles_in_every_format() {
 #[test]
 fn race_reports_how_many_seeds_have_a_value() {
     let folder = Folder::new("missing-percentiles");
-    let text = folder.ok("race protocols-crash --policy script.1.crash=n1,n2 --until 1400ms --seeds 3 --percentiles");
+    let text = folder.ok(
+        "race protocols-crash --policy script.1.crash=n1,n2 --until 1400ms --seeds 3 --percentiles",
+    );
     assert_has_row(&text, "seeds counted 3 0");
 }

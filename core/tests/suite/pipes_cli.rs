@@ -5,13 +5,13 @@
 
 use super::store_cli::{Folder, Running, eventually};
 
-const LOAD: &str =
-    "version: 1\nnodes: [{}]\nworkload: [{arrivals: {deterministic: {every: 1s}}, service: {fixed: 1ms}}]\n";
+const LOAD: &str = "version: 1\nnodes: [{}]\nworkload: [{arrivals: {deterministic: {every: 1s}}, service: {fixed: 1ms}}]\n";
 
 /// Runs a command whose standard output and standard error are closed pipes, and returns its exit code.
 fn run_with_closed_pipes(folder: &Folder, args: &str) -> Option<i32> {
     let closed = || std::io::pipe().unwrap().1;
-    let mut running = Running(folder.command(args).stdout(closed()).stderr(closed()).spawn().unwrap());
+    let mut running =
+        Running(folder.command(args).stdout(closed()).stderr(closed()).spawn().unwrap());
     eventually(args, || running.0.try_wait().unwrap().is_some());
     running.0.wait().unwrap().code()
 }
@@ -19,14 +19,23 @@ fn run_with_closed_pipes(folder: &Folder, args: &str) -> Option<i32> {
 #[test]
 fn a_closed_pipe_changes_no_exit_code() {
     let folder = Folder::new("closed");
-    folder.write("met.yaml", &format!("{LOAD}until: 999500ms\nexpect: {{tally.completed: {{min: 999}}}}"));
-    folder.write("unmet.yaml", &format!("{LOAD}until: 999500ms\nexpect: {{tally.completed: {{max: 998}}}}"));
+    folder.write(
+        "met.yaml",
+        &format!("{LOAD}until: 999500ms\nexpect: {{tally.completed: {{min: 999}}}}"),
+    );
+    folder.write(
+        "unmet.yaml",
+        &format!("{LOAD}until: 999500ms\nexpect: {{tally.completed: {{max: 998}}}}"),
+    );
     folder.write("plan.yaml", "{version: 1, scenario: unmet.yaml, seeds: 2}");
     folder.write("stale.csv", "A,write,x,1,0,10\nB,read,x,2,20,30\n");
     folder.write("noted.csv", "arrival,length,colour\n0,1,red\n");
-    for format in ["text", "json", "ndjson", "csv", "gantt-csv", "shiviz", "metrics", "openmetrics", "otlp"] {
-        let codes =
-            ["met", "unmet"].map(|file| run_with_closed_pipes(&folder, &format!("run {file}.yaml --format {format}")));
+    for format in
+        ["text", "json", "ndjson", "csv", "gantt-csv", "shiviz", "metrics", "openmetrics", "otlp"]
+    {
+        let codes = ["met", "unmet"].map(|file| {
+            run_with_closed_pipes(&folder, &format!("run {file}.yaml --format {format}"))
+        });
         assert_eq!(codes, [Some(0), Some(1)], "{format}");
     }
     for (args, code) in [
@@ -51,9 +60,15 @@ fn a_closed_pipe_changes_no_exit_code() {
 fn run_continues_after_a_closed_pipe_only_when_storing() {
     let folder = Folder::new("unread");
     folder.write("load.yaml", LOAD);
-    assert_eq!(run_with_closed_pipes(&folder, "run load.yaml --until 1000000h --format ndjson"), Some(0));
     assert_eq!(
-        run_with_closed_pipes(&folder, "run load.yaml --until 999500ms --format ndjson --store runs.db"),
+        run_with_closed_pipes(&folder, "run load.yaml --until 1000000h --format ndjson"),
+        Some(0)
+    );
+    assert_eq!(
+        run_with_closed_pipes(
+            &folder,
+            "run load.yaml --until 999500ms --format ndjson --store runs.db"
+        ),
         Some(0)
     );
     folder.ok("run load.yaml --until 999500ms --store runs.db");

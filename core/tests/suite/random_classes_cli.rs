@@ -26,10 +26,25 @@ const LAYOUTS: [Layout; 17] = [
     table("chinese.csv", b';', "学号,姓名,完成码", "ID,NAME,CODE"),
     table("tabs.txt", b'\t', "Name,Username,Code", "NAME,ID,CODE"),
     table("no-header.csv", b',', "", "NAME,ID,MAIL,CODE"),
-    table("moodle-quiz.csv", b',', "Last name,First name,ID number,Email address,Response 1", "X,NAME,ID,MAIL,CODE"),
-    table("worksheet.csv", b',', "Identifier,Full name,ID number,Online text", "Participant USER,NAME,ID,CODE"),
+    table(
+        "moodle-quiz.csv",
+        b',',
+        "Last name,First name,ID number,Email address,Response 1",
+        "X,NAME,ID,MAIL,CODE",
+    ),
+    table(
+        "worksheet.csv",
+        b',',
+        "Identifier,Full name,ID number,Online text",
+        "Participant USER,NAME,ID,CODE",
+    ),
     table("canvas.csv", b',', "name,id,sis_id,attempt,1: Your code", "NAME,USER,ID,1,CODE"),
-    table("google.csv", b',', "Timestamp,Username,Your name,Your student ID,Answer", "1/3/27 9:00,MAIL,NAME,ID,CODE"),
+    table(
+        "google.csv",
+        b',',
+        "Timestamp,Username,Your name,Your student ID,Answer",
+        "1/3/27 9:00,MAIL,NAME,ID,CODE",
+    ),
     table(
         "microsoft.xlsx",
         b',',
@@ -46,7 +61,12 @@ const LAYOUTS: [Layout; 17] = [
     Layout::Download { argument: "all", path: "all/NAME (USER) ID/FILE.txt" },
 ];
 
-const fn table(file: &'static str, delimiter: u8, header: &'static str, row: &'static str) -> Layout {
+const fn table(
+    file: &'static str,
+    delimiter: u8,
+    header: &'static str,
+    row: &'static str,
+) -> Layout {
     Layout::Table { file, delimiter, header, row }
 }
 
@@ -76,12 +96,14 @@ fn no_student_disappears_and_nobody_gets_another_students_points() {
         let students = random_class(&mut Rng::stream(seed, "class"));
         let (argument, files) = export(layout, &students);
         let folder = folder("random", &borrow_files(&files));
-        let context = format!("seed {seed}, {layout:?}; the input is {}", folder.join(argument).display());
+        let context =
+            format!("seed {seed}, {layout:?}; the input is {}", folder.join(argument).display());
         let [gradebook, _] = call(&folder, &format!("class {argument} --format gradebook"));
         check(&students, &parse_gradebook(&gradebook), &format!("class, {context}"));
         // Skip plain text, which `grade` treats as a single submission.
         if !matches!(layout, Layout::Text(_)) {
-            let (rows, _) = grades(&folder, &format!("queues {argument}"), &["student", "score", "id"]);
+            let (rows, _) =
+                grades(&folder, &format!("queues {argument}"), &["student", "score", "id"]);
             let grade_rows: Vec<_> = rows.iter().map(|row| parse_grade(row)).collect();
             check(&students, &grade_rows, &format!("grade, {context}"));
         }
@@ -93,11 +115,20 @@ fn check(students: &[Student], grade_rows: &[GradeRow], context: &str) {
     // Later attempts that cannot be matched follow the students as rows of their own.
     for (index, grade_row) in grade_rows.iter().enumerate() {
         let context = format!("{grade_row:?} in row {index}: {context}");
-        let retried =
-            || students.iter().find(|student| student.attempts.len() > 1 && grade_row.name.starts_with(&student.name));
-        let student = students.get(index).or_else(retried).unwrap_or_else(|| panic!("not a student: {context}"));
+        let retried = || {
+            students.iter().find(|student| {
+                student.attempts.len() > 1 && grade_row.name.starts_with(&student.name)
+            })
+        };
+        let student = students
+            .get(index)
+            .or_else(retried)
+            .unwrap_or_else(|| panic!("not a student: {context}"));
         assert!(grade_row.name.starts_with(&student.name), "expected {}: {context}", student.name);
-        assert!(["", &student.true_id, &student.user].contains(&&*grade_row.id), "a wrong id: {context}");
+        assert!(
+            ["", &student.true_id, &student.user].contains(&&*grade_row.id),
+            "a wrong id: {context}"
+        );
         if student.needs_score || !grade_row.score.is_empty() {
             assert_eq!(grade_row.score, u8::from(student.has_solved).to_string(), "{context}");
         }
@@ -134,8 +165,15 @@ fn random_class(rng: &mut Rng) -> Vec<Student> {
         };
         let needs_score = attempts == [&*code_without_id] || attempts == [""];
         let name = format!("Student {initial}");
-        let mut student =
-            Student { name, user: format!("70{index}"), true_id, written_id, attempts, has_solved, needs_score };
+        let mut student = Student {
+            name,
+            user: format!("70{index}"),
+            true_id,
+            written_id,
+            attempts,
+            has_solved,
+            needs_score,
+        };
         // No reader could distinguish namesakes who also have the same id.
         if draw(4) == 1 && student.written_id != students[0].true_id {
             let namesake = &mut students[index - 1];
@@ -150,8 +188,9 @@ fn random_class(rng: &mut Rng) -> Vec<Student> {
 
 /// Returns `pattern` filled in for each attempt: the first attempts of all students, and then the second ones.
 fn fill(pattern: &str, students: &[Student]) -> Vec<String> {
-    let attempts = (0..2)
-        .flat_map(|round| students.iter().filter_map(move |student| Some((student, student.attempts.get(round)?))));
+    let attempts = (0..2).flat_map(|round| {
+        students.iter().filter_map(move |student| Some((student, student.attempts.get(round)?)))
+    });
     let fill_one = |((student, code), file): ((&Student, &String), u32)| {
         pattern
             .replace("NAME", &student.name)
@@ -172,7 +211,9 @@ fn export(layout: Layout, students: &[Student]) -> (&'static str, BTreeMap<Strin
             let lines = fill(&row.replace(',', "\t"), students);
             let mut rows: Vec<Vec<_>> = vec![header.split(',').collect()];
             rows.extend(lines.iter().map(|line| line.split('\t').collect()));
-            rows.push(row.split(',').map(|cell| if cell == "NAME" { "Total" } else { "" }).collect());
+            rows.push(
+                row.split(',').map(|cell| if cell == "NAME" { "Total" } else { "" }).collect(),
+            );
             if file.ends_with(".xlsx") {
                 let second_half = [vec![rows[0].clone()], rows.split_off(CLASS_SIZE / 2)].concat();
                 let scale = vec![vec!["Grade", "From"], vec!["C", "60"]];
@@ -202,7 +243,11 @@ fn parse_gradebook(csv: &str) -> Vec<GradeRow> {
         let mut take = |column: &str| row.remove(column).unwrap_or_default();
         GradeRow { name: take("Student"), score: take("queues"), id: take("ID") }
     };
-    csv::Reader::from_reader(csv.as_bytes()).deserialize().map(Result::unwrap).map(to_grade_row).collect()
+    csv::Reader::from_reader(csv.as_bytes())
+        .deserialize()
+        .map(Result::unwrap)
+        .map(to_grade_row)
+        .collect()
 }
 
 fn parse_grade(row: &str) -> GradeRow {

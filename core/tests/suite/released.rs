@@ -32,7 +32,9 @@ const EXTRA_SEEDS: u64 = 3;
 fn releases() -> Vec<PathBuf> {
     switchyard::script::install();
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/released");
-    let entries = fs::read_dir(folder).expect("there are releases").map(|entry| entry.expect("it can be read").path());
+    let entries = fs::read_dir(folder)
+        .expect("there are releases")
+        .map(|entry| entry.expect("it can be read").path());
     let number = |path: &PathBuf| path.file_name()?.to_str()?.parse::<u32>().ok();
     let mut releases: Vec<_> = entries.filter_map(|path| Some((number(&path)?, path))).collect();
     releases.sort();
@@ -58,17 +60,21 @@ fn links_open_where_they_did() {
     switchyard::script::install();
     for link in releases().iter().flat_map(|release| json(&release.join("links.json"))) {
         let name = string_field(&link, "name");
-        let run = RunLink::decode(&string_field(&link, "link")).unwrap_or_else(|error| panic!("{name}: {error}"));
+        let run = RunLink::decode(&string_field(&link, "link"))
+            .unwrap_or_else(|error| panic!("{name}: {error}"));
         let decoded = &run.link;
         assert_eq!(decoded.scenario.title, string_field(&link, "title"), "{name}");
         let lanes = race::of_policies(&decoded.lanes);
         assert_eq!(lanes.len() as u64, link["lanes"], "{name}");
         if !lanes.is_empty() {
-            race::lanes(&decoded.scenario, &lanes).unwrap_or_else(|error| panic!("{name}: {error}"));
+            race::lanes(&decoded.scenario, &lanes)
+                .unwrap_or_else(|error| panic!("{name}: {error}"));
         }
         if let Some(key) = link["exercise"].as_str() {
-            let exercise = exercise::of_scenario(&decoded.scenario).unwrap_or_else(|| panic!("{name}: of no exercise"));
-            let solved = exercise.grade(decoded.inputs()).is_ok_and(|grade| grade.is_solved(&exercise));
+            let exercise = exercise::of_scenario(&decoded.scenario)
+                .unwrap_or_else(|| panic!("{name}: of no exercise"));
+            let solved =
+                exercise.grade(decoded.inputs()).is_ok_and(|grade| grade.is_solved(&exercise));
             assert!(exercise.key == key, "{name}");
             assert!(solved, "{name}");
         }
@@ -84,7 +90,11 @@ fn released_completion_codes_still_verify() {
     let codes: Vec<_> = releases().iter().map(|release| read(&release.join("codes.txt"))).collect();
     let rejections = codes.iter().flat_map(|codes| codes.lines()).filter_map(|code| {
         let is_puzzle = exercise::name_in(code).and_then(exercise::puzzle::solutions).is_some();
-        let error = if is_puzzle { exercise::puzzle::verify(code).err()? } else { exercise::verify(code).err()? };
+        let error = if is_puzzle {
+            exercise::puzzle::verify(code).err()?
+        } else {
+            exercise::verify(code).err()?
+        };
         Some(format!("{code}: {error}"))
     });
     let rejections: Vec<_> = rejections.collect();
@@ -106,7 +116,8 @@ fn released_commands_keep_their_exit_codes_and_output_names() {
         names_of_runs(release, &mut names);
         let file = release.join("names.txt");
         if std::env::var_os("BLESS").is_some() && Some(release) == releases.last() {
-            let text = names.difference(&earlier).map(|name| name.clone() + "\n").collect::<String>();
+            let text =
+                names.difference(&earlier).map(|name| name.clone() + "\n").collect::<String>();
             fs::write(&file, text).expect("the file can be written");
         }
         let recorded = read(&file);
@@ -133,7 +144,9 @@ fn scratch_for(release: &Path) -> PathBuf {
 
 /// Replays a recorded command line and adds the names in its output to `names`. An argument `<FILE` is standard input, `OUT` is an output file, and `NAME.db` is a database shared with later commands.
 fn names_of_call(release: &Path, scratch: &Path, call: &Value, names: &mut BTreeSet<String>) {
-    let Some([code, kind, args @ ..]) = call.as_array().map(Vec::as_slice) else { panic!("{call}: expected a list") };
+    let Some([code, kind, args @ ..]) = call.as_array().map(Vec::as_slice) else {
+        panic!("{call}: expected a list")
+    };
     let args: Vec<_> = args.iter().map(|arg| arg.as_str().expect("words are texts")).collect();
     let stdin_file = args.iter().find_map(|arg| arg.strip_prefix('<'));
     let arguments = args.iter().filter(|arg| !arg.starts_with('<')).map(|arg| match *arg {
@@ -141,7 +154,12 @@ fn names_of_call(release: &Path, scratch: &Path, call: &Value, names: &mut BTree
         arg => arg.into(),
     });
     let mut command = Command::new(env!("CARGO_BIN_EXE_switchyard"));
-    command.args(arguments).current_dir(release).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
+    command
+        .args(arguments)
+        .current_dir(release)
+        .stdin(Stdio::piped())
+        .stdout(Stdio::piped())
+        .stderr(Stdio::piped());
     let mut child = command.spawn().expect("cargo built the program");
     let text = stdin_file.map(|stdin_file| read(&release.join(stdin_file))).unwrap_or_default();
     // A program that refuses its arguments reads nothing.
@@ -155,7 +173,9 @@ fn names_of_call(release: &Path, scratch: &Path, call: &Value, names: &mut BTree
         String::from_utf8(output.stdout).expect("outputs are texts")
     };
     let command = args.first().copied().unwrap_or_default();
-    let parsed = || serde_json::from_str::<Value>(&printed).unwrap_or_else(|error| panic!("{args:?}: {error}"));
+    let parsed = || {
+        serde_json::from_str::<Value>(&printed).unwrap_or_else(|error| panic!("{args:?}: {error}"))
+    };
     match kind.as_str().expect("the second word says what is printed") {
         "none" => assert!(printed.is_empty() && !stderr.is_empty(), "{args:?}: {printed}"),
         "json" if command == "list" => list(&format!("list {}", args[1]), &parsed(), names),
@@ -163,22 +183,30 @@ fn names_of_call(release: &Path, scratch: &Path, call: &Value, names: &mut BTree
         "schema" => schema_paths("schema", &parsed(), &parsed(), &mut Vec::new(), names),
         "csv" => {
             let header = printed.lines().next().expect("a table has a head");
-            names.extend(header.split(',').map(|column| format!("{command} {}: {column}", args[args.len() - 1])));
+            names.extend(
+                header
+                    .split(',')
+                    .map(|column| format!("{command} {}: {column}", args[args.len() - 1])),
+            );
         }
-        "yaml" => drop(RunConfig::parse(&printed).unwrap_or_else(|error| panic!("{args:?}: {error}"))),
+        "yaml" => {
+            drop(RunConfig::parse(&printed).unwrap_or_else(|error| panic!("{args:?}: {error}")))
+        }
         _ => assert!(!printed.trim().is_empty(), "{args:?}"),
     }
 }
 
 /// Runs the scenarios of a release, and the built-in ones that it names.
 fn names_of_runs(release: &Path, names: &mut BTreeSet<String>) {
-    let files =
-        ["scenarios", "events"].into_iter().flat_map(|folder| fs::read_dir(release.join(folder)).expect("a folder"));
+    let files = ["scenarios", "events"]
+        .into_iter()
+        .flat_map(|folder| fs::read_dir(release.join(folder)).expect("a folder"));
     let mut files: Vec<_> = files.map(|file| file.expect("it can be read").path()).collect();
     files.sort();
     let is_list = |path: &PathBuf| path.extension().is_some_and(|extension| extension == "txt");
     for file in files.iter().filter(|path| !is_list(path)) {
-        let mut config = RunConfig::parse(&read(file)).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
+        let mut config = RunConfig::parse(&read(file))
+            .unwrap_or_else(|error| panic!("{}: {error}", file.display()));
         names_of_run(&config, names);
         // Try more seeds, because the reasons in a protocol's events depend on its message order, which a bug fix may change.
         if config.scenario.is_replicated() {
@@ -193,13 +221,17 @@ fn names_of_runs(release: &Path, names: &mut BTreeSet<String>) {
         .filter(|path| is_list(path))
         .flat_map(|path| read(path).lines().map(str::to_owned).collect::<Vec<_>>())
     {
-        names_of_run(&builtin::scenario(&key).unwrap_or_else(|| panic!("{key} is gone")).into(), names);
+        names_of_run(
+            &builtin::scenario(&key).unwrap_or_else(|| panic!("{key} is gone")).into(),
+            names,
+        );
     }
 }
 
 fn names_of_run(config: &RunConfig, names: &mut BTreeSet<String>) {
     let scenario = &config.scenario;
-    let mut world = World::from_config(config).unwrap_or_else(|problem| panic!("{}: {problem}", scenario.title));
+    let mut world = World::from_config(config)
+        .unwrap_or_else(|problem| panic!("{}: {problem}", scenario.title));
     let mut events = Samples { seen: Vec::new(), names: BTreeSet::new() };
     world.run(Time::NEVER, &mut events);
     names.append(&mut events.names);
@@ -224,15 +256,20 @@ impl Sink for Samples {
             _ => None,
         };
         let event_type = (discriminant(&event.kind), discriminant(&event.site), note);
-        let index = self.seen.iter().position(|(existing, _)| *existing == event_type).unwrap_or_else(|| {
-            self.seen.push((event_type, 0));
-            self.seen.len() - 1
-        });
+        let index =
+            self.seen.iter().position(|(existing, _)| *existing == event_type).unwrap_or_else(
+                || {
+                    self.seen.push((event_type, 0));
+                    self.seen.len() - 1
+                },
+            );
         let seen = &mut self.seen[index].1;
         *seen += 1;
         if *seen <= SAMPLES {
-            let line = serde_json::to_value(Line { event: &event, candidates }).expect("events are plain data");
-            let name = format!("event {}", line["kind"]["event"].as_str().expect("events have names"));
+            let line = serde_json::to_value(Line { event: &event, candidates })
+                .expect("events are plain data");
+            let name =
+                format!("event {}", line["kind"]["event"].as_str().expect("events have names"));
             paths(&name, &line, &mut self.names);
         }
     }
@@ -261,7 +298,9 @@ fn paths(path: &str, value: &Value, names: &mut BTreeSet<String>) {
 fn list(path: &str, value: &Value, names: &mut BTreeSet<String>) {
     for entry in value.as_array().into_iter().flatten() {
         let path = format!("{path} {}", string_field(entry, "key"));
-        if let Some(choices) = entry["values"].as_str().and_then(|values| values.strip_prefix("one of ")) {
+        if let Some(choices) =
+            entry["values"].as_str().and_then(|values| values.strip_prefix("one of "))
+        {
             names.extend(choices.split(", ").map(|choice| format!("{path} {choice}")));
         }
         list(&path, &entry["params"], names);
@@ -270,7 +309,13 @@ fn list(path: &str, value: &Value, names: &mut BTreeSet<String>) {
 }
 
 /// Adds every scenario field path defined by the subschema `part`, and every enumerated value allowed there, to `names`.
-fn schema_paths(path: &str, part: &Value, schema: &Value, ancestors: &mut Vec<String>, names: &mut BTreeSet<String>) {
+fn schema_paths(
+    path: &str,
+    part: &Value,
+    schema: &Value,
+    ancestors: &mut Vec<String>,
+    names: &mut BTreeSet<String>,
+) {
     let name = part["$ref"].as_str().and_then(|reference| reference.rsplit('/').next());
     if let Some(name) = name.filter(|name| !ancestors.iter().any(|existing| existing == name)) {
         ancestors.push(name.to_owned());

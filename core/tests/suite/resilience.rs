@@ -26,7 +26,9 @@ fn final_metrics<const N: usize>(scenario: &Scenario, names: [&str; N]) -> [f64;
     let mut world = World::new(scenario).unwrap();
     world.run(Time::NEVER, &mut ());
     let view = world.view();
-    names.map(|name| switchyard::expect::metric_value(&view, name).unwrap_or_else(|| panic!("no {name}")))
+    names.map(|name| {
+        switchyard::expect::metric_value(&view, name).unwrap_or_else(|| panic!("no {name}"))
+    })
 }
 
 fn trace(scenario: &Scenario) -> Trace {
@@ -37,7 +39,10 @@ fn trace(scenario: &Scenario) -> Trace {
 
 /// Runs `scenario` and returns its incidents, each with its time in milliseconds.
 fn incidents(scenario: &Scenario) -> Vec<(u64, Incident)> {
-    trace(scenario).iter().filter_map(|event| Some((event.at.0 / 1_000, event.kind.incident()?))).collect()
+    trace(scenario)
+        .iter()
+        .filter_map(|event| Some((event.at.0 / 1_000, event.kind.incident()?)))
+        .collect()
 }
 
 fn solve(kind: &str, case: &Value) -> Value {

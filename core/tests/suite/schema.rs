@@ -15,38 +15,53 @@ fn check(root: &Value, schema: &Value, value: &Value, path: &str) -> Result<(), 
     for (rule, constraint) in rules {
         let validate = |schema: &Value| check(root, schema, value, path);
         let met = match rule.as_str() {
-            "$schema" | "$defs" | "title" | "description" | "default" | "format" | "pattern" => true,
+            "$schema" | "$defs" | "title" | "description" | "default" | "format" | "pattern" => {
+                true
+            }
             "$ref" => {
-                let target = constraint.as_str().and_then(|reference| root.pointer(reference.trim_start_matches('#')));
+                let target = constraint
+                    .as_str()
+                    .and_then(|reference| root.pointer(reference.trim_start_matches('#')));
                 validate(target.expect("references lead somewhere"))?;
                 true
             }
             "const" => value == constraint,
             "enum" => items(constraint).contains(value),
             "anyOf" => items(constraint).iter().any(|schema| validate(schema).is_ok()),
-            "oneOf" => items(constraint).iter().filter(|schema| validate(schema).is_ok()).count() == 1,
-            "type" => constraint
+            "oneOf" => {
+                items(constraint).iter().filter(|schema| validate(schema).is_ok()).count() == 1
+            }
+            "type" => constraint.as_array().map_or_else(
+                || has_type(value, constraint),
+                |kinds| kinds.iter().any(|kind| has_type(value, kind)),
+            ),
+            "minimum" => {
+                value.as_f64().is_none_or(|value| value >= constraint.as_f64().expect("a number"))
+            }
+            "maximum" => {
+                value.as_f64().is_none_or(|value| value <= constraint.as_f64().expect("a number"))
+            }
+            "minItems" => value
                 .as_array()
-                .map_or_else(|| has_type(value, constraint), |kinds| kinds.iter().any(|kind| has_type(value, kind))),
-            "minimum" => value.as_f64().is_none_or(|value| value >= constraint.as_f64().expect("a number")),
-            "maximum" => value.as_f64().is_none_or(|value| value <= constraint.as_f64().expect("a number")),
-            "minItems" => {
-                value.as_array().is_none_or(|list| list.len() as u64 >= constraint.as_u64().expect("a number"))
-            }
-            "maxItems" => {
-                value.as_array().is_none_or(|list| list.len() as u64 <= constraint.as_u64().expect("a number"))
-            }
-            "required" => value
-                .as_object()
-                .is_none_or(|map| items(constraint).iter().all(|key| map.contains_key(key.as_str().expect("a key")))),
+                .is_none_or(|list| list.len() as u64 >= constraint.as_u64().expect("a number")),
+            "maxItems" => value
+                .as_array()
+                .is_none_or(|list| list.len() as u64 <= constraint.as_u64().expect("a number")),
+            "required" => value.as_object().is_none_or(|map| {
+                items(constraint).iter().all(|key| map.contains_key(key.as_str().expect("a key")))
+            }),
             "items" => {
                 for (index, item) in value.as_array().into_iter().flatten().enumerate() {
                     check(root, constraint, item, &format!("{path}/{index}"))?;
                 }
                 true
             }
-            "minLength" => value.as_str().is_none_or(|text| Some(text.chars().count() as u64) >= constraint.as_u64()),
-            "maxLength" => value.as_str().is_none_or(|text| Some(text.chars().count() as u64) <= constraint.as_u64()),
+            "minLength" => value
+                .as_str()
+                .is_none_or(|text| Some(text.chars().count() as u64) >= constraint.as_u64()),
+            "maxLength" => value
+                .as_str()
+                .is_none_or(|text| Some(text.chars().count() as u64) <= constraint.as_u64()),
             "properties" => {
                 for (key, schema) in constraint.as_object().expect("a map") {
                     if let Some(inner) = value.get(key) {
@@ -56,9 +71,12 @@ fn check(root: &Value, schema: &Value, value: &Value, path: &str) -> Result<(), 
                 true
             }
             "additionalProperties" => {
-                let is_declared =
-                    |key: &str| rules.get("properties").is_some_and(|properties| properties.get(key).is_some());
-                for (key, inner) in value.as_object().into_iter().flatten().filter(|(key, _)| !is_declared(key)) {
+                let is_declared = |key: &str| {
+                    rules.get("properties").is_some_and(|properties| properties.get(key).is_some())
+                };
+                for (key, inner) in
+                    value.as_object().into_iter().flatten().filter(|(key, _)| !is_declared(key))
+                {
                     match constraint {
                         Value::Bool(false) => return Err(format!("{path}: {key} is not known")),
                         schema => check(root, schema, inner, &format!("{path}/{key}"))?,
@@ -96,7 +114,8 @@ fn has_type(value: &Value, kind: &Value) -> bool {
 fn schema_accepts_every_builtin_scenario() {
     let schema = schema();
     for (key, text) in SCENARIOS {
-        let json = serde_json::to_value(Scenario::parse(text).expect("it is sound")).expect("plain data");
+        let json =
+            serde_json::to_value(Scenario::parse(text).expect("it is sound")).expect("plain data");
         assert_eq!(check(&schema, &schema, &json, ""), Ok(()), "{key}");
     }
 }
@@ -108,7 +127,12 @@ fn schema_and_parser_accept_the_same_scenarios() {
     for (json, is_valid) in [
         (node(""), true),
         (node(r#", "until": 3, "policies": {"queue": {"round_robin": {"quantum": 0.5}}}"#), true),
-        (node(r#", "policies": {"queue": {"priority": null}}, "script": [{"at": 1, "crash": "w1"}]"#), true),
+        (
+            node(
+                r#", "policies": {"queue": {"priority": null}}, "script": [{"at": 1, "crash": "w1"}]"#,
+            ),
+            true,
+        ),
         (r#"{"version": 2, "nodes": [{}]}"#.to_owned(), false),
         (r#"{"version": 1}"#.to_owned(), false),
         (node(r#", "nodez": 3"#), false),
@@ -116,7 +140,9 @@ fn schema_and_parser_accept_the_same_scenarios() {
         (node(r#", "policies": {"queue": "fifo"}"#), false),
         (node(r#", "policies": {"queue": {"fcfs": {"quantum": 1}}}"#), false),
         (
-            node(r#", "until": 9, "control": "raft", "script": [{"at": 1, "crash": "n3"}, {"at": 2, "heal": "all"}]"#),
+            node(
+                r#", "until": 9, "control": "raft", "script": [{"at": 1, "crash": "n3"}, {"at": 2, "heal": "all"}]"#,
+            ),
             true,
         ),
         (node(r#", "until": 9, "control": {"raft": {"nodes": 5, "pre_vote": false}}"#), true),

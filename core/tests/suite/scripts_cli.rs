@@ -13,7 +13,8 @@ use switchyard::script::{Role, Script};
 use switchyard::trace::Fingerprint;
 use switchyard::world::World;
 
-const THREE_TASKS: &str = "{version: 1, nodes: [{}], workload: [{tasks: [{work: 1s}, {work: 9s}, {work: 2s}]}]}";
+const THREE_TASKS: &str =
+    "{version: 1, nodes: [{}], workload: [{tasks: [{work: 1s}, {work: 9s}, {work: 2s}]}]}";
 const SJF: &str = "fn key(task, now) { task.work }";
 const LJF: &str = "fn key(task, now) { -task.work }";
 
@@ -31,8 +32,11 @@ fn folder(name: &str, files: &[(&str, &str)]) -> PathBuf {
 
 /// Runs the command `line` in `folder` and returns its standard output and standard error.
 fn switchyard(folder: &Path, line: &str) -> (String, String) {
-    let output =
-        Command::new(env!("CARGO_BIN_EXE_switchyard")).args(line.split(' ')).current_dir(folder).output().unwrap();
+    let output = Command::new(env!("CARGO_BIN_EXE_switchyard"))
+        .args(line.split(' '))
+        .current_dir(folder)
+        .output()
+        .unwrap();
     (String::from_utf8(output.stdout).unwrap(), String::from_utf8(output.stderr).unwrap())
 }
 
@@ -63,7 +67,8 @@ fn shuffle() -> &'static str {
 /// Script operations count as simulation steps, so the step count measures the script's cost.
 #[test]
 fn a_queue_with_an_entry_for_each_task_takes_linear_time() {
-    let [few, many] = [40, 400].map(|tasks| finished(&scripted(&backlog(tasks), Role::Queue, shuffle())).0.steps());
+    let [few, many] = [40, 400]
+        .map(|tasks| finished(&scripted(&backlog(tasks), Role::Queue, shuffle())).0.steps());
     assert!(many <= 11 * few, "{few} and {many} steps");
 }
 
@@ -72,9 +77,11 @@ fn cached_keys_give_the_same_schedule_as_recomputed_keys() {
     let hooks = "let served = #{}; let order = []; let tick = 0;
         fn enqueued(task, now) { tick += 1; order.push(task.turn); }
         fn dequeued(task, now) { tick += 1; order.shift(); served[`${task.id % 3}`] = (served[`${task.id % 3}`] ?? 0) + task.work; }";
-    for key in
-        ["served[`${task.id % 3}`] ?? 0", "(task.turn * order.len()) % 7", "(task.turn * (order.get(1) ?? 1)) % 5"]
-    {
+    for key in [
+        "served[`${task.id % 3}`] ?? 0",
+        "(task.turn * order.len()) % 7",
+        "(task.turn * (order.get(1) ?? 1)) % 5",
+    ] {
         let fingerprint = |first: &str| {
             let source = format!("{hooks} fn key(task, now) {{ {first} {key} }}");
             finished(&scripted(&backlog(30), Role::Queue, &source)).1.value()
@@ -94,14 +101,18 @@ network: {latency: {exponential: {mean: 100ms}}, loss: 0.2}
 script: [{at: 2s, crash: w1}, {at: 2.2s, restart: w1}, {at: 4s, crash: w2}, {at: 4.1s, restart: w2}]";
     let faults = |source: &str| {
         let fault = |seed| {
-            let mut world = World::new(&Scenario { seed, ..scripted(lossy_scenario, Role::Queue, source) }).unwrap();
+            let mut world =
+                World::new(&Scenario { seed, ..scripted(lossy_scenario, Role::Queue, source) })
+                    .unwrap();
             world.run(Time::NEVER, &mut ());
             world.script_fault().map(ToString::to_string)
         };
         (1..=20).filter_map(fault).collect::<String>()
     };
     assert_eq!(faults(shuffle()), "");
-    assert!(faults(&shuffle().replace("task.turn", "task.id")).contains("keep state under task.turn"));
+    assert!(
+        faults(&shuffle().replace("task.turn", "task.id")).contains("keep state under task.turn")
+    );
 }
 
 #[test]
@@ -121,8 +132,9 @@ fn a_list_as_a_key_breaks_ties_and_a_task_has_its_tenant_period_and_key() {
 #[test]
 fn unused_script_item_gets_a_note_with_the_likely_function() {
     let never_called = |name: &str| format!("the function {name:?} in line 2 is never called");
-    let suggestion =
-        |name: &str, suggestion: &str| format!("{}; the simulation calls {suggestion}", never_called(name));
+    let suggestion = |name: &str, suggestion: &str| {
+        format!("{}; the simulation calls {suggestion}", never_called(name))
+    };
     for (line, expected) in [
         ("fn preemtive() { true }", suggestion("preemtive", "fn preemptive()")),
         ("fn is_preemptive() { true }", suggestion("is_preemptive", "fn preemptive()")),
@@ -141,7 +153,12 @@ fn unused_script_item_gets_a_note_with_the_likely_function() {
         assert_eq!(notes.into_iter().map(|note| note.reason).collect::<String>(), expected);
     }
     let both = format!("{SJF} fn pick(task, nodes) {{ nodes[0] }}");
-    assert_eq!(scripted(THREE_TASKS, Role::Queue, &both).scripted(Role::Balance, Script::new(&both)).notes(), []);
+    assert_eq!(
+        scripted(THREE_TASKS, Role::Queue, &both)
+            .scripted(Role::Balance, Script::new(&both))
+            .notes(),
+        []
+    );
 }
 
 #[test]
@@ -152,7 +169,9 @@ fn only_the_operator_for_exclusive_or_gets_a_note() {
         ("let x = 2; x ^= 3; x", 1),
         (r#"print("2 ^ 3"); /* 2 ^ 3 */ pow(2, 3)"#, 0),
     ] {
-        let notes = scripted(THREE_TASKS, Role::Queue, &format!("{SJF}\nfn quantum(task) {{ {body} }}")).notes();
+        let notes =
+            scripted(THREE_TASKS, Role::Queue, &format!("{SJF}\nfn quantum(task) {{ {body} }}"))
+                .notes();
         assert_eq!(
             notes.iter().filter(|note| note.reason.contains("not a power: line 2")).count(),
             note_count,
@@ -184,7 +203,9 @@ fn printed_lines_go_to_standard_error_bounded_and_harmless() {
             ("quiet.rhai", SJF),
             (
                 "loud.rhai",
-                &format!(r#"print("top"); {SJF} fn dequeued(task, now) {{ debug(task.work); print("\x1b[2J\nx"); }}"#),
+                &format!(
+                    r#"print("top"); {SJF} fn dequeued(task, now) {{ debug(task.work); print("\x1b[2J\nx"); }}"#
+                ),
             ),
             ("endless.rhai", "fn key(task, now) { loop { print(1); } }"),
         ],
@@ -200,15 +221,21 @@ fn printed_lines_go_to_standard_error_bounded_and_harmless() {
     assert_eq!(stderr.matches("] 1\n").count(), 1_000);
     assert!(stderr.contains("only the first 1000 lines"));
     assert!(stderr.contains("does a loop never end?"));
-    let (_, stderr) = switchyard(&folder, "race three.yaml --policy queue=loud.rhai,fcfs --seeds 3");
+    let (_, stderr) =
+        switchyard(&folder, "race three.yaml --policy queue=loud.rhai,fcfs --seeds 3");
     assert_eq!(stderr.matches("[loud.rhai, queue at 3s] 9.0").count(), 1, "{stderr}");
 }
 
 #[test]
 fn script_files_are_lanes_of_a_race() {
-    let folder = folder("race", &[("sjf.rhai", SJF), ("ljf.rhai", LJF), ("bad.rhai", "fn kye(task, now) { 0 }")]);
-    let (json, _) =
-        switchyard(&folder, "race three.yaml --policy queue=sjf.rhai,ljf.rhai --lane queue=sjf --format json");
+    let folder = folder(
+        "race",
+        &[("sjf.rhai", SJF), ("ljf.rhai", LJF), ("bad.rhai", "fn kye(task, now) { 0 }")],
+    );
+    let (json, _) = switchyard(
+        &folder,
+        "race three.yaml --policy queue=sjf.rhai,ljf.rhai --lane queue=sjf --format json",
+    );
     let lanes = serde_json::from_str::<Value>(&json).unwrap()["lanes"].take();
     assert_eq!([&lanes[0]["name"], &lanes[1]["name"]], ["sjf.rhai", "ljf.rhai"]);
     assert!(lanes[0]["figures"] == lanes[2]["figures"]);
@@ -220,36 +247,56 @@ fn script_files_are_lanes_of_a_race() {
             "race three.yaml --script queue=sjf.rhai --policy queue=fcfs,sjf",
             "note: --script queue=sjf.rhai has no effect",
         ),
-        ("run three.yaml --script queue=sjf.rhai --set queue=ljf.rhai", "note: --script queue=sjf.rhai has no effect"),
+        (
+            "run three.yaml --script queue=sjf.rhai --set queue=ljf.rhai",
+            "note: --script queue=sjf.rhai has no effect",
+        ),
         (
             "run three.yaml --script queue=sjf.rhai --set script=[{\"at\":0,\"set_queue\":\"fcfs\"}]",
             "replaces it at time 0",
         ),
-        ("run three.yaml --set autoscaler=hpa", "there is no autoscaler policy \"hpa\": expected a script"),
+        (
+            "run three.yaml --set autoscaler=hpa",
+            "there is no autoscaler policy \"hpa\": expected a script",
+        ),
     ] {
         let (_, stderr) = switchyard(&folder, line);
         assert!(stderr.contains(expected), "{line}: {stderr}");
     }
-    assert_eq!(switchyard(&folder, "race three.yaml --script queue=sjf.rhai --lane as-is --lane queue=fcfs").1, "");
+    assert_eq!(
+        switchyard(
+            &folder,
+            "race three.yaml --script queue=sjf.rhai --lane as-is --lane queue=fcfs"
+        )
+        .1,
+        ""
+    );
 }
 
 #[test]
 fn a_sweep_of_script_files_depends_on_their_texts_and_travels_with_them() {
     let plan = "{version: 1, scenario: three.yaml, seeds: 2, vary: {queue: [mine.rhai, fcfs]}}";
     let speeds = "{version: 1, scenario: three.yaml, seeds: 2, vary: {nodes.0.speed: [1, 2]}}";
-    let folder = folder("sweep", &[("plan.yaml", plan), ("speeds.yaml", speeds), ("mine.rhai", SJF)]);
+    let folder =
+        folder("sweep", &[("plan.yaml", plan), ("speeds.yaml", speeds), ("mine.rhai", SJF)]);
     for line in ["sweep plan.yaml", "sweep speeds.yaml --script queue=mine.rhai"] {
         let ran = |source: &str| {
             fs::write(folder.join("mine.rhai"), source).unwrap();
             switchyard(&folder, line).1.split(',').next().unwrap().to_owned()
         };
-        assert_eq!([SJF, SJF, LJF].map(ran), ["ran 4 trials", "ran 0 trials", "ran 4 trials"], "{line}");
+        assert_eq!(
+            [SJF, SJF, LJF].map(ran),
+            ["ran 4 trials", "ran 0 trials", "ran 4 trials"],
+            "{line}"
+        );
     }
     let (manifest, _) = switchyard(&folder, "sweep plan.yaml --on kubernetes --image i --volume v");
     let objects: Value = switchyard::scenario::from_text(&manifest).unwrap();
     let data = &objects["items"][0]["data"];
-    let remote_folder =
-        self::folder("away", &["plan.yaml", "scenario.yaml"].map(|name| (name, data[name].as_str().unwrap())));
+    let remote_folder = self::folder(
+        "away",
+        &["plan.yaml", "scenario.yaml"].map(|name| (name, data[name].as_str().unwrap())),
+    );
     fs::copy(folder.join("plan.db"), remote_folder.join("plan.db")).unwrap();
     assert!(switchyard(&remote_folder, "sweep plan.yaml").1.starts_with("ran 0 trials"));
 }

@@ -28,7 +28,11 @@ fn folder(test: &str, files: &[&str]) -> PathBuf {
 
 fn command(program: impl AsRef<Path>, folder: &Path, args: &[&str]) -> Command {
     let mut command = Command::new(program.as_ref());
-    command.current_dir(folder).env_remove("SWITCHYARD_SITE_DIR").args(["serve", "--no-open"]).args(args);
+    command
+        .current_dir(folder)
+        .env_remove("SWITCHYARD_SITE_DIR")
+        .args(["serve", "--no-open"])
+        .args(args);
     command
 }
 
@@ -54,17 +58,27 @@ impl Served {
     }
 
     fn from_command(mut command: Command) -> Self {
-        let child = command.args(["--port", "0"]).stdout(Stdio::piped()).stderr(Stdio::null()).spawn().unwrap();
+        let child = command
+            .args(["--port", "0"])
+            .stdout(Stdio::piped())
+            .stderr(Stdio::null())
+            .spawn()
+            .unwrap();
         let mut served = Self { child, host: String::new(), page: String::new() };
         let line = served.first_line();
-        let (host, page) = line.trim().strip_prefix("http://").expect("an address").split_once('/').unwrap();
+        let (host, page) =
+            line.trim().strip_prefix("http://").expect("an address").split_once('/').unwrap();
         served.host = host.to_owned();
         served.page = page.to_owned();
         served
     }
 
     fn first_line(&mut self) -> String {
-        BufReader::new(self.child.stdout.take().unwrap()).lines().next().map(Result::unwrap).unwrap_or_default()
+        BufReader::new(self.child.stdout.take().unwrap())
+            .lines()
+            .next()
+            .map(Result::unwrap)
+            .unwrap_or_default()
     }
 
     /// Sends `request` with the given `Host` header, and returns the response's status, headers and body.
@@ -72,7 +86,10 @@ impl Served {
         let mut stream = TcpStream::connect(&self.host).unwrap();
         stream.set_read_timeout(Some(Duration::from_secs(20))).unwrap();
         stream
-            .write_all(format!("{request} HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n\r\n").as_bytes())
+            .write_all(
+                format!("{request} HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n\r\n")
+                    .as_bytes(),
+            )
             .unwrap();
         let mut response = String::new();
         stream.read_to_string(&mut response).unwrap();
@@ -119,8 +136,16 @@ fn nothing_else_of_the_disk_is_served() {
     }
     let served = Served::start(&folder, &["mine.yaml"]);
     let absolute = format!("/{}/secret", folder.display());
-    let paths =
-        ["/../secret", "/%2e%2e%2fsecret", "/..\\secret", "/out", "/up/secret", "/secret", "/open/1", &absolute];
+    let paths = [
+        "/../secret",
+        "/%2e%2e%2fsecret",
+        "/..\\secret",
+        "/out",
+        "/up/secret",
+        "/secret",
+        "/open/1",
+        &absolute,
+    ];
     assert_eq!(paths.map(|path| served.get(path)), [const { None }; 8]);
     assert_eq!(served.get("/plain").unwrap(), "site/plain");
 }
@@ -153,7 +178,10 @@ fn a_name_or_a_link_is_opened_by_its_address() {
 
 #[test]
 fn a_database_comes_with_its_log_and_the_latest_run_follows_its_link() {
-    let folder = folder("files", &["a.db", "a.db-wal", "store/echo/1/recording.json", "store/echo/2/recording.json"]);
+    let folder = folder(
+        "files",
+        &["a.db", "a.db-wal", "store/echo/1/recording.json", "store/echo/2/recording.json"],
+    );
     let served = Served::start(&folder, &["a.db"]);
     assert!(served.get(&format!("/{}", served.page)).unwrap().contains("open.js"));
     let bodies = ["/open.json", "/open/0", "/open/1"].map(|path| served.get(path).unwrap());
@@ -171,16 +199,29 @@ fn a_database_comes_with_its_log_and_the_latest_run_follows_its_link() {
 fn a_store_lists_its_finished_runs_with_their_verdicts_from_the_newest() {
     let runs = ["kafka/1", "echo/2", "echo/2-2", "echo/2-10", "g-set/3"];
     let recordings = runs.map(|run| format!("store/{run}/recording.json"));
-    let logs = ["store/kafka/1/node-logs/n10.log", "store/kafka/1/node-logs/n2.log", "store/echo/4/node-logs/n0.log"];
+    let logs = [
+        "store/kafka/1/node-logs/n10.log",
+        "store/kafka/1/node-logs/n2.log",
+        "store/echo/4/node-logs/n0.log",
+    ];
     let folder = folder("store", &[&recordings.each_ref().map(String::as_str)[..], &logs].concat());
     symlink("g-set/3", folder.join("store/latest")).unwrap();
     let served = Served::start(&folder, &["store"]);
-    let verdicts = [(Holds::Yes, Holds::Yes), (Holds::Yes, Holds::No), (Holds::Unknown, Holds::Unknown)];
+    let verdicts =
+        [(Holds::Yes, Holds::Yes), (Holds::Yes, Holds::No), (Holds::Unknown, Holds::Unknown)];
     for (run, (valid, strict)) in runs.iter().zip(verdicts) {
-        let edn = |holds| if holds == Holds::Unknown { Edn::keyword("unknown") } else { (holds == Holds::Yes).into() };
+        let edn = |holds| {
+            if holds == Holds::Unknown {
+                Edn::keyword("unknown")
+            } else {
+                (holds == Holds::Yes).into()
+            }
+        };
         let part = Edn::map([("valid?", false.into()), ("lost", Edn::list(0..50_u32))]);
-        let results = Edn::map([("workload", part), ("strict-valid?", edn(strict)), ("valid?", edn(valid))]);
-        fs::write(folder.join("store").join(run).join("results.edn"), results_edn(&results)).unwrap();
+        let results =
+            Edn::map([("workload", part), ("strict-valid?", edn(strict)), ("valid?", edn(valid))]);
+        fs::write(folder.join("store").join(run).join("results.edn"), results_edn(&results))
+            .unwrap();
     }
     assert!(served.get(&format!("/{}", served.page)).unwrap().contains("store.js"));
     let table: Value = serde_json::from_str(&served.get("/store.json").unwrap()).unwrap();
@@ -202,9 +243,10 @@ fn a_store_lists_its_finished_runs_with_their_verdicts_from_the_newest() {
 
 #[test]
 fn a_store_sends_only_the_files_of_its_runs_and_none_that_a_browser_runs() {
-    let run =
-        ["recording.json", "messages.svg", "node-logs/n0.html", "notes"].map(|name| format!("store/echo/1/{name}"));
-    let others = ["secret", "store/echo/notes", "store/echo/2/recording.json", "other/1/recording.json"];
+    let run = ["recording.json", "messages.svg", "node-logs/n0.html", "notes"]
+        .map(|name| format!("store/echo/1/{name}"));
+    let others =
+        ["secret", "store/echo/notes", "store/echo/2/recording.json", "other/1/recording.json"];
     let folder = folder("untrusted", &[&run.each_ref().map(String::as_str)[..], &others].concat());
     let links = [
         ("echo/1/jepsen.log", "secret"),
@@ -217,11 +259,20 @@ fn a_store_sends_only_the_files_of_its_runs_and_none_that_a_browser_runs() {
         symlink(folder.join(to), folder.join("store").join(name)).unwrap();
     }
     let served = Served::start(&folder, &["store"]);
-    let paths =
-        ["1/notes", "1/jepsen.log", "1/node-logs/n1.log", "2/node-logs/secret", "3/open/0", "notes", "1/../notes"];
+    let paths = [
+        "1/notes",
+        "1/jepsen.log",
+        "1/node-logs/n1.log",
+        "2/node-logs/secret",
+        "3/open/0",
+        "notes",
+        "1/../notes",
+    ];
     assert_eq!(paths.map(|path| served.get(&format!("/store/echo/{path}"))), [const { None }; 7]);
     assert_eq!(served.get("/store/kafka/1/open/0"), None);
-    for (file, media_type) in [("messages.svg", "image/svg+xml"), ("node-logs/n0.html", "text/plain")] {
+    for (file, media_type) in
+        [("messages.svg", "image/svg+xml"), ("node-logs/n0.html", "text/plain")]
+    {
         let (_, head, body) = served.request(&format!("GET /store/echo/1/{file}"), &served.host);
         assert_eq!(body, format!("store/echo/1/{file}"));
         assert!(head.contains(media_type), "{head}");
@@ -232,13 +283,19 @@ fn a_store_sends_only_the_files_of_its_runs_and_none_that_a_browser_runs() {
 
 #[test]
 fn the_site_is_found_where_the_archive_and_the_wheel_have_it() {
-    let folder = folder("beside", &["env/bin/python", "env/share/switchyard/site/play/index.html", "alone/README"]);
+    let folder = folder(
+        "beside",
+        &["env/bin/python", "env/share/switchyard/site/play/index.html", "alone/README"],
+    );
     for path in ["switchyard", "env/bin/switchyard", "alone/switchyard"] {
         fs::hard_link(PROGRAM, folder.join(path)).unwrap();
     }
     symlink("../env/bin/switchyard", folder.join("alone/linked")).unwrap();
     let call = |program: &str| command(folder.join(program), &folder.join("alone"), &[]);
-    assert_eq!(Served::from_command(call("switchyard")).get("/play/").unwrap(), "site/play/index.html");
+    assert_eq!(
+        Served::from_command(call("switchyard")).get("/play/").unwrap(),
+        "site/play/index.html"
+    );
     assert_eq!(
         Served::from_command(call("alone/linked")).get("/play/").unwrap(),
         "env/share/switchyard/site/play/index.html"
@@ -246,7 +303,10 @@ fn the_site_is_found_where_the_archive_and_the_wheel_have_it() {
     assert!(refusal(call("alone/switchyard")).contains("`cargo xtask build` writes it"));
     let mut with_site_variable = call("alone/switchyard");
     with_site_variable.env("SWITCHYARD_SITE_DIR", "../site");
-    assert_eq!(Served::from_command(with_site_variable).get("/play/").unwrap(), "site/play/index.html");
+    assert_eq!(
+        Served::from_command(with_site_variable).get("/play/").unwrap(),
+        "site/play/index.html"
+    );
 }
 
 #[test]

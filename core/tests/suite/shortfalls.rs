@@ -4,7 +4,9 @@
 
 use switchyard::builtin;
 use switchyard::export;
-use switchyard::race::{FIGURES, Measure, Race, Setting, Sweep, Table, Work, frontier_without, setting, shortfalls};
+use switchyard::race::{
+    FIGURES, Measure, Race, Setting, Sweep, Table, Work, frontier_without, setting, shortfalls,
+};
 use switchyard::scenario::Scenario;
 
 /// A scenario with two long tasks and a short one. The task of a lost worker never completes.
@@ -42,8 +44,8 @@ fn a_run_falls_short_when_it_is_stuck_or_leaves_far_more_than_another() {
         ([990.0, 0.0, 0.0], [800.0, 0.0, 0.0], true),
         ([1.0, 0.0, 1.0], [1.0, 0.0, 1.0], true),
     ] {
-        let runs =
-            [candidate, other].map(|[undone, in_flight, stuck]| Work::new([1_000.0, undone, in_flight, stuck, 0.5]));
+        let runs = [candidate, other]
+            .map(|[undone, in_flight, stuck]| Work::new([1_000.0, undone, in_flight, stuck, 0.5]));
         assert_eq!(shortfalls(&runs)[0].is_some(), falls_short, "{candidate:?} against {other:?}");
     }
 }
@@ -62,7 +64,11 @@ fn deadlocked_lane_wins_nothing_and_every_format_reports_its_undone_work() {
     assert!(lanes[1]["shortfall"].is_null(), "{lanes}");
     let mut csv = Vec::new();
     export::race::csv(&table, &mut csv).unwrap();
-    let last: Vec<_> = str::from_utf8(&csv).unwrap().lines().map(|line| line.rsplit(',').next().unwrap()).collect();
+    let last: Vec<_> = str::from_utf8(&csv)
+        .unwrap()
+        .lines()
+        .map(|line| line.rsplit(',').next().unwrap())
+        .collect();
     assert_eq!(last, ["undone", "0.6", ""]);
 }
 
@@ -70,7 +76,9 @@ fn deadlocked_lane_wins_nothing_and_every_format_reports_its_undone_work() {
 fn one_task_that_never_ends_is_enough_with_or_without_an_end_of_the_run() {
     for fault in ["crash", "pause"] {
         for until in [None, Some("60s")] {
-            let scenario = Scenario::parse_with(THREE_TASKS, until.map(|until| ("until", until)).as_slice()).unwrap();
+            let scenario =
+                Scenario::parse_with(THREE_TASKS, until.map(|until| ("until", until)).as_slice())
+                    .unwrap();
             let table = race(&scenario, &["as-is", &format!("script=[{{at: 2s, {fault}: w3}}]")]);
             assert_eq!(undone(&table), [None, Some(1.0)], "{fault} until {until:?}");
             assert_eq!(best(&table, "turnaround_mean"), [true, false], "{fault} until {until:?}");
@@ -82,7 +90,8 @@ fn one_task_that_never_ends_is_enough_with_or_without_an_end_of_the_run() {
 fn tasks_in_flight_at_the_end_take_no_winner_away() {
     for until in ["20s", "60s", "200s"] {
         for seed in ["1", "2", "3", "4", "5"] {
-            let scenario = Scenario::parse_with(QUEUE, &[("until", until), ("seed", seed)]).unwrap();
+            let scenario =
+                Scenario::parse_with(QUEUE, &[("until", until), ("seed", seed)]).unwrap();
             let table = race(&scenario, &["queue=fcfs", "queue=sjf", "queue=lifo"]);
             assert_eq!(undone(&table), [None; 3], "until {until}, seed {seed}");
         }
@@ -91,7 +100,8 @@ fn tasks_in_flight_at_the_end_take_no_winner_away() {
 
 #[test]
 fn a_longer_queue_counts_only_against_a_run_that_did_more_work() {
-    let run = |waiting: f64, utilisation: f64| Work::new([1_000.0, waiting, waiting, 0.0, utilisation]);
+    let run =
+        |waiting: f64, utilisation: f64| Work::new([1_000.0, waiting, waiting, 0.0, utilisation]);
     assert_eq!(shortfalls(&[run(200.0, 0.9), run(30.0, 0.9)]), [None, None]);
     assert_eq!(shortfalls(&[run(200.0, 0.7), run(30.0, 0.9)]), [Some(run(200.0, 0.7)), None]);
 }
@@ -114,13 +124,18 @@ fn copies_that_are_cancelled_are_no_work_left_undone() {
 #[test]
 fn a_lane_that_falls_short_is_off_the_frontier_and_beats_no_other() {
     let shortfall = Some(Work::new([10.0, 5.0, 0.0, 5.0, 0.5]));
-    assert_eq!(frontier_without(&[shortfall, None], &[Some([1.0, 1.0]), Some([2.0, 2.0])]), [false, true]);
+    assert_eq!(
+        frontier_without(&[shortfall, None], &[Some([1.0, 1.0]), Some([2.0, 2.0])]),
+        [false, true]
+    );
 }
 
 #[test]
 fn a_lane_wins_no_load_at_which_it_rejects_its_tasks() {
     let scenario = Scenario::parse(QUEUE).unwrap();
-    let sweep = Sweep::new(&scenario, &settings(&["as-is", "policies.queue_limit=2"]), vec![0.7, 0.9], 3).unwrap();
+    let sweep =
+        Sweep::new(&scenario, &settings(&["as-is", "policies.queue_limit=2"]), vec![0.7, 0.9], 3)
+            .unwrap();
     let curves = sweep.finish(&|_| ()).unwrap();
     assert_eq!(curves.clear_winners(Measure::P99), [Some(0), Some(0)]);
     assert_eq!([curves.shortfalls(0).len(), curves.shortfalls(1).len()], [0, 2]);
@@ -136,7 +151,11 @@ fn cpu_reserved_by_containers_is_not_labelled_utilisation() {
     };
     assert_eq!(has_labels(&[]), [true, false]);
     assert_eq!(
-        has_labels(&[("nodes.0.cpu", "2"), ("until", "20s"), ("services", "[{name: a, limits: {cpu: 1}}]")]),
+        has_labels(&[
+            ("nodes.0.cpu", "2"),
+            ("until", "20s"),
+            ("services", "[{name: a, limits: {cpu: 1}}]")
+        ]),
         [false, true]
     );
 }
@@ -146,7 +165,10 @@ fn cpu_reserved_by_containers_is_not_labelled_utilisation() {
 fn setting_that_rejects_tasks_loses_a_sweep_and_its_shortfall_is_stored() {
     let folder = super::store_cli::Folder::new("undone");
     folder.write("queue.yaml", QUEUE);
-    folder.write("plan.yaml", "{version: 1, scenario: queue.yaml, vary: {policies.queue_limit: [1, 1000]}, seeds: 4}");
+    folder.write(
+        "plan.yaml",
+        "{version: 1, scenario: queue.yaml, vary: {policies.queue_limit: [1, 1000]}, seeds: 4}",
+    );
     let text = folder.ok("sweep plan.yaml");
     assert!(text.contains("queue_limit=1000 is best"), "{text}");
     assert!(text.contains("queue_limit=1 leaves "), "{text}");
@@ -168,8 +190,12 @@ fn setting_that_rejects_tasks_loses_a_sweep_and_its_shortfall_is_stored() {
 fn a_lane_without_a_value_under_some_seeds_is_not_best() {
     let text = "{version: 1, until: 1000s, nodes: [{}], workload: [{arrivals: {deterministic: {every: 1ms}},
         limit: 1, service: {hyperexponential: {p: 0.5, mean1: 1ms, mean2: 100s}}}]}";
-    let race =
-        Race::new(&Scenario::parse(text).unwrap(), &settings(&["nodes.0.speed=1", "nodes.0.speed=0.001"]), 40).unwrap();
+    let race = Race::new(
+        &Scenario::parse(text).unwrap(),
+        &settings(&["nodes.0.speed=1", "nodes.0.speed=0.001"]),
+        40,
+    )
+    .unwrap();
     assert_eq!(best(&race.finish(&|_| ()).unwrap(), "turnaround_mean"), [true, false]);
 }
 
@@ -177,7 +203,10 @@ fn a_lane_without_a_value_under_some_seeds_is_not_best() {
 fn a_control_plane_that_commits_nothing_is_not_the_cheapest() {
     let text = "{version: 1, until: 2s, control: raft, compare: {}, nodes: [],
         script: [{at: 0s, crash: n1}, {at: 0s, crash: n2}]}";
-    let table = race(&Scenario::parse(text).unwrap(), &["control={raft: {nodes: 3}}", "control={raft: {nodes: 5}}"]);
+    let table = race(
+        &Scenario::parse(text).unwrap(),
+        &["control={raft: {nodes: 3}}", "control={raft: {nodes: 5}}"],
+    );
     for metric in ["probe_messages", "probe_disk_writes", "probe_round_trips"] {
         assert!(!best(&table, metric)[0], "{metric}");
     }

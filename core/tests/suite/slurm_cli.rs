@@ -30,9 +30,14 @@ fn cluster(name: &str) -> Folder {
 
 fn step(folder: &Folder, code: i32, expected: &[&str]) {
     let mut command = folder.command("sweep plan.yaml --on slurm --parts 2");
-    command.env("HOME", &folder.0).env("PATH", format!("{}:{}", folder.0.display(), std::env::var("PATH").unwrap()));
+    command
+        .env("HOME", &folder.0)
+        .env("PATH", format!("{}:{}", folder.0.display(), std::env::var("PATH").unwrap()));
     let output = command
-        .envs(["SBATCH_JOB_NAME", "SBATCH_ARRAY_INX", "SQUEUE_PARTITION"].map(|variable| (variable, "1")))
+        .envs(
+            ["SBATCH_JOB_NAME", "SBATCH_ARRAY_INX", "SQUEUE_PARTITION"]
+                .map(|variable| (variable, "1")),
+        )
         .output()
         .unwrap();
     let error = String::from_utf8_lossy(&output.stderr);
@@ -43,7 +48,11 @@ fn step(folder: &Folder, code: i32, expected: &[&str]) {
 /// Runs the given `parts` of the job array and then empties the queue.
 fn end(folder: &Folder, parts: &[&str]) {
     for part in parts {
-        Command::new("sh").arg(folder.read("script")).env("SLURM_ARRAY_TASK_ID", part).output().unwrap();
+        Command::new("sh")
+            .arg(folder.read("script"))
+            .env("SLURM_ARRAY_TASK_ID", part)
+            .output()
+            .unwrap();
     }
     folder.write("queue", "");
 }

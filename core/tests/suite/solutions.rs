@@ -36,10 +36,11 @@ fn assignment(key: &str) -> Assignment {
 
 /// Returns whether `inputs` meet each goal of `exercise`, in display order.
 fn goals(exercise: &Exercise, inputs: &[Step]) -> Vec<bool> {
-    let grade = exercise.grade(inputs).unwrap_or_else(|violation| panic!("{inputs:?}: {violation}"));
+    let grade =
+        exercise.grade(inputs).unwrap_or_else(|violation| panic!("{inputs:?}: {violation}"));
     let reached = (0..exercise.reach.len()).map(|index| index < grade.reached.len());
-    let held =
-        (0..exercise.never.len()).map(|index| grade.broken.is_none_or(|(violated_index, _)| violated_index != index));
+    let held = (0..exercise.never.len())
+        .map(|index| grade.broken.is_none_or(|(violated_index, _)| violated_index != index));
     reached.chain(held).chain(grade.end).collect()
 }
 
@@ -49,21 +50,24 @@ fn right_inputs_solve_each_exercise_for_every_student_and_wrong_ones_miss_each_g
     let mut problems = Vec::new();
     for (key, _) in EXERCISES {
         let assignment = assignment(key);
-        let Row { right: mut correct, wrong: mut incorrect, sure: always_met } = table.remove(*key).unwrap();
+        let Row { right: mut correct, wrong: mut incorrect, sure: always_met } =
+            table.remove(*key).unwrap();
         correct.insert(0, from_text(&read(&format!("tests/solutions/{key}.yaml"))).unwrap());
         incorrect.insert(0, Vec::new());
         assert!(correct.len() >= 3, "{key}");
         assert!(incorrect.len() >= 5, "{key}");
         let mut exercise = assignment.exercise().clone();
-        let [right_goals, wrong_goals] = [&correct, &incorrect]
-            .map(|solutions| solutions.iter().map(|inputs| goals(&exercise, inputs)).collect::<Vec<_>>());
+        let [right_goals, wrong_goals] = [&correct, &incorrect].map(|solutions| {
+            solutions.iter().map(|inputs| goals(&exercise, inputs)).collect::<Vec<_>>()
+        });
         let fails = |(index, goals): (usize, &Vec<bool>)| {
             goals.contains(&false).then(|| format!("{key}: right {index} has {goals:?}"))
         };
         problems.extend(right_goals.iter().enumerate().filter_map(fails));
         let solving = wrong_goals.iter().enumerate().filter(|(_, goals)| !goals.contains(&false));
         problems.extend(solving.map(|(index, _)| format!("{key}: wrong {index} solves it")));
-        let met = (1..=wrong_goals[0].len()).filter(|goal| wrong_goals.iter().all(|goals| goals[goal - 1]));
+        let met = (1..=wrong_goals[0].len())
+            .filter(|goal| wrong_goals.iter().all(|goals| goals[goal - 1]));
         problems.extend(
             Some(met.collect::<Vec<_>>())
                 .filter(|met| *met != always_met)
@@ -72,7 +76,8 @@ fn right_inputs_solve_each_exercise_for_every_student_and_wrong_ones_miss_each_g
         for seed in assignment.file().student_seeds.iter().take(cases(1, usize::MAX)) {
             exercise.scenario.seed = *seed;
             let solves = |inputs: &Vec<Step>| !goals(&exercise, inputs).contains(&false);
-            let is_sound = solves(&correct[0]) && !incorrect.iter().take(cases(1, usize::MAX)).any(solves);
+            let is_sound =
+                solves(&correct[0]) && !incorrect.iter().take(cases(1, usize::MAX)).any(solves);
             problems.extend((!is_sound).then(|| format!("{key}: not with the seed {seed}")));
         }
     }
@@ -116,21 +121,32 @@ fn correct_scripts_always_pass_incorrect_ones_never_and_starter_code_earns_nothi
                     _ => passes.contains(&false),
                 };
                 for results in grade_script(source) {
-                    passes.iter_mut().zip(&results).for_each(|(passes, test)| *passes &= test.passed);
-                    is_missed.iter_mut().zip(&results).for_each(|(is_missed, test)| *is_missed |= !test.passed);
+                    passes
+                        .iter_mut()
+                        .zip(&results)
+                        .for_each(|(passes, test)| *passes &= test.passed);
+                    is_missed
+                        .iter_mut()
+                        .zip(&results)
+                        .for_each(|(is_missed, test)| *is_missed |= !test.passed);
                     let fault = results[0].fault.as_ref().filter(|_| index == 0 && round == 0);
-                    problems.extend(fault.map(|fault| format!("{key}: the start does not run: {fault}")));
+                    problems.extend(
+                        fault.map(|fault| format!("{key}: the start does not run: {fault}")),
+                    );
                     if is_settled(&passes) {
                         break;
                     }
                 }
-                problems.extend(
-                    (!is_settled(&passes))
-                        .then(|| format!("{key}: wrong {index} has {passes:?} from the seed {}", seeds[0])),
-                );
+                problems.extend((!is_settled(&passes)).then(|| {
+                    format!("{key}: wrong {index} has {passes:?} from the seed {}", seeds[0])
+                }));
             }
         }
-        problems.extend(is_missed.contains(&false).then(|| format!("{key}: a test is never missed: {is_missed:?}")));
+        problems.extend(
+            is_missed
+                .contains(&false)
+                .then(|| format!("{key}: a test is never missed: {is_missed:?}")),
+        );
         let correct_count = correct.len();
         let incorrect_count = incorrect.len();
         let problem_count = problems.len() - before;

@@ -79,7 +79,11 @@ impl Folder {
         let mut query = db.prepare(query).unwrap();
         let columns = 0..query.column_count();
         let line = |row: &rusqlite::Row| {
-            Ok(columns.clone().map(|column| cell(row.get_unwrap(column))).collect::<Vec<_>>().join(","))
+            Ok(columns
+                .clone()
+                .map(|column| cell(row.get_unwrap(column)))
+                .collect::<Vec<_>>()
+                .join(","))
         };
         query.query_map([], line).unwrap().map(Result::unwrap).collect::<Vec<_>>().join("\n")
     }
@@ -88,7 +92,8 @@ impl Folder {
     pub fn await_rows(&self, file: &str, table: &str) {
         let count = format!("SELECT count(*) > 0 FROM {table}");
         eventually(table, || {
-            self.0.join(file).exists() && self.db(file).query_row(&count, [], |row| row.get(0)).unwrap_or(false)
+            self.0.join(file).exists()
+                && self.db(file).query_row(&count, [], |row| row.get(0)).unwrap_or(false)
         });
     }
 }
@@ -127,7 +132,10 @@ fn stored_run_is_shown_as_printed_and_reruns_from_its_scenario() {
     folder.write("again.yaml", &folder.ok("show runs.db 2 --format scenario"));
     let (metrics, _) = text.rsplit_once("made by").unwrap();
     assert_eq!(folder.ok("run again.yaml").rsplit_once("made by").unwrap().0, metrics);
-    assert_eq!(folder.rows("runs.db", "SELECT seed, state FROM runs WHERE run = 2"), "18446744073709551615,finished");
+    assert_eq!(
+        folder.rows("runs.db", "SELECT seed, state FROM runs WHERE run = 2"),
+        "18446744073709551615,finished"
+    );
     assert_eq!(folder.ok("show runs.db").lines().count(), 3);
     folder.fails("show runs.db 3", "runs.db: there is no run 3");
 }
@@ -142,9 +150,13 @@ fn stored_tasks_and_events_match_the_csv_and_the_trace() {
             [0, 1, 3, 4, 7, 8, 11, 12].map(|column| cells[column]).join(",")
         };
         let columns = "name, class, arrival, work, attempts, first_run, wait, turnaround";
-        let stored = folder.rows("runs.db", &format!("SELECT {columns} FROM tasks WHERE run = {run} ORDER BY task"));
+        let stored = folder.rows(
+            "runs.db",
+            &format!("SELECT {columns} FROM tasks WHERE run = {run} ORDER BY task"),
+        );
         assert_eq!(stored, table.lines().skip(1).map(line).collect::<Vec<_>>().join("\n"), "{key}");
-        let events = folder.rows("runs.db", &format!("SELECT json FROM events WHERE run = {run} ORDER BY seq"));
+        let events = folder
+            .rows("runs.db", &format!("SELECT json FROM events WHERE run = {run} ORDER BY seq"));
         // The first line of the trace begins with `made_by`.
         let trace = folder.ok(&format!("run {key} --format ndjson"));
         assert!(trace.trim_end().ends_with(&events[1..]), "{key}");
@@ -168,9 +180,18 @@ fn sql_views_report_waiting_attempts_and_outages() {
             "attempt, node, rule, outcome FROM attempts WHERE run = 1 ORDER BY 1",
             "1,w1,round_robin,node_lost\n2,w2,round_robin,completed",
         ),
-        ("class, completed, round(mean_turnaround - mean_wait, 6) FROM waiting_by_class WHERE run = 1", "web,1,5"),
-        ("kind, node, cause, since, seconds FROM unavailable WHERE run = 1", "worker,w1,crashed,1,4"),
-        ("figure, value, met, claims_met FROM claims JOIN runs USING (run) WHERE run = 1", "tally.completed,1,0,0"),
+        (
+            "class, completed, round(mean_turnaround - mean_wait, 6) FROM waiting_by_class WHERE run = 1",
+            "web,1,5",
+        ),
+        (
+            "kind, node, cause, since, seconds FROM unavailable WHERE run = 1",
+            "worker,w1,crashed,1,4",
+        ),
+        (
+            "figure, value, met, claims_met FROM claims JOIN runs USING (run) WHERE run = 1",
+            "tally.completed,1,0,0",
+        ),
         ("sum(value) FROM metrics WHERE run = 1 AND figure = 'completed'", "1"),
         ("at FROM events WHERE run = 1 AND event IN ('node_crashed', 'task_arrived')", "1"),
         ("since FROM unavailable WHERE kind = 'leader' AND seconds BETWEEN 0.1 AND 1", "0\n6\n16"),
@@ -187,12 +208,18 @@ fn the_time_without_a_leader_is_the_sum_of_its_outages() {
     let script = "script: [{at: 2s, pause: leader}, {at: 4s, crash: leader}]";
     folder.write(
         "paused.yaml",
-        &format!("version: 1\nuntil: 6s\ncontrol: {{raft: {{nodes: 3}}}}\nnodes: [{{}}]\n{script}\n"),
+        &format!(
+            "version: 1\nuntil: 6s\ncontrol: {{raft: {{nodes: 3}}}}\nnodes: [{{}}]\n{script}\n"
+        ),
     );
     for (run, scenario) in (1..).zip(["leader-crash", "stale-leader", "paused.yaml"]) {
         let json = folder.ok(&format!("run {scenario} --format json --store runs.db"));
-        let counted = serde_json::from_str::<serde_json::Value>(&json).unwrap()["control"]["leaderless_us"].to_string();
-        let query = format!("SELECT round(sum(seconds) * 1e6) FROM unavailable WHERE kind = 'leader' AND run = {run}");
+        let counted =
+            serde_json::from_str::<serde_json::Value>(&json).unwrap()["control"]["leaderless_us"]
+                .to_string();
+        let query = format!(
+            "SELECT round(sum(seconds) * 1e6) FROM unavailable WHERE kind = 'leader' AND run = {run}"
+        );
         assert!(counted != "0", "{scenario}: {counted}");
         assert!(counted == folder.rows("runs.db", &query), "{scenario}: {counted}");
     }
@@ -213,8 +240,12 @@ fn killed_run_leaves_a_consistent_database_and_the_old_output() {
     // The database holds exactly the tasks that completed before its recorded `reached_us`.
     let before: u64 = folder.rows("runs.db", "SELECT reached_us - 1 FROM runs").parse().unwrap();
     let report = folder.ok(&format!("run endless.yaml --until {before}us --format json"));
-    let done = serde_json::from_str::<serde_json::Value>(&report).unwrap()["tally"]["completed"].to_string();
-    assert_eq!(folder.rows("runs.db", &format!("SELECT count(*) FROM task_rows WHERE end_us <= {before}")), done);
+    let done = serde_json::from_str::<serde_json::Value>(&report).unwrap()["tally"]["completed"]
+        .to_string();
+    assert_eq!(
+        folder.rows("runs.db", &format!("SELECT count(*) FROM task_rows WHERE end_us <= {before}")),
+        done
+    );
     folder.ok("run convoy-fcfs --store runs.db -o out");
     assert_eq!(folder.read("out"), folder.ok("run convoy-fcfs"));
 }
@@ -222,7 +253,8 @@ fn killed_run_leaves_a_consistent_database_and_the_old_output() {
 #[test]
 fn runs_that_start_together_share_a_new_database() {
     let folder = Folder::new("together");
-    let mut processes: Vec<_> = (0..4).map(|_| folder.start("run convoy-fcfs --store runs.db")).collect();
+    let mut processes: Vec<_> =
+        (0..4).map(|_| folder.start("run convoy-fcfs --store runs.db")).collect();
     assert!(processes.iter_mut().all(|running| running.0.wait().unwrap().success()));
     assert_eq!(folder.rows("runs.db", "SELECT count(*) FROM runs WHERE state = 'finished'"), "4");
 }
@@ -234,9 +266,11 @@ fn foreign_or_newer_database_is_rejected_and_left_unchanged() {
     folder.db("other.db").execute_batch("CREATE TABLE notes (text)").unwrap();
     folder.ok("run convoy-fcfs --store newer.db");
     folder.db("newer.db").execute_batch("PRAGMA user_version = 1000").unwrap();
-    for (file, expected) in
-        [("text.db", "not a database"), ("other.db", "another program"), ("newer.db", "version 1000")]
-    {
+    for (file, expected) in [
+        ("text.db", "not a database"),
+        ("other.db", "another program"),
+        ("newer.db", "version 1000"),
+    ] {
         let before = fs::read(folder.0.join(file)).unwrap();
         folder.fails(&format!("show {file}"), expected);
         folder.fails(&format!("run convoy-fcfs --store {file}"), expected);
@@ -248,9 +282,13 @@ fn foreign_or_newer_database_is_rejected_and_left_unchanged() {
 
 #[test]
 fn json_report_includes_provenance_and_expectation_results() {
-    let (code, out, _) = Folder::new("made").call("run leader-crash --until 8s --set policies.queue=sjf --format json");
+    let (code, out, _) = Folder::new("made")
+        .call("run leader-crash --until 8s --set policies.queue=sjf --format json");
     let report: serde_json::Value = serde_json::from_str(&out).unwrap();
-    assert_eq!(report["made_by"]["overrides"], serde_json::json!([["policies.queue", "sjf"], ["until", "8s"]]));
+    assert_eq!(
+        report["made_by"]["overrides"],
+        serde_json::json!([["policies.queue", "sjf"], ["until", "8s"]])
+    );
     assert!(report["made_by"]["policies"]["queue"] == "sjf", "{out}");
     assert!(report["control"]["offices"] == 2, "{out}");
     assert!(code == 1);
@@ -308,5 +346,6 @@ fn interrupt_leaves_the_old_output_and_no_temporary_file() {
 #[cfg(target_os = "linux")]
 #[test]
 fn full_disk_error_names_the_file() {
-    Folder::new("full").fails("run convoy-fcfs -o /dev/full", "/dev/full cannot be written: No space left");
+    Folder::new("full")
+        .fails("run convoy-fcfs -o /dev/full", "/dev/full cannot be written: No space left");
 }

@@ -18,7 +18,8 @@ const EVENTFUL: &str =
   script: [{at: 3s, crash: w1}, {at: 5s, restart: w1}], expect: {tally.completed: {min: 1000}}}";
 
 fn read(folder: &Folder, file: &str) -> Result<Contents, ReadFailure> {
-    let bytes = |suffix: &str| fs::read(folder.0.join(format!("{file}{suffix}"))).unwrap_or_default();
+    let bytes =
+        |suffix: &str| fs::read(folder.0.join(format!("{file}{suffix}"))).unwrap_or_default();
     Contents::read(&bytes(""), &bytes("-wal"))
 }
 
@@ -37,21 +38,39 @@ fn database_saved_by_the_page_matches_the_cli_and_accepts_more_runs() {
     ];
     for (source, scenario) in scenarios {
         let [page_db, cli_db] = ["page", "line"].map(|writer| format!("{source}.{writer}.db"));
-        fs::write(folder.0.join(&page_db), save(source, &scenario.into(), Time(1_000_000_000)).unwrap()).unwrap();
+        fs::write(
+            folder.0.join(&page_db),
+            save(source, &scenario.into(), Time(1_000_000_000)).unwrap(),
+        )
+        .unwrap();
         folder.call(&format!("run {source} --store {cli_db}"));
         let names = folder.rows(&cli_db, "SELECT name FROM sqlite_schema WHERE type != 'index'");
-        let others =
-            ["pragma_application_id, pragma_user_version", "(SELECT type, name, tbl_name, sql FROM sqlite_schema)"];
+        let others = [
+            "pragma_application_id, pragma_user_version",
+            "(SELECT type, name, tbl_name, sql FROM sqlite_schema)",
+        ];
         for name in names.lines().chain(others) {
             let query = format!("SELECT * FROM {name}");
-            assert_eq!(folder.rows(&page_db, &query), folder.rows(&cli_db, &query), "{source}: {name}");
+            assert_eq!(
+                folder.rows(&page_db, &query),
+                folder.rows(&cli_db, &query),
+                "{source}: {name}"
+            );
         }
         assert_eq!(folder.ok(&format!("show {page_db} 1")), folder.ok(&format!("show {cli_db} 1")));
         assert_eq!(folder.rows(&page_db, "PRAGMA integrity_check"), "ok");
         folder.ok(&format!("run convoy-fcfs --store {page_db}"));
-        assert_eq!(folder.rows(&page_db, "SELECT count(*), (SELECT * FROM pragma_integrity_check) FROM runs"), "2,ok");
+        assert_eq!(
+            folder.rows(
+                &page_db,
+                "SELECT count(*), (SELECT * FROM pragma_integrity_check) FROM runs"
+            ),
+            "2,ok"
+        );
     }
-    for table in ["earlier_attempts", "event_rows", "role_changes", "outages", "metric_rows", "claims"] {
+    for table in
+        ["earlier_attempts", "event_rows", "role_changes", "outages", "metric_rows", "claims"]
+    {
         assert_ne!(
             folder.rows("eventful.yaml.page.db", &format!("SELECT * FROM {table} WHERE run = 1")),
             "",
@@ -63,7 +82,8 @@ fn database_saved_by_the_page_matches_the_cli_and_accepts_more_runs() {
 #[test]
 fn run_saved_midway_is_stored_as_stopped() {
     let scenario = RunConfig::parse_with(EVENTFUL, &[("context_switch", "10ms")]).unwrap();
-    let run = &Contents::read(&save("page", &scenario, Time(4_000_000)).unwrap(), &[]).unwrap().runs[&1];
+    let run =
+        &Contents::read(&save("page", &scenario, Time(4_000_000)).unwrap(), &[]).unwrap().runs[&1];
     assert_eq!(run.state, State::Stopped);
     assert_eq!(run.reached, Time(4_000_000));
     assert_eq!(run.claims.len(), 0);
@@ -84,7 +104,10 @@ fn stored_run_is_listed_and_a_divergent_replay_is_detected() {
     assert_eq!(run.replay(&scenario), ReplayOutcome::Same);
     for other in [("seed", "2"), ("until", "9s"), ("until", "7s")] {
         assert!(
-            matches!(run.replay(&scenario.clone().changed(&[other]).unwrap()), ReplayOutcome::Other(_)),
+            matches!(
+                run.replay(&scenario.clone().changed(&[other]).unwrap()),
+                ReplayOutcome::Other(_)
+            ),
             "{other:?}"
         );
     }
@@ -106,16 +129,23 @@ fn a_killed_run_is_read_with_its_log_as_far_as_sqlite_reads_it() {
 #[test]
 fn a_sweep_of_version_1_is_read_with_its_winner() {
     let folder = Folder::new("swept");
-    let sweep =
-        &version_1(&folder, "old.db", "UPDATE trial_rows SET unmet = iif(setting + replication, NULL, 'a claim')")
-            .unwrap()
-            .sweeps[&1];
+    let sweep = &version_1(
+        &folder,
+        "old.db",
+        "UPDATE trial_rows SET unmet = iif(setting + replication, NULL, 'a claim')",
+    )
+    .unwrap()
+    .sweeps[&1];
     assert_eq!(sweep.unmet_trials, 1);
     let rows = sweep.comparisons[0].rows.iter();
-    let rows: Vec<_> =
-        rows.map(|row| format!("{},{},{}", row.setting, row.estimate.unwrap().mean, u8::from(row.wins))).collect();
+    let rows: Vec<_> = rows
+        .map(|row| format!("{},{},{}", row.setting, row.estimate.unwrap().mean, u8::from(row.wins)))
+        .collect();
     assert_eq!(sweep.trials, 4);
-    assert_eq!(rows.join("\n"), folder.rows("old.db", "SELECT setting, mean, winner FROM estimates"));
+    assert_eq!(
+        rows.join("\n"),
+        folder.rows("old.db", "SELECT setting, mean, winner FROM estimates")
+    );
 }
 
 #[test]
@@ -123,7 +153,11 @@ fn read_failures_distinguish_newer_foreign_damaged_and_empty_files() {
     let folder = Folder::new("unread");
     for (file, change, expected) in [
         ("newer.db", "PRAGMA user_version = 2", ReadFailure::Newer(2)),
-        ("foreign.db", "PRAGMA application_id = 0; PRAGMA user_version = 0; DROP TABLE runs", ReadFailure::Foreign),
+        (
+            "foreign.db",
+            "PRAGMA application_id = 0; PRAGMA user_version = 0; DROP TABLE runs",
+            ReadFailure::Foreign,
+        ),
         ("design.db", "UPDATE sweeps SET design = '{'", ReadFailure::Damaged),
         ("tables.db", "DROP TABLE claims", ReadFailure::Damaged),
     ] {
@@ -136,7 +170,10 @@ fn read_failures_distinguish_newer_foreign_damaged_and_empty_files() {
 #[test]
 fn a_database_in_utf_16_or_out_of_a_dump_is_read() {
     let folder = Folder::new("encoded");
-    folder.write("eventful.yaml", &EVENTFUL.replace("until: 8s", "until: 1s").replace("运行", "运行 𝄞"));
+    folder.write(
+        "eventful.yaml",
+        &EVENTFUL.replace("until: 8s", "until: 1s").replace("运行", "运行 𝄞"),
+    );
     for file in ["UTF-16le", "UTF-16be"] {
         folder
             .db(file)
@@ -146,7 +183,9 @@ fn a_database_in_utf_16_or_out_of_a_dump_is_read() {
         assert_eq!(folder.rows(file, "PRAGMA encoding"), file);
         assert_eq!(read(&folder, file).unwrap().runs[&1].title, "eventful 运行 𝄞");
     }
-    let restored = version_1(&folder, "dump.db", "PRAGMA application_id = 0; PRAGMA user_version = 0").unwrap();
+    let restored =
+        version_1(&folder, "dump.db", "PRAGMA application_id = 0; PRAGMA user_version = 0")
+            .unwrap();
     assert_eq!(restored.runs.len(), 1);
     assert_eq!(restored.sweeps.len(), 1);
 }

@@ -23,7 +23,8 @@ fn replan(folder: &Folder, plan: &str) {
 
 /// Runs a command and returns its JSON output without the notes, which belong to one invocation and are not stored.
 fn result(folder: &Folder, args: &str) -> Value {
-    let mut result: Value = serde_json::from_str(&folder.ok(&format!("{args} --format json"))).unwrap();
+    let mut result: Value =
+        serde_json::from_str(&folder.ok(&format!("{args} --format json"))).unwrap();
     result.as_object_mut().unwrap().remove("notes");
     result
 }
@@ -32,9 +33,11 @@ fn result(folder: &Folder, args: &str) -> Value {
 fn a_sweep_of_another_version_is_named_and_its_trials_are_kept_apart() {
     let folder = Folder::new("versions");
     let release = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/released/2/");
-    for (file, copy) in
-        [("databases/sweep.db", "plan.db"), ("sweeps/plan.yaml", "plan.yaml"), ("sweeps/shop.yaml", "shop.yaml")]
-    {
+    for (file, copy) in [
+        ("databases/sweep.db", "plan.db"),
+        ("sweeps/plan.yaml", "plan.yaml"),
+        ("sweeps/shop.yaml", "shop.yaml"),
+    ] {
         std::fs::copy(format!("{release}{file}"), folder.0.join(copy)).unwrap();
     }
     let before = result(&folder, "show plan.db --sweep 1");
@@ -54,7 +57,10 @@ fn a_sweep_of_another_version_is_named_and_its_trials_are_kept_apart() {
 fn a_corrected_title_and_summary_keep_the_trials() {
     let folder = folder_with_plan("corrected", &format!("{POLICIES}, seeds: 3"));
     folder.ok("sweep plan.yaml");
-    folder.write("queue.yaml", &QUEUE.replace("'a <b> & c'", "Queue, summary: \"One server.\\nseed: 1\""));
+    folder.write(
+        "queue.yaml",
+        &QUEUE.replace("'a <b> & c'", "Queue, summary: \"One server.\\nseed: 1\""),
+    );
     replan(&folder, &format!("{POLICIES}, seeds: 4"));
     let (code, _, stderr) = folder.call("sweep plan.yaml");
     assert!(code == 0, "{stderr}");
@@ -66,19 +72,28 @@ fn a_corrected_title_and_summary_keep_the_trials() {
 
 #[test]
 fn a_trial_is_the_run_with_that_setting_and_seed() {
-    let folder =
-        folder_with_plan("trial", "vary: {queue: [fcfs, sjf], nodes.0.count: [1, 2]}, set: {until: 20s}, seeds: 8");
+    let folder = folder_with_plan(
+        "trial",
+        "vary: {queue: [fcfs, sjf], nodes.0.count: [1, 2]}, set: {until: 20s}, seeds: 8",
+    );
     let table = folder.ok("sweep plan.yaml --format trials-csv");
     // The seeds have wrapped around.
-    let run = result(&folder, "run queue.yaml --until 20s --seed 1 --set policies.queue=sjf --set nodes.0.count=2");
+    let run = result(
+        &folder,
+        "run queue.yaml --until 20s --seed 1 --set policies.queue=sjf --set nodes.0.count=2",
+    );
     let last = format!("sjf count=2,1,{},,", run["fingerprint"].as_str().unwrap());
     assert!(table.lines().count() == 33, "{table}");
     assert!(table.lines().last().unwrap().starts_with(&last), "{table}");
     assert!(table.contains(",made_by\n"), "{table}");
     assert!(table.contains(r#"""source"":""plan.yaml"""#), "{table}");
-    let stored = folder.rows("plan.db", "SELECT value FROM trials WHERE seed = '1' AND setting = 'sjf count=2'");
+    let stored = folder
+        .rows("plan.db", "SELECT value FROM trials WHERE seed = '1' AND setting = 'sjf count=2'");
     assert!(
-        (stored.parse::<f64>().unwrap() - run["metrics"]["all"]["turnaround"]["mean"].as_f64().unwrap()).abs() < 1e-12
+        (stored.parse::<f64>().unwrap()
+            - run["metrics"]["all"]["turnaround"]["mean"].as_f64().unwrap())
+        .abs()
+            < 1e-12
     );
 }
 
@@ -86,7 +101,9 @@ fn a_trial_is_the_run_with_that_setting_and_seed() {
 fn pairing_finds_a_winner_where_the_intervals_overlap_and_none_is_named_inside_the_noise() {
     let folder = folder_with_plan("winner", &format!("{POLICIES}, seeds: 12"));
     let comparison = &result(&folder, "sweep plan.yaml --chart chart.svg")["comparisons"][0];
-    let end = |row: usize, end: usize| comparison["rows"][row]["estimate"]["interval"][end].as_f64().unwrap();
+    let end = |row: usize, end: usize| {
+        comparison["rows"][row]["estimate"]["interval"][end].as_f64().unwrap()
+    };
     assert!(end(0, 0) < end(1, 1), "{comparison}");
     assert!(comparison["winner"] == "sjf", "{comparison}");
     let chart = folder.read("chart.svg");
@@ -97,17 +114,24 @@ fn pairing_finds_a_winner_where_the_intervals_overlap_and_none_is_named_inside_t
     let text = folder.ok("sweep plan.yaml");
     assert!(text.contains("no setting is clearly best"), "{text}");
     assert!(text.contains("not significant"), "{text}");
-    assert_eq!(folder.rows("plan.db", "SELECT sweep, setting FROM estimates WHERE winner"), "1,sjf");
+    assert_eq!(
+        folder.rows("plan.db", "SELECT sweep, setting FROM estimates WHERE winner"),
+        "1,sjf"
+    );
     assert_eq!(folder.ok("show plan.db --sweep 2"), text);
 }
 
 #[test]
 fn the_stop_comes_at_the_same_seed_whatever_the_threads_and_parts() {
-    let folder = folder_with_plan("stop", &format!("{POLICIES}, seeds: 100, stop: {{within: 0.15}}"));
+    let folder =
+        folder_with_plan("stop", &format!("{POLICIES}, seeds: 100, stop: {{within: 0.15}}"));
     let single_threaded = result(&folder, "sweep plan.yaml --threads 1 --store one.db");
     assert!((21..100).contains(&single_threaded["seeds"].as_u64().unwrap()), "{single_threaded}");
     for row in single_threaded["comparisons"][0]["rows"].as_array().unwrap() {
-        assert!(row["estimate"]["interval"][1].as_f64().unwrap() <= 1.15 * row["estimate"]["mean"].as_f64().unwrap());
+        assert!(
+            row["estimate"]["interval"][1].as_f64().unwrap()
+                <= 1.15 * row["estimate"]["mean"].as_f64().unwrap()
+        );
     }
     assert_eq!(result(&folder, "sweep plan.yaml --threads 7 --store seven.db"), single_threaded);
     folder.ok("sweep plan.yaml --part 1/2");
@@ -137,7 +161,9 @@ fn merging_counts_no_trial_twice_and_refuses_one_that_differs() {
         folder.ok(&format!("sweep plan.yaml --part {part}"));
     }
     assert!(
-        folder.ok("merge plan.1-of-2.db plan.1-of-3.db plan.1-of-2.db --into all.db").contains("unfinished  8 of 12")
+        folder
+            .ok("merge plan.1-of-2.db plan.1-of-3.db plan.1-of-2.db --into all.db")
+            .contains("unfinished  8 of 12")
     );
     folder.fails("show all.db --sweep 1", "it has 8 of 12 trials");
     folder.ok("merge plan.2-of-2.db --into all.db");
@@ -182,7 +208,11 @@ fn invalid_plan_is_rejected_with_its_location() {
         replan(&folder, plan);
         folder.fails("sweep plan.yaml", expected);
     }
-    assert!(["3/2", "0/0", "1"].iter().all(|part| folder.call(&format!("sweep plan.yaml --part {part}")).0 == 2));
+    assert!(
+        ["3/2", "0/0", "1"]
+            .iter()
+            .all(|part| folder.call(&format!("sweep plan.yaml --part {part}")).0 == 2)
+    );
 }
 
 #[test]
@@ -191,7 +221,8 @@ fn the_pods_of_the_job_yield_the_local_result() {
         "job",
         "vary: {queue: [sjf, {round_robin: {quantum: 1s}}], nodes.0.count: [2, 1]}, set: {until: 9s}, seeds: 3",
     );
-    let list = folder.ok("sweep plan.yaml --on kubernetes --parts 2 --image switchyard --volume results");
+    let list =
+        folder.ok("sweep plan.yaml --on kubernetes --parts 2 --image switchyard --volume results");
     let list: Value = serde_json::from_str(&list).unwrap();
     let pod = Folder::new("pod");
     let job = &list["items"][1]["spec"];
@@ -202,12 +233,21 @@ fn the_pods_of_the_job_yield_the_local_result() {
         .unwrap()
         .iter()
         .for_each(|(file, text)| pod.write(file, text.as_str().unwrap()));
-    let args: Vec<String> = serde_json::from_value(job["template"]["spec"]["containers"][0]["args"].clone()).unwrap();
+    let args: Vec<String> =
+        serde_json::from_value(job["template"]["spec"]["containers"][0]["args"].clone()).unwrap();
     for index in ["0", "1"] {
-        pod.ok(&args.join(" ").replace("$(PART)", index).replace("/plan/", "").replace("/results/", ""));
+        pod.ok(&args
+            .join(" ")
+            .replace("$(PART)", index)
+            .replace("/plan/", "")
+            .replace("/results/", ""));
     }
     let part = args.iter().find_map(|arg| arg.strip_prefix("/results/")).unwrap();
-    pod.ok(&format!("merge {} {} --into all.db", part.replace("$(PART)", "0"), part.replace("$(PART)", "1")));
+    pod.ok(&format!(
+        "merge {} {} --into all.db",
+        part.replace("$(PART)", "0"),
+        part.replace("$(PART)", "1")
+    ));
     assert_eq!(result(&pod, "show all.db --sweep 1"), result(&folder, "sweep plan.yaml"));
 }
 
@@ -216,16 +256,23 @@ fn changing_seeds_or_parts_renames_kubernetes_objects_but_not_databases() {
     let folder = folder_with_plan("extended", "");
     let objects = [(100, 2), (10_000_000, 2), (10_000_000, 100_000)].map(|(seeds, parts)| {
         replan(&folder, &format!("seeds: {seeds}"));
-        let list = folder.ok(&format!("sweep plan.yaml --on kubernetes --parts {parts} --image i --volume v"));
+        let list = folder
+            .ok(&format!("sweep plan.yaml --on kubernetes --parts {parts} --image i --volume v"));
         let items = serde_json::from_str::<Value>(&list).unwrap()["items"].take();
         let name = &items[1]["metadata"]["name"];
         let pod = &items[1]["spec"]["template"]["spec"];
-        assert_eq!([&items[0]["metadata"]["name"], &pod["volumes"][0]["configMap"]["name"]], [name; 2]);
+        assert_eq!(
+            [&items[0]["metadata"]["name"], &pod["volumes"][0]["configMap"]["name"]],
+            [name; 2]
+        );
         // The API server requires the last pod's host name to be a valid DNS label.
         assert!(format!("{}-{}", name.as_str().unwrap(), parts - 1).len() <= 63, "{name}");
         (name.clone(), pod["containers"][0]["args"][5].clone())
     });
-    assert!(objects.windows(2).all(|pair| pair[0].0 != pair[1].0 && pair[0].1 == pair[1].1), "{objects:?}");
+    assert!(
+        objects.windows(2).all(|pair| pair[0].0 != pair[1].0 && pair[0].1 == pair[1].1),
+        "{objects:?}"
+    );
 }
 
 #[cfg(unix)]
@@ -236,7 +283,11 @@ fn the_array_has_the_parts_that_are_missing_and_its_script_runs_them() {
     let (_, _, stderr) = folder.call("sweep plan.yaml --on slurm --parts 4 --dry-run");
     let script = std::path::Path::new(stderr.trim().strip_prefix("wrote ").unwrap());
     assert!(std::fs::read_to_string(script).unwrap().contains("#SBATCH --array=1-2,4\n"));
-    let output = std::process::Command::new("sh").arg(script).env("SLURM_ARRAY_TASK_ID", "4").output().unwrap();
+    let output = std::process::Command::new("sh")
+        .arg(script)
+        .env("SLURM_ARRAY_TASK_ID", "4")
+        .output()
+        .unwrap();
     assert!(output.status.success(), "{output:?}");
     let part = script.with_file_name("plan.4-of-4.db");
     let merged = folder.command("merge --into plan.db").arg(part).output().unwrap();
@@ -254,9 +305,12 @@ fn help_examples_run_and_commands_have_completions_and_man_pages() {
     let completions = folder.ok("completions bash");
     for command in ["run", "race", "sweep", "merge", "show"] {
         let help = folder.ok(&format!("{command} --help"));
-        let examples = help.split_once("Examples:\n").unwrap().1.lines().take_while(|line| !line.is_empty());
+        let examples =
+            help.split_once("Examples:\n").unwrap().1.lines().take_while(|line| !line.is_empty());
         // Skip the examples that need a network port or a Slurm cluster.
-        for example in examples.filter(|line| !line.contains("--metrics") && !line.contains("slurm")) {
+        for example in
+            examples.filter(|line| !line.contains("--metrics") && !line.contains("slurm"))
+        {
             folder.ok(example.strip_prefix("  switchyard ").unwrap());
         }
         assert!(completions.contains(&format!("switchyard,{command})")), "{command}");
@@ -269,23 +323,32 @@ fn help_examples_run_and_commands_have_completions_and_man_pages() {
 /// The short queue rejects a request with some seeds, which makes the maximum latency infinite. With the other seeds it is as fast as the long queue.
 #[test]
 fn a_setting_with_an_infinite_value_loses() {
-    let folder =
-        folder_with_plan("infinite", "vary: {queue_limit: [9, 1000]}, seeds: 12, metrics: [requests.latency.max]");
+    let folder = folder_with_plan(
+        "infinite",
+        "vary: {queue_limit: [9, 1000]}, seeds: 12, metrics: [requests.latency.max]",
+    );
     folder.write(
         "queue.yaml",
         "{version: 1, nodes: [{}], workload: [{arrivals: {poisson: {rate: 60}}, limit: 300,
           service: {exponential: {mean: 10ms}}, timeout: 60s}]}",
     );
     let report = folder.ok("sweep plan.yaml --chart chart.svg");
-    let infinite: u32 = folder.rows("plan.db", "SELECT count(*) FROM trials WHERE value > 1e308").parse().unwrap();
+    let infinite: u32 =
+        folder.rows("plan.db", "SELECT count(*) FROM trials WHERE value > 1e308").parse().unwrap();
     assert!((1..12).contains(&infinite), "{report}");
     assert!(report.contains("queue_limit=1000 is best"), "{report}");
     assert!(report.contains(&format!("infinite with {infinite} of 12 seeds")), "{report}");
-    assert_eq!(folder.rows("plan.db", "SELECT setting FROM estimates ORDER BY mean LIMIT 1"), "queue_limit=1000");
+    assert_eq!(
+        folder.rows("plan.db", "SELECT setting FROM estimates ORDER BY mean LIMIT 1"),
+        "queue_limit=1000"
+    );
     assert!(!folder.read("chart.svg").contains("NaN"));
 
     // Earlier versions stored an infinite value as missing.
-    folder.db("plan.db").execute_batch("UPDATE trial_values SET value = NULL WHERE value > 1e308").unwrap();
+    folder
+        .db("plan.db")
+        .execute_batch("UPDATE trial_values SET value = NULL WHERE value > 1e308")
+        .unwrap();
     let report = folder.ok("show plan.db --sweep 1");
     assert!(report.contains("queue_limit=1000 is best"), "{report}");
     assert!(report.contains(&format!("no value with {infinite} of 12 seeds")), "{report}");

@@ -7,8 +7,7 @@ use crate::check_cli::call;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
-const TABLE: &str =
-    "Job,Arrival,Burst,Priority,Deadline\nP1,0,8,3,20\nP2,1,4,1,9\nP3,2,9,4,30\nP4,4,5,2,14\nP5,7,2,5,25\n";
+const TABLE: &str = "Job,Arrival,Burst,Priority,Deadline\nP1,0,8,3,20\nP2,1,4,1,9\nP3,2,9,4,30\nP4,4,5,2,14\nP5,7,2,5,25\n";
 
 fn run_ok(args: &str, stdin: &str) -> String {
     let (code, output, stderr) = call(args, stdin);
@@ -23,19 +22,26 @@ fn list(value: &Value) -> &[Value] {
 /// Asserts that a homework sheet's `answer` equals the result `solved` of `switchyard solve`.
 fn compare(sheet: &Value, answer: &Value, solved: &Value) {
     let assert_close = |actual: &Value, expected: &Value| {
-        assert!((actual.as_f64().unwrap() - expected.as_f64().unwrap()).abs() < 1e-6, "{sheet}\n{answer}\n{solved}");
+        assert!(
+            (actual.as_f64().unwrap() - expected.as_f64().unwrap()).abs() < 1e-6,
+            "{sheet}\n{answer}\n{solved}"
+        );
     };
-    let metric_keys = [("turnaround", "turnaround"), ("weighted_turnaround", "slowdown"), ("wait", "wait")];
+    let metric_keys =
+        [("turnaround", "turnaround"), ("weighted_turnaround", "slowdown"), ("wait", "wait")];
     for job in 0..list(&sheet["jobs"]).len() {
         for (sheet_key, solver_key) in metric_keys.into_iter().chain([("completion", "finish")]) {
             assert_close(&answer["per_job"][job][sheet_key], &solved["per_job"][job][solver_key]);
         }
     }
-    metric_keys
-        .iter()
-        .for_each(|(sheet_key, solver_key)| assert_close(&answer["mean"][sheet_key], &solved["avg"][solver_key]));
+    metric_keys.iter().for_each(|(sheet_key, solver_key)| {
+        assert_close(&answer["mean"][sheet_key], &solved["avg"][solver_key])
+    });
     let bars = |chart: &Value| {
-        list(chart).iter().map(|bar| (bar[0].as_f64(), bar[1].as_f64(), bar[2].clone())).collect::<Vec<_>>()
+        list(chart)
+            .iter()
+            .map(|bar| (bar[0].as_f64(), bar[1].as_f64(), bar[2].clone()))
+            .collect::<Vec<_>>()
     };
     assert_eq!(bars(&answer["gantt"]), bars(&solved["trace"]), "{sheet}");
 }
@@ -47,9 +53,11 @@ fn thirty_sheets_all_differ_and_each_answer_is_that_of_solve() {
         ("--policy rr,priority --preempted-first --larger-first", "preempted first", -1),
     ] {
         let sheets: Value =
-            serde_json::from_str(&run_ok(&format!("homework - --quantum 2 --json {flags}"), TABLE)).unwrap();
-        let distinct =
-            |key_fn: &dyn Fn(&Value) -> String| list(&sheets).iter().map(key_fn).collect::<BTreeSet<_>>().len();
+            serde_json::from_str(&run_ok(&format!("homework - --quantum 2 --json {flags}"), TABLE))
+                .unwrap();
+        let distinct = |key_fn: &dyn Fn(&Value) -> String| {
+            list(&sheets).iter().map(key_fn).collect::<BTreeSet<_>>().len()
+        };
         assert_eq!(list(&sheets).len(), 30);
         assert_eq!(distinct(&|sheet| sheet["jobs"].to_string()), 30);
         for policy in 0..list(&sheets[0]["answers"]).len() {
@@ -74,7 +82,10 @@ fn thirty_sheets_all_differ_and_each_answer_is_that_of_solve() {
         };
         let cases = json!({"kind": "cpu_sched/cases", "cases": sheet_answers.iter().map(case).collect::<Value>()});
         let solved: Value = serde_json::from_str(&run_ok("solve -", &cases.to_string())).unwrap();
-        sheet_answers.iter().enumerate().for_each(|(index, (sheet, answer))| compare(sheet, answer, &solved[index]));
+        sheet_answers
+            .iter()
+            .enumerate()
+            .for_each(|(index, (sheet, answer))| compare(sheet, answer, &solved[index]));
     }
 }
 

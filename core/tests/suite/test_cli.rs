@@ -29,7 +29,8 @@ struct Folder(PathBuf);
 
 impl Folder {
     fn new() -> Self {
-        let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(thread::current().name().unwrap().replace("::", "/"));
+        let path = Path::new(env!("CARGO_TARGET_TMPDIR"))
+            .join(thread::current().name().unwrap().replace("::", "/"));
         let _ = fs::remove_dir_all(&path);
         fs::create_dir_all(&path).unwrap();
         Self(path)
@@ -37,7 +38,11 @@ impl Folder {
 
     fn switchyard(&self, args: &str) -> Command {
         let mut command = Command::new(env!("CARGO_BIN_EXE_switchyard"));
-        command.args(args.split_whitespace()).current_dir(&self.0).env("PATH", &*PATH).env("FOLDER", &self.0);
+        command
+            .args(args.split_whitespace())
+            .current_dir(&self.0)
+            .env("PATH", &*PATH)
+            .env("FOLDER", &self.0);
         command
     }
 
@@ -59,8 +64,14 @@ impl Folder {
 fn expect(command: &mut Command, code: i32, parts: &[&str]) {
     let output = command.output().unwrap();
     let text = String::from_utf8([output.stderr, output.stdout].concat()).unwrap();
-    let is_right = output.status.code() == Some(code) && parts.iter().all(|part| text.contains(part));
-    assert!(is_right, "{:?}\nexpected {code} and {parts:?}, but found {}:\n{text}", command.get_args(), output.status);
+    let is_right =
+        output.status.code() == Some(code) && parts.iter().all(|part| text.contains(part));
+    assert!(
+        is_right,
+        "{:?}\nexpected {code} and {parts:?}, but found {}:\n{text}",
+        command.get_args(),
+        output.status
+    );
 }
 
 #[test]
@@ -81,7 +92,8 @@ fn a_wrong_command_line_ends_with_254() {
 #[test]
 fn the_defaults_run_and_the_verdict_is_printed_as_json() {
     let folder = Folder::new();
-    let flags = "--node-count 1 --time-limit 500ms --latency 1ms --clock real --store-dir kept --json";
+    let flags =
+        "--node-count 1 --time-limit 500ms --latency 1ms --clock real --store-dir kept --json";
     let output = folder.test(&format!("{EXAMPLES}/python/lin_kv.py"), flags).output().unwrap();
     let report = serde_json::from_slice::<serde_json::Value>(&output.stdout);
     let stderr = String::from_utf8(output.stderr);

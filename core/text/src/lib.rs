@@ -50,7 +50,9 @@ macro_rules! translate {
     ($language:expr, $en:literal, $zh:literal $(,)?) => {
         match $language {
             $crate::Language::En => ::std::fmt::format(format_args!($en)),
-            $crate::Language::Zh => $crate::remove_cjk_spaces(&::std::fmt::format(format_args!($zh))),
+            $crate::Language::Zh => {
+                $crate::remove_cjk_spaces(&::std::fmt::format(format_args!($zh)))
+            }
         }
     };
 }
@@ -125,7 +127,8 @@ impl Language {
     /// Joins the non-empty `sentences` into a paragraph. Chinese has no space between them.
     #[doc(hidden)]
     pub fn paragraph(self, sentences: impl IntoIterator<Item = String>) -> String {
-        let sentences: Vec<_> = sentences.into_iter().filter(|sentence| !sentence.is_empty()).collect();
+        let sentences: Vec<_> =
+            sentences.into_iter().filter(|sentence| !sentence.is_empty()).collect();
         sentences.join(if self == Self::En { " " } else { "" })
     }
 }
@@ -138,8 +141,11 @@ pub fn fill_template(template: &str, values: &[&str]) -> String {
         rest.split_once('{').and_then(|(a, b)| Some((a, b.split_once('}')?)))
     {
         let mut parts = placeholder.split('|');
-        let value =
-            parts.next().and_then(|index| values.get(index.parse::<usize>().ok()?)).copied().unwrap_or_default();
+        let value = parts
+            .next()
+            .and_then(|index| values.get(index.parse::<usize>().ok()?))
+            .copied()
+            .unwrap_or_default();
         out += before;
         out += parts.nth(usize::from(value != "1")).unwrap_or(value);
         rest = after;
@@ -191,7 +197,10 @@ pub fn shortened(text: &str, max: usize) -> String {
 #[macro_export]
 macro_rules! text {
     ($en:literal, $zh:literal $(,)?) => {
-        $crate::Text { en: ::std::fmt::format(format_args!($en)), zh: ::std::fmt::format(format_args!($zh)) }
+        $crate::Text {
+            en: ::std::fmt::format(format_args!($en)),
+            zh: ::std::fmt::format(format_args!($zh)),
+        }
     };
 }
 
@@ -207,14 +216,15 @@ mod tests {
 
     #[test]
     fn nouns_get_their_plurals() {
-        let counts =
-            [(1, "dependency"), (2, "dependency"), (0, "key")].map(|(number, noun)| count::<u32>(number, noun));
+        let counts = [(1, "dependency"), (2, "dependency"), (0, "key")]
+            .map(|(number, noun)| count::<u32>(number, noun));
         assert_eq!(counts, ["1 dependency", "2 dependencies", "0 keys"]);
     }
 
     #[test]
     fn chinese_keeps_a_space_only_beside_latin_letters() {
-        let texts = ["n1", "领导者"].map(|name| translate!(Language::Zh, "{name} crashes", "{name} 崩溃"));
+        let texts =
+            ["n1", "领导者"].map(|name| translate!(Language::Zh, "{name} crashes", "{name} 崩溃"));
         assert_eq!(texts, ["n1 崩溃", "领导者崩溃"]);
     }
 }

@@ -41,8 +41,8 @@ use std::fmt;
 
 // Aliases kept for compatibility with earlier releases.
 pub use self::{
-    EventCategories as Happened, EventCategory as Happening, ExpectationTarget as Subject, MetricValidator as Knows,
-    NodeGroup as Who, ParseError as Mistake,
+    EventCategories as Happened, EventCategory as Happening, ExpectationTarget as Subject,
+    MetricValidator as Knows, NodeGroup as Who, ParseError as Mistake,
 };
 
 /// An error in a predicate, with its position.
@@ -159,7 +159,9 @@ impl Predicate {
     #[doc(hidden)]
     pub fn metric_and_bound(&self) -> Option<(&str, f64)> {
         match &self.condition {
-            Condition::Compare(Quantity::Metric(metric), _, Quantity::Number(bound)) => Some((&metric.text, *bound)),
+            Condition::Compare(Quantity::Metric(metric), _, Quantity::Number(bound)) => {
+                Some((&metric.text, *bound))
+            }
             _ => None,
         }
     }
@@ -181,19 +183,28 @@ impl Predicate {
 impl Condition {
     fn has_metric(&self) -> bool {
         match self {
-            Self::All(conditions) | Self::Any(conditions) => conditions.iter().any(Self::has_metric),
+            Self::All(conditions) | Self::Any(conditions) => {
+                conditions.iter().any(Self::has_metric)
+            }
             Self::Not(condition) => condition.has_metric(),
-            Self::Compare(left, _, right) => [left, right].iter().any(|operand| matches!(operand, Quantity::Metric(_))),
+            Self::Compare(left, _, right) => {
+                [left, right].iter().any(|operand| matches!(operand, Quantity::Metric(_)))
+            }
             Self::Node(..) | Self::Task(..) | Self::On(_) => false,
         }
     }
 
     fn holds(&self, facts: &(impl Facts + ?Sized), latest_events: EventCategories) -> bool {
         match self {
-            Self::All(conditions) => conditions.iter().all(|condition| condition.holds(facts, latest_events)),
-            Self::Any(conditions) => conditions.iter().any(|condition| condition.holds(facts, latest_events)),
+            Self::All(conditions) => {
+                conditions.iter().all(|condition| condition.holds(facts, latest_events))
+            }
+            Self::Any(conditions) => {
+                conditions.iter().any(|condition| condition.holds(facts, latest_events))
+            }
             Self::Not(condition) => !condition.holds(facts, latest_events),
-            Self::Compare(left, comparison, right) => match (left.value(facts), right.value(facts)) {
+            Self::Compare(left, comparison, right) => match (left.value(facts), right.value(facts))
+            {
                 (Some(left), Some(right)) => comparison.holds(left, right),
                 _ => false,
             },
@@ -249,7 +260,9 @@ impl ExpectationTarget {
     pub fn parse(text: &str) -> Result<Self, ParseError> {
         match parse::quantity(text) {
             Ok(quantity) => Ok(Self(TargetKind::Quantity(quantity))),
-            Err(_) => parse::predicate(text).map(|condition| Self(TargetKind::Condition(condition))),
+            Err(_) => {
+                parse::predicate(text).map(|condition| Self(TargetKind::Condition(condition)))
+            }
         }
     }
 

@@ -86,7 +86,13 @@ pub enum EventKind {
     /// The task entered a queue: the central one at the control plane, or a worker's own.
     TaskQueued { task: TaskId, length: u32 },
     /// A worker began or resumed the task.
-    TaskStarted { task: TaskId, node: NodeId, attempt: u32, remaining: Duration, why: DecisionReason },
+    TaskStarted {
+        task: TaskId,
+        node: NodeId,
+        attempt: u32,
+        remaining: Duration,
+        why: DecisionReason,
+    },
     /// A worker preempted the task, because its time slice expired or another task displaced it.
     TaskPreempted {
         task: TaskId,
@@ -139,7 +145,14 @@ pub enum EventKind {
     /// A control node stopped acting as the leader.
     LeftOffice { term: u64 },
     /// A worker refused a command from the deposed leader of `term`, because it has heard from the leader of term `current`.
-    OrderRefused { task: TaskId, node: NodeId, attempt: u32, term: u32, current: u32, what: MessageKind },
+    OrderRefused {
+        task: TaskId,
+        node: NodeId,
+        attempt: u32,
+        term: u32,
+        current: u32,
+        what: MessageKind,
+    },
     /// A control node crashed. `lost` is the number of writes that were not yet durable.
     ReplicaCrashed { lost: u32 },
     /// A control node restarted from its durable state.
@@ -195,7 +208,13 @@ pub enum EventKind {
     /// The container was unassigned from its node.
     ContainerDisplaced { container: ContainerId, node: NodeId, attempt: u32, reason: Displaced },
     /// A worker refused a container command from the deposed leader of `term`, because it has heard from the leader of term `current`.
-    ContainerOrderRefused { container: ContainerId, node: NodeId, attempt: u32, term: u32, current: u32 },
+    ContainerOrderRefused {
+        container: ContainerId,
+        node: NodeId,
+        attempt: u32,
+        term: u32,
+        current: u32,
+    },
     /// A service's desired number of containers changed to `replicas`.
     ServiceScaled { service: ServiceId, replicas: u16 },
     /// A service's desired version changed to `version`.

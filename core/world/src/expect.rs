@@ -33,7 +33,9 @@ impl Claim {
     pub fn is_met(&self) -> bool {
         let Bounds { min, max } = self.bounds;
         self.value.is_some_and(|value| {
-            value.is_finite() && min.is_none_or(|min| min <= value) && max.is_none_or(|max| value <= max)
+            value.is_finite()
+                && min.is_none_or(|min| min <= value)
+                && max.is_none_or(|max| value <= max)
         })
     }
 }
@@ -56,7 +58,8 @@ impl fmt::Display for Claim {
         };
         // Rounding must not make a miss look like a hit.
         let decimals = if self.is_met() { 3 } else { 6 };
-        let value = self.value.map_or_else(|| "no value".to_owned(), |value| format(value, decimals));
+        let value =
+            self.value.map_or_else(|| "no value".to_owned(), |value| format(value, decimals));
         write!(f, "{label}: {value}, expected ")?;
         match (min.map(|min| format(min, 6)), max.map(|max| format(max, 6))) {
             (Some(min), Some(max)) if min == max => f.write_str(&min),
@@ -92,14 +95,17 @@ pub(crate) fn sampled_metric(view: &View, key: &str) -> Option<f64> {
 /// Returns whether `key` names a statistic whose population is empty. A view reports 0 for such a statistic, which would meet any upper bound.
 fn has_no_samples(view: &View, key: &str) -> bool {
     let sibling_key = |count: &str| Some(format!("{}.{count}", key.rsplit_once('.')?.0));
-    let is_statistic =
-        ["mean", "p50", "p90", "p95", "p99", "max"].iter().any(|suffix| key.ends_with(&format!(".{suffix}")));
+    let is_statistic = ["mean", "p50", "p90", "p95", "p99", "max"]
+        .iter()
+        .any(|suffix| key.ends_with(&format!(".{suffix}")));
     let has_value = |value: f64| metric_value(view, key) == Some(value);
     let population = match key {
         "makespan" | "fairness" | "prediction_error" => Some("all.tasks".to_owned()),
         "detector.time_to_detect" => sibling_key("detected"),
         "detector.time_to_suspect" if has_value(0.0) => sibling_key("detected"),
-        "probe.messages" | "probe.disk_writes" | "probe.round_trips" if has_value(0.0) => sibling_key("answered"),
+        "probe.messages" | "probe.disk_writes" | "probe.round_trips" if has_value(0.0) => {
+            sibling_key("answered")
+        }
         "clients.amplification" => sibling_key("requests"),
         // Unlike the count of answers, the goodput leaves out the warm-up.
         "clients.success" if has_value(1.0) => sibling_key("goodput"),
@@ -107,10 +113,13 @@ fn has_no_samples(view: &View, key: &str) -> bool {
         // A system that has received requests and never answered one has not shown that it is up.
         "clients.outage" | "clients.calm" => {
             let clients = view.metrics.clients();
-            return clients
-                .is_some_and(|clients| clients.requests > 0 && clients.answered == 0 && clients.outage == 0.0);
+            return clients.is_some_and(|clients| {
+                clients.requests > 0 && clients.answered == 0 && clients.outage == 0.0
+            });
         }
-        _ if key.ends_with(".weighted_turnaround") || key.ends_with(".fairness") => sibling_key("tasks"),
+        _ if key.ends_with(".weighted_turnaround") || key.ends_with(".fairness") => {
+            sibling_key("tasks")
+        }
         _ if is_statistic => key.rsplitn(3, '.').last().map(|group| format!("{group}.tasks")),
         _ => None,
     };
@@ -137,28 +146,56 @@ pub fn metric_value(view: &View, name: &str) -> Option<f64> {
         "tally" => number_at_path(&view.tally, rest),
         "control" => number_at_path(&view.control_tally, rest),
         "containers" => number_at_path(&view.container_tally, rest),
-        "services" => metric_by_name(rest, view.services.iter().map(|service| (service.name.as_str(), service))),
-        "classes" => metric_by_name(rest, view.classes.iter().map(|class| (class.name.as_str(), &class.metrics))),
-        "workers" => metric_by_name(rest, view.workers.iter().map(|worker| (worker.name.as_str(), worker))),
-        "clients" | "detector" | "healing" | "availability" => number_at_path(&view.metrics.resilience, name),
+        "services" => metric_by_name(
+            rest,
+            view.services.iter().map(|service| (service.name.as_str(), service)),
+        ),
+        "classes" => metric_by_name(
+            rest,
+            view.classes.iter().map(|class| (class.name.as_str(), &class.metrics)),
+        ),
+        "workers" => {
+            metric_by_name(rest, view.workers.iter().map(|worker| (worker.name.as_str(), worker)))
+        }
+        "clients" | "detector" | "healing" | "availability" => {
+            number_at_path(&view.metrics.resilience, name)
+        }
         "bill" | "pools" | "data" => number_at_path(&view.metrics.elastic, name),
         "batch" => number_at_path(&view.metrics.batch, rest),
-        "jobs" => metric_by_name(rest, view.metrics.batch.as_ref()?.jobs.iter().map(|job| (job.name.as_str(), job))),
-        "queues" => {
-            metric_by_name(rest, view.metrics.batch.as_ref()?.queues.iter().map(|queue| (queue.name.as_str(), queue)))
-        }
+        "jobs" => metric_by_name(
+            rest,
+            view.metrics.batch.as_ref()?.jobs.iter().map(|job| (job.name.as_str(), job)),
+        ),
+        "queues" => metric_by_name(
+            rest,
+            view.metrics.batch.as_ref()?.queues.iter().map(|queue| (queue.name.as_str(), queue)),
+        ),
         "autoscalers" => metric_by_name(
             rest,
-            view.metrics.elastic.as_ref()?.autoscalers.iter().map(|autoscaler| (autoscaler.name.as_str(), autoscaler)),
+            view.metrics
+                .elastic
+                .as_ref()?
+                .autoscalers
+                .iter()
+                .map(|autoscaler| (autoscaler.name.as_str(), autoscaler)),
         ),
         "alarms" => metric_by_name(
             rest,
-            view.metrics.resilience.as_ref()?.alarms.iter().map(|alarm| (alarm.name.as_str(), alarm)),
+            view.metrics
+                .resilience
+                .as_ref()?
+                .alarms
+                .iter()
+                .map(|alarm| (alarm.name.as_str(), alarm)),
         ),
         "layers" => {
             let (name, metric) = rest.rsplit_once('.')?;
-            let sources =
-                view.metrics.clients()?.layers.iter().filter(|layer| view.classes[layer.class.index()].name == name);
+            let sources = view
+                .metrics
+                .clients()?
+                .layers
+                .iter()
+                .filter(|layer| view.classes[layer.class.index()].name == name);
             number_at_path(&sources.copied().reduce(LayerFigures::merged)?, metric)
         }
         "failures" => {
@@ -180,7 +217,10 @@ pub fn metric_value(view: &View, name: &str) -> Option<f64> {
 pub use self::metric_value as figure;
 
 /// Returns a metric of the item whose name is a prefix of `path`. Names may contain dots.
-fn metric_by_name<'a, T: Serialize + 'a>(path: &str, mut items: impl Iterator<Item = (&'a str, &'a T)>) -> Option<f64> {
+fn metric_by_name<'a, T: Serialize + 'a>(
+    path: &str,
+    mut items: impl Iterator<Item = (&'a str, &'a T)>,
+) -> Option<f64> {
     items.find_map(|(name, item)| number_at_path(item, path.strip_prefix(name)?.strip_prefix('.')?))
 }
 
@@ -213,7 +253,8 @@ mod tests {
             ("all.wait.max above 1", 1.0, 1.0, "all.wait.max above 1: true, expected true"),
             ("queue of w1", 1.0, 0.0, "queue of w1: 1, expected 0"),
         ] {
-            let claim = Claim { name: name.to_owned(), bounds: Bounds::exactly(bound), value: Some(value) };
+            let claim =
+                Claim { name: name.to_owned(), bounds: Bounds::exactly(bound), value: Some(value) };
             assert_eq!(claim.to_string(), expected);
         }
     }

@@ -112,7 +112,10 @@ impl Ledger {
 
     /// Returns the tasks that `node` was running when it was last declared dead, with their attempt numbers.
     pub fn orphans(&self, node: NodeId) -> impl Iterator<Item = (TaskId, u32)> {
-        self.orphans.iter().filter(move |(owner, ..)| *owner == node).map(|&(_, task, attempt)| (task, attempt))
+        self.orphans
+            .iter()
+            .filter(move |(owner, ..)| *owner == node)
+            .map(|&(_, task, attempt)| (task, attempt))
     }
 
     /// The older name of [`Self::orphans`].
@@ -134,10 +137,12 @@ impl Ledger {
                 Outcome::Applied { attempt: record.attempt }
             }
             Command::Assign { task, node } => self.assign(task, node),
-            Command::Finish { task, node, attempt } => self.update_if_current(task, Some(node), attempt, |record| {
-                record.status = Some(TaskStatus::Completed);
-                record.remaining = Duration::ZERO;
-            }),
+            Command::Finish { task, node, attempt } => {
+                self.update_if_current(task, Some(node), attempt, |record| {
+                    record.status = Some(TaskStatus::Completed);
+                    record.remaining = Duration::ZERO;
+                })
+            }
             Command::Return { task, node, attempt, remaining } => {
                 self.update_if_current(task, Some(node), attempt, |record| {
                     record.status = Some(TaskStatus::Waiting);
@@ -204,7 +209,9 @@ impl Ledger {
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn is_recorded(&self, command: &Command) -> bool {
         match *command {
-            Command::Submit { task, .. } => self.records.is_forgotten(task) || self.get(task).is_some(),
+            Command::Submit { task, .. } => {
+                self.records.is_forgotten(task) || self.get(task).is_some()
+            }
             Command::Finish { task, .. } | Command::Return { task, .. } => {
                 self.records.is_forgotten(task) || self.is_duplicate_report(command)
             }
@@ -226,13 +233,19 @@ impl Ledger {
     pub fn is_duplicate_report(&self, command: &Command) -> bool {
         let has_state = |task, node, attempt, status| {
             let is_match = |record: &Record| {
-                record.status == Some(status) && record.attempt == attempt && record.node == Some(node)
+                record.status == Some(status)
+                    && record.attempt == attempt
+                    && record.node == Some(node)
             };
             self.get(task).is_some_and(is_match)
         };
         match *command {
-            Command::Finish { task, node, attempt } => has_state(task, node, attempt, TaskStatus::Completed),
-            Command::Return { task, node, attempt, .. } => has_state(task, node, attempt, TaskStatus::Waiting),
+            Command::Finish { task, node, attempt } => {
+                has_state(task, node, attempt, TaskStatus::Completed)
+            }
+            Command::Return { task, node, attempt, .. } => {
+                has_state(task, node, attempt, TaskStatus::Waiting)
+            }
             _ => false,
         }
     }
@@ -245,7 +258,9 @@ impl Ledger {
     /// Returns the task's current attempt number if `command` is a report whose attempt can never be current again.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn fences(&self, command: &Command) -> Option<u32> {
-        let (Command::Finish { task, node, attempt } | Command::Return { task, node, attempt, .. }) = *command else {
+        let (Command::Finish { task, node, attempt } | Command::Return { task, node, attempt, .. }) =
+            *command
+        else {
             return None;
         };
         let record = match self.get(task) {
@@ -294,16 +309,26 @@ impl Ledger {
 
     /// Returns every task that is waiting or assigned, oldest first.
     pub fn open(&self) -> impl Iterator<Item = (TaskId, &Record)> {
-        let is_open = |record: &Record| matches!(record.status, Some(TaskStatus::Waiting | TaskStatus::Assigned));
+        let is_open = |record: &Record| {
+            matches!(record.status, Some(TaskStatus::Waiting | TaskStatus::Assigned))
+        };
         self.records.iter().filter(move |(_, record)| is_open(record))
     }
 
-    fn update_node(&mut self, node: NodeId, change: impl FnOnce(&mut NodeRecord) -> bool) -> Outcome {
+    fn update_node(
+        &mut self,
+        node: NodeId,
+        change: impl FnOnce(&mut NodeRecord) -> bool,
+    ) -> Outcome {
         let nodes = Arc::make_mut(&mut self.nodes);
         if nodes.len() <= node.index() {
             nodes.resize(node.index() + 1, NodeRecord::default());
         }
-        if change(&mut nodes[node.index()]) { Outcome::Applied { attempt: 0 } } else { Outcome::Ignored }
+        if change(&mut nodes[node.index()]) {
+            Outcome::Applied { attempt: 0 }
+        } else {
+            Outcome::Ignored
+        }
     }
 
     /// Returns the record of `task`, or `None` if the task was never recorded or ended long ago.
@@ -314,8 +339,9 @@ impl Ledger {
 
     /// Returns the unfinished tasks that are assigned to `node`, oldest first.
     pub fn assigned_to(&self, node: NodeId) -> impl Iterator<Item = (TaskId, &Record)> {
-        let is_assigned =
-            move |record: &Record| record.status == Some(TaskStatus::Assigned) && record.node == Some(node);
+        let is_assigned = move |record: &Record| {
+            record.status == Some(TaskStatus::Assigned) && record.node == Some(node)
+        };
         self.records.iter().filter(move |(_, record)| is_assigned(record))
     }
 
@@ -324,8 +350,9 @@ impl Ledger {
         let new = Record { status: Some(TaskStatus::Waiting), work, remaining: work, ..UNKNOWN };
         // Tasks can be recorded in another order than they were numbered, because messages overtake each other.
         if self.records.is_next(task) {
-            let has_ended =
-                |record: &Record| matches!(record.status, Some(TaskStatus::Completed | TaskStatus::Rejected));
+            let has_ended = |record: &Record| {
+                matches!(record.status, Some(TaskStatus::Completed | TaskStatus::Rejected))
+            };
             self.records.forget_while(RETAINED, has_ended);
             self.records.push(new);
             return Outcome::Applied { attempt: 0 };
@@ -366,7 +393,9 @@ impl Ledger {
         if !(self.node(node).accepts() || self.serves_requests(node)) {
             return Outcome::Ignored;
         }
-        let Some(record) = self.records.entry(task).filter(|record| record.status == Some(TaskStatus::Waiting)) else {
+        let Some(record) =
+            self.records.entry(task).filter(|record| record.status == Some(TaskStatus::Waiting))
+        else {
             return Outcome::Ignored;
         };
         record.status = Some(TaskStatus::Assigned);

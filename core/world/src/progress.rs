@@ -122,7 +122,8 @@ impl Unfinished {
     pub fn describe(&self, since: &str) -> String {
         let Self { tasks, stuck, .. } = *self;
         if tasks == 0 {
-            return "All work is done, and the next periodic jobs are released as the run ends.".to_owned();
+            return "All work is done, and the next periodic jobs are released as the run ends."
+                .to_owned();
         }
         let state = match stuck {
             0 if tasks == 1 => String::new(),
@@ -132,9 +133,10 @@ impl Unfinished {
         };
         let noun = if tasks == 1 { "task is" } else { "tasks are" };
         let template = self.cause.words();
-        let reason = template
-            .split_once("{0}")
-            .map_or_else(|| template.to_owned(), |(before, after)| format!("{before}{}{after}", self.subject));
+        let reason = template.split_once("{0}").map_or_else(
+            || template.to_owned(),
+            |(before, after)| format!("{before}{}{after}", self.subject),
+        );
         format!("{tasks} {noun} unfinished, {state}since {since}: {reason}.")
     }
 

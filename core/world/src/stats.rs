@@ -171,7 +171,10 @@ impl ClassStats {
             self.add(sample);
         }
         for (field_index, histogram) in self.histograms.iter_mut().enumerate() {
-            histogram.extend(recent.iter().map(|sample| sample.fields()[field_index]), self.max[field_index]);
+            histogram.extend(
+                recent.iter().map(|sample| sample.fields()[field_index]),
+                self.max[field_index],
+            );
         }
         self.recent = recent;
         self.recent.clear();
@@ -233,8 +236,11 @@ impl ClassStats {
         let [response, wait, turnaround, slowdown] =
             [RESPONSE, WAIT, TURNAROUND, SLOWDOWN].map(|field_index| self.stat(&sums, field_index));
         let total = sums.sums[SLOWDOWN] as f64;
-        let fairness =
-            if sums.slowdown_squares > 0.0 { total * total / (self.tasks as f64 * sums.slowdown_squares) } else { 0.0 };
+        let fairness = if sums.slowdown_squares > 0.0 {
+            total * total / (self.tasks as f64 * sums.slowdown_squares)
+        } else {
+            0.0
+        };
         let DeadlineStats { count, late, .. } = self.deadlines;
         Summary {
             tasks: self.tasks,
@@ -247,7 +253,9 @@ impl ClassStats {
             late,
             max_lateness: with_overdue.lateness_max.unwrap_or(0) as f64 / 1e6,
             mean_tardiness: with_overdue.tardiness as f64 / with_overdue.count.max(1) as f64 / 1e6,
-            weighted_turnaround: self.weighted_turnaround_sum as f64 / self.weight_sum.max(1) as f64 / 1e6,
+            weighted_turnaround: self.weighted_turnaround_sum as f64
+                / self.weight_sum.max(1) as f64
+                / 1e6,
         }
     }
 
@@ -268,8 +276,9 @@ impl ClassStats {
 
     /// Returns a statistic such as `p999` of a field such as `wait`, counting `infinite_count` additional samples as infinite. Returns `None` if there are no samples.
     pub(crate) fn statistic(&self, field: &str, name: &str, infinite_count: u64) -> Option<f64> {
-        let field_index =
-            ["response", "wait", "turnaround", "slowdown"].iter().position(|candidate| *candidate == field)?;
+        let field_index = ["response", "wait", "turnaround", "slowdown"]
+            .iter()
+            .position(|candidate| *candidate == field)?;
         let sums = self.with_recent_sums();
         let count = Some(self.tasks + infinite_count).filter(|count| *count > 0)?;
         let rank = match name {
@@ -297,14 +306,16 @@ impl ClassStats {
             return Stat::default();
         }
         let value_at_rank = self.rank_lookup(sums, field_index);
-        let [p50, p90, p95, p99] = [50, 90, 95, 99].map(|percent| value_at_rank(nearest_rank(self.tasks, percent)));
+        let [p50, p90, p95, p99] =
+            [50, 90, 95, 99].map(|percent| value_at_rank(nearest_rank(self.tasks, percent)));
         let mean = sums.sums[field_index] as f64 / self.tasks as f64 / unit_of(field_index);
         Stat { mean, p50, p90, p95, p99, max: sums.max[field_index] as f64 / unit_of(field_index) }
     }
 
     /// Returns a function that maps a rank, counted from 1, to the field's value at that rank.
     fn rank_lookup(&self, sums: &Self, field_index: usize) -> impl Fn(u64) -> f64 + use<> {
-        let mut recent: Vec<u128> = self.recent.iter().map(|sample| sample.fields()[field_index].into()).collect();
+        let mut recent: Vec<u128> =
+            self.recent.iter().map(|sample| sample.fields()[field_index].into()).collect();
         let mut histogram = self.histograms[field_index].clone();
         let max = sums.max[field_index];
         if histogram.total == 0 {
@@ -314,7 +325,8 @@ impl ClassStats {
         }
         move |rank| {
             let exact = recent.get(rank as usize - 1).map(|value| *value as u64);
-            exact.unwrap_or_else(|| histogram.value_at_rank(rank).min(max)) as f64 / unit_of(field_index)
+            exact.unwrap_or_else(|| histogram.value_at_rank(rank).min(max)) as f64
+                / unit_of(field_index)
         }
     }
 }
@@ -326,8 +338,8 @@ fn unit_of(field_index: usize) -> f64 {
 
 /// Returns Jain's fairness index of `amounts`, (Σx)² / (n Σx²), which is 1 when all are equal or all zero.
 pub fn jain(amounts: impl Iterator<Item = f64> + Clone) -> f64 {
-    let (count, sum, squares) =
-        amounts.fold((0.0, 0.0, 0.0), |(count, sum, squares), x| (count + 1.0, sum + x, squares + x * x));
+    let (count, sum, squares) = amounts
+        .fold((0.0, 0.0, 0.0), |(count, sum, squares), x| (count + 1.0, sum + x, squares + x * x));
     if squares > 0.0 { sum * sum / (count * squares) } else { 1.0 }
 }
 
@@ -339,7 +351,10 @@ mod tests {
     #[test]
     fn percentiles_are_nearest_rank() {
         let sorted = [15, 20, 35, 40, 50];
-        assert_eq!([5, 30, 40, 50, 100].map(|p| sorted[nearest_rank(5, p) as usize - 1]), [15, 20, 20, 35, 50]);
+        assert_eq!(
+            [5, 30, 40, 50, 100].map(|p| sorted[nearest_rank(5, p) as usize - 1]),
+            [15, 20, 20, 35, 50]
+        );
     }
 
     #[test]

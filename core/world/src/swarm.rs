@@ -4,7 +4,9 @@
 
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
-use switchyard_scenario::{All, ChangeWay, DirectedLink, Faults, Impair, Input, Scenario, Slow, Step};
+use switchyard_scenario::{
+    All, ChangeWay, DirectedLink, Faults, Impair, Input, Scenario, Slow, Step,
+};
 
 /// The maximum number of faults of one kind.
 const FAULTS_MAX: usize = 2_000;
@@ -25,7 +27,10 @@ const CORRUPTION_WINDOW: u64 = 16;
 
 /// Returns the random faults of `scenario` in chronological order, or nothing if it configures none. `controls` and `workers` are the names of the control and worker nodes.
 pub fn steps(scenario: &Scenario, controls: &[String], workers: &[String]) -> Vec<Step> {
-    scenario.faults.as_ref().map_or_else(Vec::new, |faults| draw_faults(faults, scenario.seed, controls, workers))
+    scenario
+        .faults
+        .as_ref()
+        .map_or_else(Vec::new, |faults| draw_faults(faults, scenario.seed, controls, workers))
 }
 
 /// Draws the faults of every kind. Not inlined, because most scenarios have no random faults.
@@ -33,7 +38,8 @@ pub fn steps(scenario: &Scenario, controls: &[String], workers: &[String]) -> Ve
 fn draw_faults(faults: &Faults, seed: u64, controls: &[String], workers: &[String]) -> Vec<Step> {
     let mut builder = FaultScriptBuilder { faults, seed, steps: Vec::new() };
     let rates = &faults.random;
-    let pick_one = |names: &[String], rng: &mut Rng| names[rng.below(names.len() as u64) as usize].clone();
+    let pick_one =
+        |names: &[String], rng: &mut Rng| names[rng.below(names.len() as u64) as usize].clone();
     if !controls.is_empty() {
         builder.draw("crash", rates.crash, |rng| {
             let name = pick_one(controls, rng);
@@ -55,7 +61,10 @@ fn draw_faults(faults: &Faults, seed: u64, controls: &[String], workers: &[Strin
         builder.draw("slow_disk", rates.slow_disk, |rng| {
             let node = pick_one(controls, rng);
             let sync = Duration::from_millis(1 + rng.below(MAX_DISK_SYNC_MS));
-            (Input::SlowDisk { node: node.clone(), sync }, Some(Input::SlowDisk { node, sync: Duration::ZERO }))
+            (
+                Input::SlowDisk { node: node.clone(), sync },
+                Some(Input::SlowDisk { node, sync: Duration::ZERO }),
+            )
         });
         builder.draw("slow", rates.slow, |rng| {
             let node = pick_one(controls, rng);
@@ -66,14 +75,28 @@ fn draw_faults(faults: &Faults, seed: u64, controls: &[String], workers: &[Strin
         builder.draw("lying_disk", rates.lying_disk, |rng| {
             let node = pick_one(controls, rng);
             let writes = 1 + rng.below(MAX_LOST_WRITES) as u32;
-            (Input::LyingDisk { node: node.clone(), writes }, Some(Input::LyingDisk { node, writes: 0 }))
+            (
+                Input::LyingDisk { node: node.clone(), writes },
+                Some(Input::LyingDisk { node, writes: 0 }),
+            )
         });
         builder.draw("corrupt_disk", rates.corrupt_disk, |rng| {
-            (Input::CorruptDisk { node: pick_one(controls, rng), back: rng.below(CORRUPTION_WINDOW) as u32 }, None)
+            (
+                Input::CorruptDisk {
+                    node: pick_one(controls, rng),
+                    back: rng.below(CORRUPTION_WINDOW) as u32,
+                },
+                None,
+            )
         });
-        builder.draw("snapshot", rates.snapshot, |rng| (Input::Snapshot(pick_one(controls, rng)), None));
-        builder.draw("timeout", rates.timeout, |rng| (Input::Timeout(pick_one(controls, rng)), None));
-        builder.draw("transfer", rates.transfer, |rng| (Input::Transfer(pick_one(controls, rng)), None));
+        builder.draw("snapshot", rates.snapshot, |rng| {
+            (Input::Snapshot(pick_one(controls, rng)), None)
+        });
+        builder
+            .draw("timeout", rates.timeout, |rng| (Input::Timeout(pick_one(controls, rng)), None));
+        builder.draw("transfer", rates.transfer, |rng| {
+            (Input::Transfer(pick_one(controls, rng)), None)
+        });
     }
     if controls.len() > 1 {
         builder.draw("partition", rates.partition, |rng| {
@@ -81,7 +104,8 @@ fn draw_faults(faults: &Faults, seed: u64, controls: &[String], workers: &[Strin
         });
         builder.draw("impair", rates.impair, |rng| {
             let (from, to) = pick_two(controls, rng);
-            let impair = Impair { from, to, loss: 0.2, duplicate: 0.3, delay: Duration::from_millis(80) };
+            let impair =
+                Impair { from, to, loss: 0.2, duplicate: 0.3, delay: Duration::from_millis(80) };
             (Input::Impair(impair), Some(Input::Heal(All::All)))
         });
         builder.draw("membership", rates.membership, |rng| {
@@ -100,8 +124,9 @@ fn draw_faults(faults: &Faults, seed: u64, controls: &[String], workers: &[Strin
     }
     let nodes: Vec<_> = controls.iter().chain(workers).cloned().collect();
     if !nodes.is_empty() {
-        builder
-            .draw("isolate", rates.isolate, |rng| (Input::Isolate(pick_one(&nodes, rng)), Some(Input::Heal(All::All))));
+        builder.draw("isolate", rates.isolate, |rng| {
+            (Input::Isolate(pick_one(&nodes, rng)), Some(Input::Heal(All::All)))
+        });
     }
     if !workers.is_empty() {
         builder.draw("worker_crash", rates.worker_crash, |rng| {
@@ -122,7 +147,8 @@ fn pick_two(names: &[String], rng: &mut Rng) -> (String, String) {
 /// Splits `names` at random into two non-empty groups.
 fn random_partition(names: &[String], rng: &mut Rng) -> Vec<Vec<String>> {
     loop {
-        let (left, right): (Vec<_>, Vec<_>) = names.iter().cloned().partition(|_| rng.below(2) == 0);
+        let (left, right): (Vec<_>, Vec<_>) =
+            names.iter().cloned().partition(|_| rng.below(2) == 0);
         if !left.is_empty() && !right.is_empty() {
             return vec![left, right];
         }
@@ -137,7 +163,12 @@ struct FaultScriptBuilder<'a> {
 
 impl FaultScriptBuilder<'_> {
     /// Adds faults of one kind at a mean `rate` per second. `fault` returns the input that injects a fault and, if there is one, the input that ends it.
-    fn draw(&mut self, kind: &str, rate: f64, mut fault: impl FnMut(&mut Rng) -> (Input, Option<Input>)) {
+    fn draw(
+        &mut self,
+        kind: &str,
+        rate: f64,
+        mut fault: impl FnMut(&mut Rng) -> (Input, Option<Input>),
+    ) {
         if rate <= 0.0 {
             return;
         }
@@ -168,7 +199,10 @@ impl FaultScriptBuilder<'_> {
         }
         for node in controls {
             self.steps.push(Step { at, input: Input::FreeDisk(node.clone()) });
-            self.steps.push(Step { at, input: Input::SlowDisk { node: node.clone(), sync: Duration::ZERO } });
+            self.steps.push(Step {
+                at,
+                input: Input::SlowDisk { node: node.clone(), sync: Duration::ZERO },
+            });
             self.steps.push(Step { at, input: Input::Drift { node: node.clone(), rate: 1.0 } });
         }
         if self.faults.random.slow > 0.0 {
@@ -179,11 +213,13 @@ impl FaultScriptBuilder<'_> {
         }
         if self.faults.random.lying_disk > 0.0 {
             for node in controls {
-                self.steps.push(Step { at, input: Input::LyingDisk { node: node.clone(), writes: 0 } });
+                self.steps
+                    .push(Step { at, input: Input::LyingDisk { node: node.clone(), writes: 0 } });
             }
         }
         if self.faults.random.membership > 0.0 {
-            let restore_voters = Input::SetReplicas { voters: controls.to_vec(), way: ChangeWay::Joint };
+            let restore_voters =
+                Input::SetReplicas { voters: controls.to_vec(), way: ChangeWay::Joint };
             self.steps.push(Step { at, input: restore_voters });
         }
         switchyard_base::order::sort_by_key(&mut self.steps, |step| (step.at.0, 0));

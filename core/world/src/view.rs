@@ -15,17 +15,21 @@ mod resilience;
 mod scaling;
 
 pub use batch::{BatchJobView, BatchQueueView, BatchStageView, BatchStatus, BatchView};
-pub use container::{ContainerStatus, ContainerTally, ContainerView, DependencyView, ProtectedView, ServiceView};
+pub use container::{
+    ContainerStatus, ContainerTally, ContainerView, DependencyView, ProtectedView, ServiceView,
+};
 pub use control::{ControlTally, ControlView, EntryKind, EntryView, ProtocolView, TimerView};
 pub use disks::DiskFigures;
-pub use elastic::{AutoscalerView, Bill, BillLine, DataFigures, ElasticView, PoolFigures, RequestAdvice};
+pub use elastic::{
+    AutoscalerView, Bill, BillLine, DataFigures, ElasticView, PoolFigures, RequestAdvice,
+};
 pub use funnel::{FunnelNode, FunnelStage, FunnelView};
 pub use gang::GangView;
 pub use job_task::JobTask;
 pub use probe::{Failover, ProbeFigures};
 pub use resilience::{
-    AlarmView, AvailabilityFigures, ClientFigures, ClientView, DetectorFigures, FailureCount, HealingFigures,
-    LayerFigures, ResilienceView, SpareOption, Trend,
+    AlarmView, AvailabilityFigures, ClientFigures, ClientView, DetectorFigures, FailureCount,
+    HealingFigures, LayerFigures, ResilienceView, SpareOption, Trend,
 };
 pub use scaling::ScalingTurn;
 
@@ -111,8 +115,13 @@ pub struct PolicyView {
 
 impl PolicyView {
     #[doc(hidden)]
-    pub fn from_policy<F: switchyard_base::policy::Family>(policy: &switchyard_base::policy::Policy<F>) -> Self {
-        Self { key: policy.key(), params: policy.params().map(|(param, value)| (param.key, value.clone())).collect() }
+    pub fn from_policy<F: switchyard_base::policy::Family>(
+        policy: &switchyard_base::policy::Policy<F>,
+    ) -> Self {
+        Self {
+            key: policy.key(),
+            params: policy.params().map(|(param, value)| (param.key, value.clone())).collect(),
+        }
     }
 }
 

@@ -222,9 +222,15 @@ impl World {
 
     /// Creates a world from a [`RunConfig`], adding `seed_offset` to the seed of everything but the tasks.
     #[doc(hidden)]
-    pub fn from_config_with_seed_offset(config: &RunConfig, seed_offset: u64) -> Result<Self, Problem> {
+    pub fn from_config_with_seed_offset(
+        config: &RunConfig,
+        seed_offset: u64,
+    ) -> Result<Self, Problem> {
         config.check()?;
-        let reseeded = Scenario { seed: config.scenario.seed.wrapping_add(seed_offset), ..config.scenario.clone() };
+        let reseeded = Scenario {
+            seed: config.scenario.seed.wrapping_add(seed_offset),
+            ..config.scenario.clone()
+        };
         Self::build(&reseeded, &config.additions, config.scenario.seed).map_err(without_path)
     }
 
@@ -321,8 +327,11 @@ impl World {
 
     /// Schedules the random faults. They count as scripted, not as the user's inputs.
     fn schedule_random_faults(&mut self, scenario: &Scenario) {
-        let controls: Vec<_> =
-            self.control_nodes.iter().filter_map(|node| Some(node.replica.as_ref()?.name.to_string())).collect();
+        let controls: Vec<_> = self
+            .control_nodes
+            .iter()
+            .filter_map(|node| Some(node.replica.as_ref()?.name.to_string()))
+            .collect();
         let workers: Vec<_> = self.workers.iter().map(|worker| worker.name.to_string()).collect();
         for step in swarm::steps(scenario, &controls, &workers) {
             self.schedule(step);
@@ -369,7 +378,11 @@ impl World {
         if self.scripts.is_none() && step.input.has_script() {
             self.scripts = Some(Box::default());
         }
-        self.event_queue.push(step.at.max(self.now), Rank::Input, Timer::ScriptStep(self.script.len() as u32));
+        self.event_queue.push(
+            step.at.max(self.now),
+            Rank::Input,
+            Timer::ScriptStep(self.script.len() as u32),
+        );
         self.script.push(step);
     }
 
@@ -405,10 +418,12 @@ impl World {
             .iter()
             .filter_map(|control| control.replica.as_deref())
             .map(control::node::Replica::log_len);
-        let ledgers =
-            (1 + self.control_nodes.len()) * self.tasks.len().min(crate::ledger::RETAINED) * LEDGER_RECORD_BYTES;
+        let ledgers = (1 + self.control_nodes.len())
+            * self.tasks.len().min(crate::ledger::RETAINED)
+            * LEDGER_RECORD_BYTES;
         FIXED_BYTES
-            + self.workers.iter().map(|worker| 1 + worker.replicas.len()).sum::<usize>() * WORKER_BYTES
+            + self.workers.iter().map(|worker| 1 + worker.replicas.len()).sum::<usize>()
+                * WORKER_BYTES
             + self.tasks.len() * size_of::<clients::source::Task>()
             + ledgers
             + self.resilience.as_ref().map_or(0, |state| state.size_bytes(self.workers.len()))
@@ -507,11 +522,15 @@ impl World {
 
     #[inline]
     fn decide(&mut self, sink: &mut AnySink<'_>) {
-        if let Some(control) = self.undecided_control().filter(|control| !self.awaits_replicas(*control)) {
+        if let Some(control) =
+            self.undecided_control().filter(|control| !self.awaits_replicas(*control))
+        {
             self.control_nodes[control.index()].dispatcher.needs_decision = false;
             self.dispatch(control, sink);
             // Batch jobs are scheduled once the central queue has nothing more to decide.
-            if self.batch.is_some() && !self.control_nodes[control.index()].dispatcher.needs_decision {
+            if self.batch.is_some()
+                && !self.control_nodes[control.index()].dispatcher.needs_decision
+            {
                 self.schedule_jobs(control, sink);
             }
             if self.replicated_plane.is_some() {
@@ -537,7 +556,8 @@ impl World {
         if self.control_nodes[0].dispatcher.needs_decision {
             return Some(ReplicaId(0));
         }
-        let index = self.control_nodes[1..].iter().position(|control| control.dispatcher.needs_decision);
+        let index =
+            self.control_nodes[1..].iter().position(|control| control.dispatcher.needs_decision);
         index.map(|index| ReplicaId(index as u8 + 1))
     }
 
@@ -549,7 +569,8 @@ impl World {
     /// Returns whether only heartbeats are left and no failure is waiting to be detected. Replicated control nodes are never quiescent.
     #[inline]
     fn is_quiescent(&self) -> bool {
-        self.event_queue.len() == self.periodic_timers && (self.periodic_timers == 0 || self.detector_is_accurate())
+        self.event_queue.len() == self.periodic_timers
+            && (self.periodic_timers == 0 || self.detector_is_accurate())
     }
 
     /// Checks whether `input` would be accepted now.

@@ -3,7 +3,9 @@
 use std::{cell::RefCell, collections::BTreeSet};
 
 use anyhow::{Result, ensure};
-use html5ever::tokenizer::{BufferQueue, Tag, TagKind, Token, TokenSink, TokenSinkResult, Tokenizer, states::RawKind};
+use html5ever::tokenizer::{
+    BufferQueue, Tag, TagKind, Token, TokenSink, TokenSinkResult, Tokenizer, states::RawKind,
+};
 use switchyard::{builtin, link};
 
 /// HTML and SVG attributes that hold one URL.
@@ -91,7 +93,10 @@ impl FileLinks {
                 let link = &inner[..end];
                 let after = &inner[end..];
                 let is_key = after[1..].trim_start().starts_with(':');
-                if !is_key && after.starts_with(quote) && (link.starts_with("./") || link.starts_with("../")) {
+                if !is_key
+                    && after.starts_with(quote)
+                    && (link.starts_with("./") || link.starts_with("../"))
+                {
                     let kind = if link.ends_with('/') { LinkKind::Folder } else { LinkKind::File };
                     self.links.push((link.to_owned(), kind));
                 }
@@ -133,7 +138,9 @@ impl FileLinks {
             }
         }
         for list in ["srcset", "imagesrcset"].iter().filter_map(|name| value(name)) {
-            list.split(',').filter_map(|part| part.split_whitespace().next()).for_each(|link| self.add_link(link));
+            list.split(',')
+                .filter_map(|part| part.split_whitespace().next())
+                .for_each(|link| self.add_link(link));
         }
         if let Some(style) = value("style") {
             self.scan_css(&style);
@@ -143,20 +150,30 @@ impl FileLinks {
                 let content = value("content").unwrap_or_default();
                 if content.starts_with("./") || content.starts_with("../") {
                     self.add_link(&content);
-                } else if value("http-equiv").is_some_and(|kind| kind.eq_ignore_ascii_case("refresh")) {
-                    content.split_once("url=").into_iter().for_each(|(_, link)| self.add_link(link));
+                } else if value("http-equiv")
+                    .is_some_and(|kind| kind.eq_ignore_ascii_case("refresh"))
+                {
+                    content
+                        .split_once("url=")
+                        .into_iter()
+                        .for_each(|(_, link)| self.add_link(link));
                 }
             }
-            "switchyard-figure" => value("scenario").into_iter().for_each(|scenario| self.scan_scenario(&scenario)),
+            "switchyard-figure" => {
+                value("scenario").into_iter().for_each(|scenario| self.scan_scenario(&scenario))
+            }
             _ => {}
         }
     }
 
     /// Adds a figure's `scenario` attribute as a file link, unless it is a valid run link, a built-in name or inline YAML.
     fn scan_scenario(&mut self, scenario: &str) {
-        let is_builtin_or_link =
-            builtin::TITLES.iter().any(|(key, _)| *key == scenario) || link::RunLink::decode(scenario).is_ok();
-        if !is_builtin_or_link && !switchyard::lab::LabInput::is_experiment(scenario) && !scenario.contains('\n') {
+        let is_builtin_or_link = builtin::TITLES.iter().any(|(key, _)| *key == scenario)
+            || link::RunLink::decode(scenario).is_ok();
+        if !is_builtin_or_link
+            && !switchyard::lab::LabInput::is_experiment(scenario)
+            && !scenario.contains('\n')
+        {
             self.add_link(scenario);
         }
     }

@@ -71,7 +71,11 @@ async fn a_solved_script_returns_on_another_computer() -> Result<()> {
 
 async fn solving_offline(moodle: &Moodle<'_>) -> Result<()> {
     start_halfway(moodle, "student-a").await?;
-    moodle.run(&format!("{LESSON_PRELUDE} moodle.writeCount = 0; return figure.start().then(() => null)")).await?;
+    moodle
+        .run(&format!(
+            "{LESSON_PRELUDE} moodle.writeCount = 0; return figure.start().then(() => null)"
+        ))
+        .await?;
     moodle.set_network(Network::Offline).await?;
     solve(moodle.page).await?;
     moodle.expect_status("100 of 100 · completed · not saved yet").await?;
@@ -179,11 +183,16 @@ async fn nothing_arrived(moodle: &Moodle<'_>) -> Result<()> {
 
 async fn review_and_preview(moodle: &Moodle<'_>) -> Result<()> {
     start_halfway(moodle, "student-f").await?;
-    for (mode, status) in [("review", "your recorded score of 50 of 100 stands"), ("browse", "nothing is saved")] {
+    for (mode, status) in
+        [("review", "your recorded score of 50 of 100 stands"), ("browse", "nothing is saved")]
+    {
         moodle.launch_with("student-f", json!({ "mode": mode })).await?;
         moodle.announce_code(CODE).await?;
         moodle.expect_status(status).await?;
-        ensure!(moodle.run("moodle.leave(); return moodle.writeCount").await? == 0, "{mode} wrote a value");
+        ensure!(
+            moodle.run("moodle.leave(); return moodle.writeCount").await? == 0,
+            "{mode} wrote a value"
+        );
     }
     moodle.launch("student-f").await?;
     moodle.expect_sent(50).await?;
@@ -198,7 +207,9 @@ async fn review_and_preview(moodle: &Moodle<'_>) -> Result<()> {
 
 async fn released_record(moodle: &Moodle<'_>) -> Result<()> {
     let record = json!({ "version": 1, "guesses": {}, "solved": true, "code": CODE });
-    moodle.run(&format!("moodle.attempts['student-g'] = {{ 'cmi.suspend_data': '{record}' }}")).await?;
+    moodle
+        .run(&format!("moodle.attempts['student-g'] = {{ 'cmi.suspend_data': '{record}' }}"))
+        .await?;
     moodle.run("localStorage['switchyard.scorm'] = 'damaged'").await?;
     moodle.launch("student-g").await?;
     moodle.expect_sent(50).await?;
@@ -245,7 +256,6 @@ async fn expect_solved(moodle: &Moodle<'_>) -> Result<()> {
 }
 
 async fn block_storage(moodle: &Moodle<'_>) -> Result<()> {
-    let script =
-        "Object.defineProperty(window, 'localStorage', { get() { throw new DOMException('', 'SecurityError') } })";
+    let script = "Object.defineProperty(window, 'localStorage', { get() { throw new DOMException('', 'SecurityError') } })";
     moodle.page.add_init_script(script).await
 }

@@ -36,7 +36,8 @@ pub async fn with_moodle(
         }
         let server = pack_and_serve(page, &tools, name).await?;
         // With reduced motion, no figure starts by itself at each launch.
-        let media = json!({ "features": [{ "name": "prefers-reduced-motion", "value": "reduce" }] });
+        let media =
+            json!({ "features": [{ "name": "prefers-reduced-motion", "value": "reduce" }] });
         page.chromium("Emulation.setEmulatedMedia", media).await?;
         page.chromium("Network.enable", json!({})).await?;
         page.client.goto(&format!("{}moodle.html", server.address())).await?;
@@ -67,7 +68,9 @@ impl Moodle<'_> {
 
     /// Opens the package with the options of `launch` in `moodle.html`.
     pub async fn launch_with(&self, student: &str, options: Value) -> Result<()> {
-        self.page.evaluate("return moodle.launch(...arguments)", vec![json!(student), options]).await
+        self.page
+            .evaluate("return moodle.launch(...arguments)", vec![json!(student), options])
+            .await
     }
 
     /// Changes the connection for the package's requests and for the stand-in's commits.
@@ -77,10 +80,11 @@ impl Moodle<'_> {
         self.run(&format!("moodle.losesCommits = {is_failing}")).await?;
         let blocked = if is_failing { json!(["*"]) } else { json!([]) };
         self.page.chromium("Network.setBlockedURLs", json!({ "urls": blocked })).await?;
-        let conditions =
-            json!({ "offline": is_offline, "latency": 0, "downloadThroughput": -1, "uploadThroughput": -1 });
+        let conditions = json!({ "offline": is_offline, "latency": 0, "downloadThroughput": -1, "uploadThroughput": -1 });
         self.page.chromium("Network.emulateNetworkConditions", conditions).await?;
-        self.page.wait_for_js("the new connection", &format!("navigator.onLine !== {is_offline}")).await
+        self.page
+            .wait_for_js("the new connection", &format!("navigator.onLine !== {is_offline}"))
+            .await
     }
 
     /// Sends the event with which a figure announces its completion code.
@@ -92,12 +96,15 @@ impl Moodle<'_> {
 
     /// Returns the server's value of a field below `cmi`, or an empty text.
     pub async fn field(&self, name: &str) -> Result<String> {
-        self.page.evaluate("return moodle.fields[`cmi.${arguments[0]}`] ?? ''", vec![json!(name)]).await
+        self.page
+            .evaluate("return moodle.fields[`cmi.${arguments[0]}`] ?? ''", vec![json!(name)])
+            .await
     }
 
     /// Waits until the package's status line contains `text`.
     pub async fn expect_status(&self, text: &str) -> Result<()> {
-        let outcome = self.page.wait_for_js(text, &format!("moodle.status.includes({})", json!(text))).await;
+        let outcome =
+            self.page.wait_for_js(text, &format!("moodle.status.includes({})", json!(text))).await;
         outcome.context(format!("the status is {}", self.run("return moodle.status").await?))
     }
 

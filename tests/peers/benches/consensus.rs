@@ -7,7 +7,9 @@
 
 use cpu_time::ThreadTime;
 use criterion::measurement::{Measurement, ValueFormatter, WallTime};
-use criterion::{BatchSize, BenchmarkGroup, BenchmarkId, Criterion, Throughput, criterion_group, criterion_main};
+use criterion::{
+    BatchSize, BenchmarkGroup, BenchmarkId, Criterion, Throughput, criterion_group, criterion_main,
+};
 use std::hint::black_box;
 use std::mem::forget;
 use std::time::Duration;
@@ -91,11 +93,21 @@ fn bench_all(c: &mut Criterion<CpuTime>) {
     let mut group = c.benchmark_group("commit");
     group.throughput(Throughput::Elements(ENTRIES));
     for (replicas, batch) in [(3, 1), (5, 1), (3, 16), (5, 16), (3, 256), (5, 256)] {
-        committing::<Ours<primary_backup::PrimaryBackup<_, _>>>(&mut group, "primary_backup", replicas, batch);
+        committing::<Ours<primary_backup::PrimaryBackup<_, _>>>(
+            &mut group,
+            "primary_backup",
+            replicas,
+            batch,
+        );
         committing::<Ours<vr::Vr<_, _>>>(&mut group, "vr", replicas, batch);
         committing::<Ours<zab::Zab<_, _>>>(&mut group, "zab", replicas, batch);
         committing::<Ours<paxos::Paxos<_, _>>>(&mut group, "paxos", replicas, batch);
-        committing::<Ours<multi_paxos::MultiPaxos<_, _>>>(&mut group, "multi_paxos", replicas, batch);
+        committing::<Ours<multi_paxos::MultiPaxos<_, _>>>(
+            &mut group,
+            "multi_paxos",
+            replicas,
+            batch,
+        );
         committing::<Ours<raft::Raft<_, _>>>(&mut group, "raft", replicas, batch);
         committing::<Omni>(&mut group, "omnipaxos", replicas, batch);
         committing::<Tikv>(&mut group, "tikv", replicas, batch);
@@ -104,7 +116,11 @@ fn bench_all(c: &mut Criterion<CpuTime>) {
     let mut group = c.benchmark_group("elect");
     group.throughput(Throughput::Elements(ELECTIONS));
     for replicas in [3, 5] {
-        electing::<Ours<primary_backup::PrimaryBackup<_, _>>>(&mut group, "primary_backup", replicas);
+        electing::<Ours<primary_backup::PrimaryBackup<_, _>>>(
+            &mut group,
+            "primary_backup",
+            replicas,
+        );
         electing::<Ours<vr::Vr<_, _>>>(&mut group, "vr", replicas);
         electing::<Ours<zab::Zab<_, _>>>(&mut group, "zab", replicas);
         electing::<Ours<paxos::Paxos<_, _>>>(&mut group, "paxos", replicas);

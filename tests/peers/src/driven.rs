@@ -1,7 +1,9 @@
 //! Configures each Switchyard protocol and elects its leader without a clock.
 
 use crate::{Command, Ours};
-use switchyard_consensus::{Common, Protocol, Request, multi_paxos, paxos, primary_backup, raft, vr, zab};
+use switchyard_consensus::{
+    Common, Protocol, Request, multi_paxos, paxos, primary_backup, raft, vr, zab,
+};
 
 /// A protocol that [`Ours`] can drive.
 pub trait Driven: Protocol<Command = Command, Snapshot = (), Storage: Default> + Sized {
@@ -23,7 +25,12 @@ fn common() -> Common {
 
 impl Driven for raft::Raft<Command, ()> {
     fn params(_: usize) -> raft::Params {
-        raft::Params { snapshot_entries: 0, pre_vote: false, leader_stickiness: false, ..Default::default() }
+        raft::Params {
+            snapshot_entries: 0,
+            pre_vote: false,
+            leader_stickiness: false,
+            ..Default::default()
+        }
     }
 }
 
@@ -55,7 +62,11 @@ impl Driven for primary_backup::PrimaryBackup<Command, ()> {
     const SERVICES: usize = 1;
 
     fn params(replicas: usize) -> primary_backup::Params {
-        primary_backup::Params { backups: replicas as u8 - 1, snapshot_entries: 0, ..Default::default() }
+        primary_backup::Params {
+            backups: replicas as u8 - 1,
+            snapshot_entries: 0,
+            ..Default::default()
+        }
     }
 
     /// Expires the lease while the view service hears only from `replica`. That replica takes over alone, and the next view adds the others as backups.
@@ -64,7 +75,8 @@ impl Driven for primary_backup::PrimaryBackup<Command, ()> {
         let service = cluster.size() - 1;
         let others = || (0..service).filter(|other| *other != replica);
         let mut fire = |node, timer| cluster.settle(node, |node, out| node.on_timer(timer, out));
-        others().for_each(|other| fire(service, Silent(switchyard_base::ids::ReplicaId(other as u8))));
+        others()
+            .for_each(|other| fire(service, Silent(switchyard_base::ids::ReplicaId(other as u8))));
         fire(service, Lease);
         for _ in 0..2 {
             for (node, timer) in [(service, Tick), (replica, Ping), (replica, Ping)] {

@@ -34,9 +34,13 @@ impl Cluster for Omni {
     fn new(replicas: usize, batch: u64) -> Self {
         let nodes: Vec<u64> = (1..=replicas as u64).collect();
         let start = |pid: &u64| {
-            let cluster_config =
-                ClusterConfig { configuration_id: 1, nodes: nodes.clone(), ..ClusterConfig::default() };
-            let server_config = ServerConfig { pid: *pid, batch_size: batch as usize, ..ServerConfig::default() };
+            let cluster_config = ClusterConfig {
+                configuration_id: 1,
+                nodes: nodes.clone(),
+                ..ClusterConfig::default()
+            };
+            let server_config =
+                ServerConfig { pid: *pid, batch_size: batch as usize, ..ServerConfig::default() };
             let config = OmniPaxosConfig { cluster_config, server_config };
             config.build(MemoryStorage::default()).expect("the configuration is sound")
         };
@@ -76,7 +80,8 @@ impl Cluster for Omni {
         self.collect();
         while self.hop() {}
         let pid = replica as u64 + 1;
-        let (leader, accepts) = self.replicas[replica].get_current_leader().expect("it was elected");
+        let (leader, accepts) =
+            self.replicas[replica].get_current_leader().expect("it was elected");
         assert!(leader == pid, "nobody else campaigns");
         assert!(accepts, "nobody else campaigns");
     }

@@ -3,7 +3,8 @@
 use crate::{Cluster, Driven, command};
 use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::{
-    Boot, Effect, Membership, Outbox, Proposal, Protocol, ReplicaSet, Request, RequestId, Role, Stamp,
+    Boot, Effect, Membership, Outbox, Proposal, Protocol, ReplicaSet, Request, RequestId, Role,
+    Stamp,
 };
 
 /// A cluster of one of our protocols.
@@ -52,8 +53,12 @@ impl<P: Driven> Cluster for Ours<P> {
         let nodes = replicas + P::SERVICES;
         let membership = Membership::of(ReplicaSet::first(nodes));
         let start = |id| {
-            let boot =
-                Boot { id: ReplicaId(id), params: P::params(replicas), membership, storage: P::Storage::default() };
+            let boot = Boot {
+                id: ReplicaId(id),
+                params: P::params(replicas),
+                membership,
+                storage: P::Storage::default(),
+            };
             P::start(boot, &mut Outbox::of_messages())
         };
         let replicas = (0..nodes as u8).map(start).collect();
@@ -67,7 +72,9 @@ impl<P: Driven> Cluster for Ours<P> {
         let stamp = Stamp::default();
         let request = match numbers.end - numbers.start {
             1 => Request::Propose(Proposal { id, stamp, command: command(numbers.start) }),
-            _ => Request::ProposeBatch(id, numbers.map(|number| (stamp, command(number))).collect()),
+            _ => {
+                Request::ProposeBatch(id, numbers.map(|number| (stamp, command(number))).collect())
+            }
         };
         self.next.record(self.leader, |out| self.replicas[self.leader].on_request(request, out));
     }
@@ -82,7 +89,9 @@ impl<P: Driven> Cluster for Ours<P> {
         for (end, from) in now.senders.drain(..) {
             for effect in effects.by_ref().take(end - start) {
                 if let Effect::Send { to, message } = effect {
-                    next.record(to.index(), |out| replicas[to.index()].on_message(from, message, out));
+                    next.record(to.index(), |out| {
+                        replicas[to.index()].on_message(from, message, out)
+                    });
                 }
             }
             start = end;

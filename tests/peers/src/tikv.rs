@@ -19,7 +19,8 @@ impl Tikv {
         let voters: Vec<u64> = (1..=replicas as u64).collect();
         let logger = slog::Logger::root(slog::Discard, slog::o!());
         let start = |id: &u64| {
-            let storage = MemStorage::new_with_conf_state(ConfState::from((voters.clone(), Vec::new())));
+            let storage =
+                MemStorage::new_with_conf_state(ConfState::from((voters.clone(), Vec::new())));
             let config = Config {
                 id: *id,
                 max_size_per_msg: 1 << 20,
@@ -62,7 +63,8 @@ impl Tikv {
             self.next.extend(light_ready.take_messages());
             committed.extend(light_ready.take_committed_entries());
             node.advance_apply();
-            self.commands[replica] += committed.iter().filter(|entry| is_command(entry)).count() as u64;
+            self.commands[replica] +=
+                committed.iter().filter(|entry| is_command(entry)).count() as u64;
         }
     }
 }

@@ -12,7 +12,8 @@ use switchyard_base::ids::ReplicaId;
 use switchyard_base::rng::Rng;
 use switchyard_consensus::raft::{Message, Params, Raft, Storage, Timer};
 use switchyard_consensus::{
-    Boot, Effect, Membership, Outbox, Payload, Proposal, Protocol, ReplicaSet, Request, RequestId, Role, Stamp,
+    Boot, Effect, Membership, Outbox, Payload, Proposal, Protocol, ReplicaSet, Request, RequestId,
+    Role, Stamp,
 };
 
 /// An action that is applied to both clusters.
@@ -74,7 +75,9 @@ impl Ours {
             handler(running, &mut self.out);
             for effect in self.out.drain() {
                 match effect {
-                    Effect::Send { to, message } => self.network.push_back((replica, to.index(), message)),
+                    Effect::Send { to, message } => {
+                        self.network.push_back((replica, to.index(), message))
+                    }
                     Effect::Persist(write) => self.disks[replica].write(write),
                     _ => {}
                 }
@@ -86,7 +89,9 @@ impl Ours {
 impl Cluster for Ours {
     fn act(&mut self, step: &Step) {
         match *step {
-            Step::Campaign(replica) => self.handle(replica, |raft, out| raft.on_request(Request::Campaign, out)),
+            Step::Campaign(replica) => {
+                self.handle(replica, |raft, out| raft.on_request(Request::Campaign, out))
+            }
             Step::Propose(replica, command) => {
                 let proposal = Proposal { id: RequestId(0), stamp: Stamp::default(), command };
                 self.handle(replica, |raft, out| raft.on_request(Request::Propose(proposal), out));
@@ -95,7 +100,8 @@ impl Cluster for Ours {
             Step::Restart(replica) => {
                 let membership = Membership::of(ReplicaSet::first(self.replicas.len()));
                 let storage = self.disks[replica].clone();
-                let boot = Boot { id: ReplicaId(replica as u8), params: self.params, membership, storage };
+                let boot =
+                    Boot { id: ReplicaId(replica as u8), params: self.params, membership, storage };
                 self.replicas[replica] = Some(Raft::start(boot, &mut self.out));
                 self.out.clear();
             }
@@ -148,7 +154,8 @@ struct Tikv {
 impl Tikv {
     fn new(replicas: usize, pre_vote: bool) -> Self {
         let voters: Vec<u64> = (1..=replicas as u64).collect();
-        let disk = || MemStorage::new_with_conf_state(ConfState::from((voters.clone(), Vec::new())));
+        let disk =
+            || MemStorage::new_with_conf_state(ConfState::from((voters.clone(), Vec::new())));
         let mut cluster = Self {
             pre_vote,
             replicas: (0..replicas).map(|_| None).collect(),
@@ -189,7 +196,8 @@ impl Cluster for Tikv {
             Step::Campaign(replica) => self.handle(replica, |node| drop(node.campaign())),
             Step::Propose(replica, command) => self.handle(replica, |node| {
                 if node.raft.state == StateRole::Leader {
-                    node.propose(Vec::new(), command.to_le_bytes().to_vec()).expect("a leader takes proposals");
+                    node.propose(Vec::new(), command.to_le_bytes().to_vec())
+                        .expect("a leader takes proposals");
                 }
             }),
             Step::Crash(replica) => self.replicas[replica] = None,
@@ -289,13 +297,17 @@ fn compare(seed: u64, coverage: &mut Coverage) {
         }
         let ours = ours.states();
         let tikv = tikv.states();
-        assert_eq!(ours, tikv, "seed {seed}, after step {number}, {step:?} (left ours, right TiKV's)");
+        assert_eq!(
+            ours, tikv,
+            "seed {seed}, after step {number}, {step:?} (left ours, right TiKV's)"
+        );
         let up: Vec<_> = ours.into_iter().flatten().collect();
         let leaders = up.iter().filter(|state| state.is_leader).count();
         coverage.leaders += leaders;
         coverage.two_leaders += usize::from(leaders > 1);
         coverage.diverged_logs += usize::from(up.windows(2).any(|pair| pair[0].log != pair[1].log));
-        coverage.committed = coverage.committed.max(up.iter().filter_map(|state| state.commit).max().unwrap_or(0));
+        coverage.committed =
+            coverage.committed.max(up.iter().filter_map(|state| state.commit).max().unwrap_or(0));
     }
 }
 

@@ -20,8 +20,16 @@ type Suite = (&'static str, fn(Range<u64>, Done) -> Report, fn(u64) -> Scenario)
 
 const SUITES: [Mixed; 3] = [
     (laws::NAME, |seeds, on_seed_done| laws::run_all(seeds, on_seed_done), laws::scenario),
-    (resilience::NAME, |seeds, on_seed_done| resilience::run_all(seeds, on_seed_done), resilience::scenario),
-    (progress::NAME, |seeds, on_seed_done| progress::run_all(seeds, on_seed_done), progress::scenario),
+    (
+        resilience::NAME,
+        |seeds, on_seed_done| resilience::run_all(seeds, on_seed_done),
+        resilience::scenario,
+    ),
+    (
+        progress::NAME,
+        |seeds, on_seed_done| progress::run_all(seeds, on_seed_done),
+        progress::scenario,
+    ),
 ];
 
 /// The number of seeds from which every tracked kind of event must have occurred.
@@ -30,25 +38,33 @@ const SEEDS_FOR_FULL_COVERAGE: u64 = 2_000;
 fn main() -> ExitCode {
     let arguments: Vec<_> = std::env::args().skip(1).collect();
     let numbers: Vec<u64> = arguments.iter().filter_map(|argument| argument.parse().ok()).collect();
-    let command = arguments.first().filter(|first| first.parse::<u64>().is_err()).map_or("", String::as_str);
+    let command =
+        arguments.first().filter(|first| first.parse::<u64>().is_err()).map_or("", String::as_str);
     let name = arguments.iter().skip(1).find(|argument| argument.parse::<u64>().is_err());
     let mut trials: Vec<_> = match command {
         "mistakes" | "shrink" => Trial::all().flat_map(Trial::mistakes).collect(),
         _ => Trial::all().collect(),
     };
     trials.retain(|trial| {
-        name.is_none_or(|name| trial.protocol == name || trial.mistake.is_some_and(|(key, _)| key == name))
+        name.is_none_or(|name| {
+            trial.protocol == name || trial.mistake.is_some_and(|(key, _)| key == name)
+        })
     });
     let suite = MIXED.iter().find(|suite| name.is_some_and(|name| name == suite.0));
     match (command, &numbers[..], trials.first(), suite) {
         ("", &[first, count], _, Some((name, run, _))) => {
-            let passed = watched(name, count, &|on_seed_done| run(first..first.saturating_add(count), on_seed_done));
+            let passed = watched(name, count, &|on_seed_done| {
+                run(first..first.saturating_add(count), on_seed_done)
+            });
             return ExitCode::from(u8::from(!passed));
         }
         ("show", &[seed], _, Some((.., scenario))) => print!("{}", scenario(seed).to_yaml()),
         ("" | "mistakes", &[first, count], Some(_), _) => {
             let run = if command.is_empty() { soak } else { hunt };
-            let failed = trials.iter().filter(|trial| !run(**trial, first..first.saturating_add(count))).count();
+            let failed = trials
+                .iter()
+                .filter(|trial| !run(**trial, first..first.saturating_add(count)))
+                .count();
             return ExitCode::from(u8::from(failed > 0));
         }
         ("show", &[seed], Some(trial), _) => print!("{}", trial.scenarios(seed)[0].to_yaml()),
@@ -66,7 +82,9 @@ fn main() -> ExitCode {
 }
 
 fn soak(trial: Trial, seeds: Range<u64>) -> bool {
-    watched(trial.protocol, seeds.end - seeds.start, &|on_seed_done| trial.run_all(seeds.clone(), on_seed_done))
+    watched(trial.protocol, seeds.end - seeds.start, &|on_seed_done| {
+        trial.run_all(seeds.clone(), on_seed_done)
+    })
 }
 
 /// A callback that is invoked after each seed.
@@ -74,7 +92,9 @@ type OnSeedDone<'a> = &'a (dyn Fn() + Sync);
 
 fn run_with_progress(name: &'static str, count: u64, run: &dyn Fn(Done) -> Report) -> bool {
     let style = ProgressStyle::with_template("{msg} {bar:40} {pos} of {len} seeds, {eta} left");
-    let bar = ProgressBar::new(count).with_style(style.expect("the template is sound")).with_message(name);
+    let bar = ProgressBar::new(count)
+        .with_style(style.expect("the template is sound"))
+        .with_message(name);
     let report = run(&|| bar.inc(1));
     bar.finish_and_clear();
     for (event, count) in &report.happened {
@@ -88,8 +108,10 @@ fn run_with_progress(name: &'static str, count: u64, run: &dyn Fn(Done) -> Repor
 
 fn find_violation(trial: Trial, seeds: Range<u64>) -> bool {
     let found = trial.hunt(seeds);
-    let outcome =
-        found.map_or_else(|| "not found".to_owned(), |(seed, violation)| format!("seed {seed} breaks {violation:?}"));
+    let outcome = found.map_or_else(
+        || "not found".to_owned(),
+        |(seed, violation)| format!("seed {seed} breaks {violation:?}"),
+    );
     println!("{} {}: {outcome}", trial.protocol, trial.mistake.map_or("", |(key, _)| key));
     found.is_some()
 }

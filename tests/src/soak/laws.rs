@@ -35,7 +35,9 @@ fn run(seed: u64) -> Result<Vec<&'static str>, String> {
     let mut violations = Vec::new();
     let tiers = tiers::Tiers::new(seed);
     let equivalent = equivalence::LAWS.iter().map(|(name, law)| (*name, law(&setup)));
-    for (name, verdict) in conserved.chain(equivalent).chain(tiers::LAWS.iter().map(|(name, law)| (*name, law(&tiers))))
+    for (name, verdict) in conserved
+        .chain(equivalent)
+        .chain(tiers::LAWS.iter().map(|(name, law)| (*name, law(&tiers))))
     {
         match verdict {
             Ok(applies) => applied.extend(applies.then_some(name)),
@@ -47,7 +49,8 @@ fn run(seed: u64) -> Result<Vec<&'static str>, String> {
 
 /// Runs these seeds on all cores. Every law has to apply to one of them.
 pub fn run_all(seeds: Range<u64>, on_seed_done: impl Fn() + Sync) -> Report {
-    let names = conservation::LAWS.iter().map(|law| law.0).chain(equivalence::LAWS.iter().map(|law| law.0));
+    let names =
+        conservation::LAWS.iter().map(|law| law.0).chain(equivalence::LAWS.iter().map(|law| law.0));
     let names = names.chain(tiers::LAWS.iter().map(|law| law.0));
     report(seeds, &names.collect::<Vec<_>>(), run, on_seed_done)
 }
@@ -62,5 +65,9 @@ fn check_close(label: &str, actual: f64, expected: f64) -> Verdict {
 }
 
 fn check_at_most(label: &str, actual: f64, bound: f64) -> Verdict {
-    if actual <= bound + 1e-3 { Ok(true) } else { Err(format!("{label} is {actual}, above {bound}")) }
+    if actual <= bound + 1e-3 {
+        Ok(true)
+    } else {
+        Err(format!("{label} is {actual}, above {bound}"))
+    }
 }

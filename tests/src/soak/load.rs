@@ -17,7 +17,11 @@ pub(super) fn scenario(trial: Trial, seed: u64) -> Scenario {
     let batch = one_of(&["256", "1"]);
     let sync = one_of(&["0", "0", "2ms", "20ms"]);
     let loss = one_of(&["0", "0.02", "0.2"]);
-    let latency = one_of(&["{fixed: 5ms}", "{exponential: {mean: 10ms}}", "{uniform: {low: 1ms, high: 60ms}}"]);
+    let latency = one_of(&[
+        "{fixed: 5ms}",
+        "{exponential: {mean: 10ms}}",
+        "{uniform: {low: 1ms, high: 60ms}}",
+    ]);
     let rates = one_of(&[
         "{crash: 0.3, pause: 0.2, worker_crash: 0.1, partition: 0.2, cut: 0.2, timeout: 0.2, transfer: 0.1}",
         "{crash: 1, timeout: 0.5}",
@@ -31,7 +35,8 @@ pub(super) fn scenario(trial: Trial, seed: u64) -> Scenario {
     let stickiness = if rates.contains("membership") { "true" } else { stickiness };
     // Elections only terminate if messages are much faster than timeouts (Raft, section 5.6).
     let slow = latency.contains("60ms") || loss == "0.2";
-    let timeouts = [("election_timeout_min", "500ms"), ("election_timeout_max", "1s"), ("lease", "400ms")];
+    let timeouts =
+        [("election_timeout_min", "500ms"), ("election_timeout_max", "1s"), ("lease", "400ms")];
     let mut params = vec![
         ("nodes", nodes),
         ("pre_vote", pre_vote),
@@ -65,7 +70,9 @@ faults: {{random: {rates}, until: 20s}}
 /// Limits crashes to a minority if the log is only in memory, since it would not survive more. The other nodes are paused instead.
 fn limit_crashes(mut scenario: Scenario) -> Scenario {
     let abilities = scenario.control.as_ref().and_then(ControlPolicy::abilities);
-    let Some(abilities) = abilities.filter(|abilities| abilities.volatile_log) else { return scenario };
+    let Some(abilities) = abilities.filter(|abilities| abilities.volatile_log) else {
+        return scenario;
+    };
     let controls = scenario.names().control;
     let spared = &controls[(controls.len() - 1) / 2..];
     scenario.script = swarm::steps(&scenario, &controls, &scenario.node_names());
@@ -74,7 +81,9 @@ fn limit_crashes(mut scenario: Scenario) -> Scenario {
     for step in &mut scenario.script {
         match &step.input {
             Input::Crash(name) if spared.contains(name) => step.input = Input::Pause(name.clone()),
-            Input::Restart(name) if spared.contains(name) => step.input = Input::Resume(name.clone()),
+            Input::Restart(name) if spared.contains(name) => {
+                step.input = Input::Resume(name.clone())
+            }
             _ => {}
         }
     }

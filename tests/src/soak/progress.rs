@@ -24,7 +24,8 @@ const STEPS_MAX: u64 = 30_000_000;
 
 const NETWORKS: &str = "|latency: {uniform: {low: 1ms, high: 2ms}},|latency: {exponential: {mean: 10ms}},\
     |latency: {uniform: {low: 20ms, high: 60ms}},|latency: {fixed: 5ms}, loss: 0.02,";
-const DETECTORS: &str = "{heartbeat: 200ms, timeout: 1s}|{heartbeat: 2s, timeout: 6s}|phi_accrual|chen|swim|gossip";
+const DETECTORS: &str =
+    "{heartbeat: 200ms, timeout: 1s}|{heartbeat: 2s, timeout: 6s}|phi_accrual|chen|swim|gossip";
 const FAULT_RATES: &str = "{crash: 0.3, pause: 0.2, worker_crash: 0.2, partition: 0.2, cut: 0.2}|{worker_crash: 0.5, isolate: 0.5}\
     |{fill_disk: 0.3, slow_disk: 0.3, slow: 0.3, impair: 0.3, drift: 0.2}";
 
@@ -44,7 +45,8 @@ const COVERAGE_GOALS: [&str; 12] = [
     LOG_LOST,
 ];
 const GANG_DEADLOCK: &str = "exemption: gangs that are placed one by one may deadlock";
-const LOG_LOST: &str = "exemption: Viewstamped Replication without disks loses its log with a majority";
+const LOG_LOST: &str =
+    "exemption: Viewstamped Replication without disks loses its log with a majority";
 
 /// A builder that assembles a random scenario from YAML fragments.
 struct ScenarioBuilder {
@@ -86,7 +88,11 @@ impl ScenarioBuilder {
 
     /// Picks a control plane and returns its number of nodes.
     fn control(&mut self) -> u64 {
-        let Some(trial) = Trial::all().nth(self.rng.below(Trial::all().count() as u64 + 2) as usize) else { return 0 };
+        let Some(trial) =
+            Trial::all().nth(self.rng.below(Trial::all().count() as u64 + 2) as usize)
+        else {
+            return 0;
+        };
         let nodes = self.pick("3|3|5");
         let disk = self.pick("true|false");
         let params = [
@@ -120,7 +126,8 @@ impl ScenarioBuilder {
     }
 
     fn workload(&mut self) {
-        let extra_keys = self.pick("|cpu: 2,|io: {every: 100ms, length: 50ms},|deadline: 2s,|cpu: 0.5,");
+        let extra_keys =
+            self.pick("|cpu: 2,|io: {every: 100ms, length: 50ms},|deadline: 2s,|cpu: 0.5,");
         line!(
             self.workload,
             "  - {{class: plain, {extra_keys} arrivals: {{poisson: {{rate: 3}}}}, service: {{exponential: {{mean: 400ms}}}}, end: {ARRIVALS}s}}"
@@ -136,13 +143,27 @@ impl ScenarioBuilder {
         );
         if self.maybe_enable("clients", 4) {
             let [cancel, propagate] = ["true|false"; 2].map(|choices| self.pick(choices));
-            line!(self.policies, "  client: {{timeout: 1s, deadline: 5s, cancel: {cancel}, propagate: {propagate}}}");
+            line!(
+                self.policies,
+                "  client: {{timeout: 1s, deadline: 5s, cancel: {cancel}, propagate: {propagate}}}"
+            );
             line!(self.policies, "  retry: {}", self.pick("none|fixed|full_jitter|hedge"));
-            line!(self.policies, "  guard: [{}]", self.pick("|grpc_budget|circuit_breaker|aimd|backpressure|bulkhead"));
-            line!(self.policies, "  admit: [{}]", self.pick("|token_bucket|leaky_bucket|codel|queue_length"));
+            line!(
+                self.policies,
+                "  guard: [{}]",
+                self.pick("|grpc_budget|circuit_breaker|aimd|backpressure|bulkhead")
+            );
+            line!(
+                self.policies,
+                "  admit: [{}]",
+                self.pick("|token_bucket|leaky_bucket|codel|queue_length")
+            );
         } else if self.maybe_enable("a graph", 6) {
             let tasks = "{name: a, work: 2s}, {name: b, work: 1s, after: [a]}, {name: c, work: 3s, after: [a]}";
-            line!(self.workload, "  - {{class: graph, tasks: [{tasks}, {{name: d, work: 1s, after: [b, c]}}]}}");
+            line!(
+                self.workload,
+                "  - {{class: graph, tasks: [{tasks}, {{name: d, work: 1s, after: [b, c]}}]}}"
+            );
         }
     }
 
@@ -157,7 +178,11 @@ impl ScenarioBuilder {
             "services: [{{name: web, replicas: 2, requests: {{cpu: {cpu}}}, start: {start}, stop: {start}}}]"
         );
         if self.is_late_binding || !self.maybe_enable("an autoscaler", 2) {
-            line!(self.script, "  - {{at: 3s, scale: {{service: web, replicas: {}}}}}", self.pick("3|8"));
+            line!(
+                self.script,
+                "  - {{at: 3s, scale: {{service: web, replicas: {}}}}}",
+                self.pick("3|8")
+            );
             line!(self.script, "  - {{at: 6s, update: {{service: web, image: \"web:2\"}}}}");
             line!(self.script, "  - {{at: 11s, scale: {{service: web, replicas: 1}}}}");
             return;
@@ -166,11 +191,17 @@ impl ScenarioBuilder {
             self.workload,
             "  - {{class: web, arrivals: {{poisson: {{rate: 8}}}}, service: {{exponential: {{mean: 300ms}}}}, end: {ARRIVALS}s}}"
         );
-        let metric = self.pick("target: 40|metric: backlog, target: 1|metric: concurrency, target: 0.5");
-        let scaler = format!("{{service: web, class: web, max: 8, {metric}, every: 2s, down: {{window: 5s}}}}");
+        let metric =
+            self.pick("target: 40|metric: backlog, target: 1|metric: concurrency, target: 0.5");
+        let scaler = format!(
+            "{{service: web, class: web, max: 8, {metric}, every: 2s, down: {{window: 5s}}}}"
+        );
         line!(self.sections, "autoscale:\n  services: [{scaler}]");
         if self.maybe_enable("a node pool", 2) {
-            line!(self.sections, "  pools: [{{name: more, node: {{cpu: 2}}, max: 2, startup: 3s}}]");
+            line!(
+                self.sections,
+                "  pools: [{{name: more, node: {{cpu: 2}}, max: 2, startup: 3s}}]"
+            );
             line!(self.sections, "  nodes: {{unneeded: 3s, delay_after_add: 3s}}");
         }
     }
@@ -178,7 +209,9 @@ impl ScenarioBuilder {
     fn shards(&mut self) {
         let replicas = self.pick("1|2");
         let partitioner = self.pick("rendezvous|jump|ring|ranges|modulo");
-        let data = format!("shards: 16, size: 10, rate: 50, replicas: {replicas}, partitioner: {partitioner}");
+        let data = format!(
+            "shards: 16, size: 10, rate: 50, replicas: {replicas}, partitioner: {partitioner}"
+        );
         line!(self.sections, "data: {{{data}, read_by: [burst]}}");
         line!(self.script, "  - {{at: 2200ms, add_node: {{cpu: 2}}}}");
     }
@@ -189,14 +222,24 @@ impl ScenarioBuilder {
             self.exemptions.push((Cause::GangDeadlock, GANG_DEADLOCK));
         }
         let [reclaim, speculate] = ["true|false"; 2].map(|choices| self.pick(choices));
-        line!(self.sections, "batch:\n  gangs: {gangs}\n  reclaim: {reclaim}\n  speculate: {speculate}");
-        line!(self.sections, "  late: {{min_age: 2s, every: 1s}}\n  queues: [{{name: a}}, {{name: b}}]\n  jobs:");
+        line!(
+            self.sections,
+            "batch:\n  gangs: {gangs}\n  reclaim: {reclaim}\n  speculate: {speculate}"
+        );
+        line!(
+            self.sections,
+            "  late: {{min_age: 2s, every: 1s}}\n  queues: [{{name: a}}, {{name: b}}]\n  jobs:"
+        );
         for (job, queue) in ["a", "b", "a"].into_iter().enumerate() {
-            let size = self.pick("tasks: 4, gang: 4|tasks: 6, gang: 3|tasks: 2, gang: 2, cpu: 2|tasks: 7");
+            let size =
+                self.pick("tasks: 4, gang: 4|tasks: 6, gang: 3|tasks: 2, gang: 2, cpu: 2|tasks: 7");
             let stages = format!(
                 "{{{size}, service: {{uniform: {{low: 1s, high: 3s}}}}}}, {{tasks: 2, service: {{fixed: 1s}}}}"
             );
-            line!(self.sections, "    - {{name: j{job}, queue: {queue}, arrival: 1s, stages: [{stages}]}}");
+            line!(
+                self.sections,
+                "    - {{name: j{job}, queue: {queue}, arrival: 1s, stages: [{stages}]}}"
+            );
         }
     }
 
@@ -214,12 +257,19 @@ impl ScenarioBuilder {
         if self.maybe_enable("random faults", 2) {
             line!(self.sections, "faults: {{random: {}, until: 10s}}", self.pick(FAULT_RATES));
         } else if controls > 0 && self.maybe_enable("an outage", 2) {
-            self.faults_end = self.faults_end.max(if self.maybe_enable("an outage of a minute", 4) { 62 } else { 12 });
-            let (fault, repair) =
-                [("crash", "restart"), ("pause", "resume"), ("fill_disk", "free_disk"), ("isolate", "heal")]
-                    [self.rng.below(4) as usize];
+            self.faults_end = self
+                .faults_end
+                .max(if self.maybe_enable("an outage of a minute", 4) { 62 } else { 12 });
+            let (fault, repair) = [
+                ("crash", "restart"),
+                ("pause", "resume"),
+                ("fill_disk", "free_disk"),
+                ("isolate", "heal"),
+            ][self.rng.below(4) as usize];
             let first = self.rng.below(controls);
-            for node in (0..=controls / 2).map(|offset| format!("n{}", (first + offset) % controls + 1)) {
+            for node in
+                (0..=controls / 2).map(|offset| format!("n{}", (first + offset) % controls + 1))
+            {
                 let repair_target = if repair == "heal" { "all" } else { &node };
                 line!(
                     self.script,
@@ -237,8 +287,17 @@ impl ScenarioBuilder {
         let faults_end = ARRIVALS + 2;
         let features = Vec::new();
         let exemptions = Vec::new();
-        let mut builder =
-            Self { rng, is_late_binding, workload, script, policies, sections, faults_end, features, exemptions };
+        let mut builder = Self {
+            rng,
+            is_late_binding,
+            workload,
+            script,
+            policies,
+            sections,
+            faults_end,
+            features,
+            exemptions,
+        };
         let controls = builder.control();
         builder.policies();
         builder.workload();
@@ -276,7 +335,8 @@ pub fn scenario(seed: u64) -> Scenario {
 
 /// Runs `seed` and returns the coverage goals it reached, or a description of the failure.
 fn run(seed: u64) -> Result<Vec<&'static str>, String> {
-    let (scenario, ScenarioBuilder { faults_end, features, exemptions, .. }) = ScenarioBuilder::from_seed(seed);
+    let (scenario, ScenarioBuilder { faults_end, features, exemptions, .. }) =
+        ScenarioBuilder::from_seed(seed);
     let mut world = world(&scenario);
     let mut stuck_for = 0;
     loop {
@@ -287,8 +347,12 @@ fn run(seed: u64) -> Result<Vec<&'static str>, String> {
         if let Some(violation) = world.violation() {
             return Err(format!("broken: {:?}", violation.invariant));
         }
-        let has_jobs =
-            || world.metrics().batch.is_some_and(|batch| batch.jobs.iter().any(|job| job.turnaround.is_none()));
+        let has_jobs = || {
+            world
+                .metrics()
+                .batch
+                .is_some_and(|batch| batch.jobs.iter().any(|job| job.turnaround.is_none()))
+        };
         let Some(unfinished) = world.progress().unfinished else {
             if !has_jobs() || world.tally().rejected > 0 || world.now() == world.until() {
                 return Ok(features);
@@ -301,7 +365,9 @@ fn run(seed: u64) -> Result<Vec<&'static str>, String> {
             Some((_, reason)) if Duration(stuck_for * 1_000_000) > unfinished.bound => {
                 return Ok([features, vec![reason]].concat());
             }
-            _ if unfinished.broken => return Err(format!("no progress at {}: {}", world.now(), unfinished.sentence)),
+            _ if unfinished.broken => {
+                return Err(format!("no progress at {}: {}", world.now(), unfinished.sentence));
+            }
             _ if world.now() == world.until() => return Err(unfinished.sentence),
             _ => {}
         }

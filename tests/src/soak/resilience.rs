@@ -20,16 +20,13 @@ const DEADLINE: Duration = Duration::from_millis(1_500);
 /// The time by which all requests have begun and all faults are repaired.
 const FAULTS_END: Time = Time(10_000_000);
 
-const RETRIES: &str = "none|fixed|exponential|full_jitter|equal_jitter|decorrelated_jitter|{hedge: {attempts: 3}}";
+const RETRIES: &str =
+    "none|fixed|exponential|full_jitter|equal_jitter|decorrelated_jitter|{hedge: {attempts: 3}}";
 const BUDGETS: &str = "{finagle_budget: {reserve: 0.3}}|grpc_budget|{envoy_budget: {minimum: 1}}";
-const BREAKERS: &str =
-    "{circuit_breaker: {size: 6, wait: 500ms, trials: 2}}|{consecutive_breaker: {failures: 3, wait: 500ms}}";
-const LIMITS: &str =
-    "{bulkhead: {calls: 2, wait: 200ms}}|{aimd: {initial: 3, min: 1}}|gradient|{backpressure: {credits: 2, buffer: 3}}";
-const RATES: &str =
-    "{token_bucket: {rate: 12, burst: 4}}|{leaky_bucket: {rate: 12}}|{gcra: {interval: 80ms, tolerance: 300ms}}";
-const SHEDDERS: &str =
-    "{queue_length: {limit: 6}}|{red: {weight: 0.5, min: 2, max: 8}}|codel|{priority_shedding: {limit: 8}}";
+const BREAKERS: &str = "{circuit_breaker: {size: 6, wait: 500ms, trials: 2}}|{consecutive_breaker: {failures: 3, wait: 500ms}}";
+const LIMITS: &str = "{bulkhead: {calls: 2, wait: 200ms}}|{aimd: {initial: 3, min: 1}}|gradient|{backpressure: {credits: 2, buffer: 3}}";
+const RATES: &str = "{token_bucket: {rate: 12, burst: 4}}|{leaky_bucket: {rate: 12}}|{gcra: {interval: 80ms, tolerance: 300ms}}";
+const SHEDDERS: &str = "{queue_length: {limit: 6}}|{red: {weight: 0.5, min: 2, max: 8}}|codel|{priority_shedding: {limit: 8}}";
 const DETECTORS: &str = "{fixed_timeout: {heartbeat: 200ms, timeout: 1s}}|{phi_accrual: {heartbeat: 200ms, pause: 0}}\
     |{chen: {heartbeat: 200ms}}|{swim: {period: 300ms, suspicion: 2}}|{gossip: {period: 150ms, fail: 2s}}";
 
@@ -37,28 +34,37 @@ const DETECTORS: &str = "{fixed_timeout: {heartbeat: 200ms, timeout: 1s}}|{phi_a
 pub fn scenario(seed: u64) -> Scenario {
     let mut rng = Rng::stream(seed, NAME);
     let protocol = Trial::all().nth(rng.below(2 * Trial::all().count() as u64) as usize);
-    let control = protocol.map_or("none".to_owned(), |trial| trial.control(&[("nodes", "3"), ("disk", "true")]));
+    let control = protocol
+        .map_or("none".to_owned(), |trial| trial.control(&[("nodes", "3"), ("disk", "true")]));
     let mut pick = |choices: &'static str| {
         let choices: Vec<_> = choices.split('|').collect();
         choices[rng.below(choices.len() as u64) as usize]
     };
-    let [retry, other_retry, detect, other_detect] = [RETRIES, RETRIES, DETECTORS, DETECTORS].map(&mut pick);
-    let [guard, other_guard] = [(); 2].map(|()| [BUDGETS, BREAKERS, LIMITS].map(&mut pick).join(", "));
+    let [retry, other_retry, detect, other_detect] =
+        [RETRIES, RETRIES, DETECTORS, DETECTORS].map(&mut pick);
+    let [guard, other_guard] =
+        [(); 2].map(|()| [BUDGETS, BREAKERS, LIMITS].map(&mut pick).join(", "));
     let admit = [RATES, SHEDDERS].map(&mut pick).join(", ");
     let [propagate, cancel, fast] = ["true|false"; 3].map(&mut pick);
     let queue = pick("fcfs|lifo|srtf|{round_robin: {quantum: 30ms}}|processor_sharing");
-    let network = pick("{}|{latency: {exponential: {mean: 5ms}}}|{latency: {fixed: 5ms}, loss: 0.02}");
+    let network =
+        pick("{}|{latency: {exponential: {mean: 5ms}}}|{latency: {fixed: 5ms}, loss: 0.02}");
     let binding = pick("early|late");
     let standby = pick("|{warm: {takeover: 300ms}}|active_active");
     let (db_nodes, spares) = match standby {
         "" => (if binding == "early" { "w3, w4" } else { "" }, String::new()),
         _ => (
             "",
-            format!("  standby: {standby}\nredundancy: {{needed: 4, mttf: 40s, repair: 500ms, common_cause: 0.1}}"),
+            format!(
+                "  standby: {standby}\nredundancy: {{needed: 4, mttf: 40s, repair: 500ms, common_cause: 0.1}}"
+            ),
         ),
     };
-    let repairs: String =
-        (1..=5).map(|node| format!("  - {{at: 9s, restart: w{node}}}\n  - {{at: 9s, uncordon: w{node}}}\n")).collect();
+    let repairs: String = (1..=5)
+        .map(|node| {
+            format!("  - {{at: 9s, restart: w{node}}}\n  - {{at: 9s, uncordon: w{node}}}\n")
+        })
+        .collect();
     let text = format!(
         "version: 1
 seed: {seed}
@@ -123,11 +129,19 @@ impl Sink for Auditor {
                 self.tasks.remove(task)
             }
             (EventKind::Broken { .. }, _) => false,
-            (_, Some(Incident::RequestStarted { request, .. })) => self.requests.insert(request, event.at).is_none(),
-            (_, Some(Incident::RequestAnswered { task, .. })) if self.tasks.contains(&task) => false,
-            (_, Some(Incident::RequestAnswered { request, .. } | Incident::RequestFailed { request, .. })) => {
-                self.requests.remove(&request).is_some_and(|began| event.at <= began + DEADLINE)
+            (_, Some(Incident::RequestStarted { request, .. })) => {
+                self.requests.insert(request, event.at).is_none()
             }
+            (_, Some(Incident::RequestAnswered { task, .. })) if self.tasks.contains(&task) => {
+                false
+            }
+            (
+                _,
+                Some(
+                    Incident::RequestAnswered { request, .. }
+                    | Incident::RequestFailed { request, .. },
+                ),
+            ) => self.requests.remove(&request).is_some_and(|began| event.at <= began + DEADLINE),
             _ => true,
         };
         if !is_consistent {
@@ -145,7 +159,12 @@ fn run(seed: u64) -> Auditor {
         let open = (&auditor.tasks, &auditor.requests, view.clients.unwrap_or_default().abandoned);
         if open.0.is_empty() && open.1.is_empty() && open.2.is_empty() {
             auditor.goals_reached.extend(
-                view.healing.unwrap_or_default().named().iter().filter(|(_, count)| *count > 0).map(|(name, _)| *name),
+                view.healing
+                    .unwrap_or_default()
+                    .named()
+                    .iter()
+                    .filter(|(_, count)| *count > 0)
+                    .map(|(name, _)| *name),
             );
             return auditor;
         }
@@ -161,11 +180,18 @@ fn run(seed: u64) -> Auditor {
 
 /// Runs these seeds on all cores. Every reason of a failure and every remedy has to occur in some.
 pub fn run_all(seeds: Range<u64>, on_seed_done: impl Fn() + Sync) -> Report {
-    let goals = Failure::ALL.map(|(_, name)| (name, 0)).into_iter().chain(HealingFigures::default().named());
+    let goals = Failure::ALL
+        .map(|(_, name)| (name, 0))
+        .into_iter()
+        .chain(HealingFigures::default().named());
     let mut report = Report { failures: Vec::new(), coverage: goals.collect() };
     for (seed, auditor) in each_seed(seeds, run, on_seed_done) {
-        let auditor = auditor.unwrap_or_else(|| Auditor { error: Some("a panic".to_owned()), ..Auditor::default() });
-        auditor.goals_reached.iter().for_each(|goal| *report.coverage.entry(goal).or_default() += 1);
+        let auditor = auditor
+            .unwrap_or_else(|| Auditor { error: Some("a panic".to_owned()), ..Auditor::default() });
+        auditor
+            .goals_reached
+            .iter()
+            .for_each(|goal| *report.coverage.entry(goal).or_default() += 1);
         report.failures.extend(auditor.error.map(|error| format!("seed {seed}: {error}")));
     }
     report

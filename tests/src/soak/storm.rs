@@ -28,7 +28,8 @@ pub(super) fn scenario(trial: Trial, seed: u64) -> Scenario {
     let scenario = Scenario::parse(&text).expect("the scenario reads");
     let storm = Storm::new(rng, scenario.names().control, Time::ZERO, Duration::from_millis(5));
     let (mut script, end) = storm.generate(&AGAINST_SAFETY, Storm::write, TURNS);
-    let abilities = scenario.control.as_ref().and_then(ControlPolicy::abilities).expect("it is replicated");
+    let abilities =
+        scenario.control.as_ref().and_then(ControlPolicy::abilities).expect("it is replicated");
     script.retain(|step| step.input.is_supported(abilities).is_ok());
     Scenario { until: Some(end + Duration::from_millis(400)), script, ..scenario }
 }

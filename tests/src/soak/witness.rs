@@ -31,8 +31,12 @@ const RAFT: [&str; 9] = [
 ];
 
 pub(super) fn coverage_goals(protocol: &str) -> impl Iterator<Item = &'static str> {
-    let reasons = profile(protocol).into_iter().flat_map(|profile| profile.reasons).map(|(key, _)| *key);
-    SCHEDULER.into_iter().chain(reasons).chain(RAFT.into_iter().filter(move |_| protocol == raft::ENTRY.key))
+    let reasons =
+        profile(protocol).into_iter().flat_map(|profile| profile.reasons).map(|(key, _)| *key);
+    SCHEDULER
+        .into_iter()
+        .chain(reasons)
+        .chain(RAFT.into_iter().filter(move |_| protocol == raft::ENTRY.key))
 }
 
 #[derive(Default)]
@@ -73,8 +77,10 @@ impl CoverageTracker {
     fn raft_goal(&mut self, decision: &Why) -> Option<&'static str> {
         match *decision {
             Why::BecameCandidate { term, .. } if term.0 > self.campaign.term => {
-                let Campaign { candidates, won, .. } =
-                    std::mem::replace(&mut self.campaign, Campaign { term: term.0, candidates: 1, won: false });
+                let Campaign { candidates, won, .. } = std::mem::replace(
+                    &mut self.campaign,
+                    Campaign { term: term.0, candidates: 1, won: false },
+                );
                 (candidates > 1 && !won).then_some(SPLIT_VOTE)
             }
             Why::BecameCandidate { term, .. } => {

@@ -44,12 +44,19 @@ impl Field {
 
     /// Returns whether `scenario` has neither this field nor an alternative to it.
     pub fn is_unset_in(&self, scenario: &Value) -> bool {
-        scenario.pointer(&self.keys().take(self.depth()).flat_map(|key| ["/", key]).collect::<String>()).is_none()
+        scenario
+            .pointer(&self.keys().take(self.depth()).flat_map(|key| ["/", key]).collect::<String>())
+            .is_none()
     }
 
     fn child(&self, key: &str, is_choice: bool) -> Self {
-        let choices = self.choices.iter().copied().chain(is_choice.then(|| self.keys().count())).collect();
-        Self { path: self.keys().chain([key]).collect::<Vec<_>>().join("."), choices, ..Self::default() }
+        let choices =
+            self.choices.iter().copied().chain(is_choice.then(|| self.keys().count())).collect();
+        Self {
+            path: self.keys().chain([key]).collect::<Vec<_>>().join("."),
+            choices,
+            ..Self::default()
+        }
     }
 }
 
@@ -67,7 +74,8 @@ struct Walk<'a> {
 /// Returns all fields of the schema, sorted by path.
 pub fn all() -> Vec<Field> {
     let root = switchyard::scenario::schema();
-    let mut walk = Walk { root: &root, expanded: BTreeSet::new(), queue: [(Field::default(), &root)].into() };
+    let mut walk =
+        Walk { root: &root, expanded: BTreeSet::new(), queue: [(Field::default(), &root)].into() };
     let mut by_path = BTreeMap::new();
     while let Some((mut field, schema)) = walk.queue.pop_front() {
         let queued_before = walk.queue.len();
@@ -82,11 +90,16 @@ pub fn all() -> Vec<Field> {
 impl<'a> Walk<'a> {
     /// Adds sample values that `schema` allows to `field`, and queues its nested fields.
     fn describe(&mut self, field: &mut Field, schema: &'a Value, is_choice: bool) {
-        if let Some(name) = schema["$ref"].as_str().and_then(|target| target.strip_prefix("#/$defs/")) {
+        if let Some(name) =
+            schema["$ref"].as_str().and_then(|target| target.strip_prefix("#/$defs/"))
+        {
             let target = &self.root["$defs"][name];
             match name {
                 "Duration" | "Time" => field.values.extend(SECONDS.map(Value::from)),
-                _ if !has_parts(target) || ALWAYS_EXPANDED.contains(&name) || self.expanded.insert(name) => {
+                _ if !has_parts(target)
+                    || ALWAYS_EXPANDED.contains(&name)
+                    || self.expanded.insert(name) =>
+                {
                     self.describe(field, target, false)
                 }
                 _ => field.shared = Some(name.to_owned()),
@@ -96,7 +109,9 @@ impl<'a> Walk<'a> {
             for alternative in schema[keyword].as_array().into_iter().flatten() {
                 // A policy's bare name is already covered by its form with parameters. A stack of policies is tested with a single policy.
                 let is_bare_key = is_choice && alternative["enum"].is_array() && has_parts(schema);
-                let is_stack = alternative["items"]["$ref"].as_str().is_some_and(|name| name.ends_with("_policy"));
+                let is_stack = alternative["items"]["$ref"]
+                    .as_str()
+                    .is_some_and(|name| name.ends_with("_policy"));
                 if !is_bare_key && !is_stack {
                     self.describe(field, alternative, is_choice);
                 }
@@ -110,14 +125,16 @@ impl<'a> Walk<'a> {
             let queued_before = self.queue.len();
             self.describe(&mut item, &schema["items"], false);
             field.values.extend(item.values.iter().map(|value| json!([value])));
-            field.shared = item.shared.filter(|_| self.queue.len() == queued_before).map(|name| name + "[]");
+            field.shared =
+                item.shared.filter(|_| self.queue.len() == queued_before).map(|name| name + "[]");
         }
         field.values.extend(plain_values(schema));
     }
 }
 
 fn has_parts(schema: &Value) -> bool {
-    let alternatives = ["anyOf", "oneOf"].into_iter().filter_map(|keyword| schema[keyword].as_array());
+    let alternatives =
+        ["anyOf", "oneOf"].into_iter().filter_map(|keyword| schema[keyword].as_array());
     schema["properties"].is_object() || alternatives.flatten().any(has_parts)
 }
 
@@ -129,7 +146,8 @@ fn plain_values(schema: &Value) -> Vec<Value> {
         return vec![constant.clone()];
     }
     let has_type = |kind: &str| {
-        schema["type"] == kind || schema["type"].as_array().is_some_and(|types| types.contains(&kind.into()))
+        schema["type"] == kind
+            || schema["type"].as_array().is_some_and(|types| types.contains(&kind.into()))
     };
     let min = schema["minimum"].as_f64().unwrap_or(f64::MIN);
     let max = schema["maximum"].as_f64().unwrap_or(f64::MAX);

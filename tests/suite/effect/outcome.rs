@@ -42,7 +42,11 @@ pub fn outcome(config: &RunConfig) -> Result<u64, String> {
     if let Some(resilience) = &mut view.metrics.resilience {
         resilience.clients.take_if(|clients| clients.requests == 0);
     }
-    let nodes: Vec<_> = view.containers.iter().map(|container| container.node.map_or(0, |node| node.0 + 1)).collect();
+    let nodes: Vec<_> = view
+        .containers
+        .iter()
+        .map(|container| container.node.map_or(0, |node| node.0 + 1))
+        .collect();
     hash_numbers(&json!([view.metrics, view.tally, view.control_tally, nodes]), &mut behaviour.0);
     Ok(behaviour.0.finish())
 }
@@ -52,6 +56,10 @@ fn hash_numbers(value: &Value, hasher: &mut DefaultHasher) {
     match value {
         Value::Array(items) => items.iter().for_each(|item| hash_numbers(item, hasher)),
         Value::Object(map) => map.values().for_each(|item| hash_numbers(item, hasher)),
-        _ => value.as_f64().filter(|number| *number != 0.0).iter().for_each(|number| number.to_bits().hash(hasher)),
+        _ => value
+            .as_f64()
+            .filter(|number| *number != 0.0)
+            .iter()
+            .for_each(|number| number.to_bits().hash(hasher)),
     }
 }

@@ -42,7 +42,10 @@ struct Situation {
 
 impl Catalog {
     pub fn read() -> Self {
-        let text = fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/suite/effect/situations.yaml"));
+        let text = fs::read_to_string(concat!(
+            env!("CARGO_MANIFEST_DIR"),
+            "/suite/effect/situations.yaml"
+        ));
         switchyard::scenario::from_text(&text.expect("the file is beside this one"))
             .unwrap_or_else(|error| panic!("{error}"))
     }
@@ -51,8 +54,9 @@ impl Catalog {
     pub fn check_paths(&self, fields: &[Field]) {
         let paths = self.situations.iter().flat_map(|situation| &situation.paths);
         let paths = paths.chain(&self.everywhere).chain(&self.exempt).chain(self.values.keys());
-        let is_known =
-            |path: &String| fields.iter().any(|field| field.is_within(path) || field.shared.as_ref() == Some(path));
+        let is_known = |path: &String| {
+            fields.iter().any(|field| field.is_within(path) || field.shared.as_ref() == Some(path))
+        };
         assert_eq!(paths.filter(|path| !is_known(path)).collect::<Vec<_>>(), [""; 0]);
     }
 
@@ -61,15 +65,18 @@ impl Catalog {
     }
 
     pub fn values(&self, field: &Field) -> Vec<Value> {
-        let listed =
-            [Some(&field.path), field.shared.as_ref()].into_iter().flatten().find_map(|key| self.values.get(key));
+        let listed = [Some(&field.path), field.shared.as_ref()]
+            .into_iter()
+            .flatten()
+            .find_map(|key| self.values.get(key));
         listed.unwrap_or(&field.values).clone()
     }
 
     /// Returns the situations for `field`, with the most specific path first.
     fn situations(&self, field: &Field) -> Vec<&Situation> {
-        let specificity =
-            |situation: &Situation| situation.paths.iter().filter(|path| field.is_within(path)).map(String::len).max();
+        let specificity = |situation: &Situation| {
+            situation.paths.iter().filter(|path| field.is_within(path)).map(String::len).max()
+        };
         let mut matching: Vec<_> =
             self.situations.iter().filter(|situation| specificity(situation).is_some()).collect();
         matching.sort_by_key(|situation| std::cmp::Reverse(specificity(situation)));
@@ -92,14 +99,17 @@ impl Catalog {
     /// Returns the scenario of `context` with each situation for `field` applied, and finally with none.
     pub fn scenarios(&self, context: &str, field: &Field) -> impl Iterator<Item = Value> {
         let mut situations = self.situations(field);
-        situations
-            .retain(|situation| situation.contexts.is_empty() || situation.contexts.iter().any(|name| name == context));
+        situations.retain(|situation| {
+            situation.contexts.is_empty() || situation.contexts.iter().any(|name| name == context)
+        });
         situations.into_iter().map(Some).chain([None]).map(move |situation| {
-            let situation_changes = situation
-                .into_iter()
-                .flat_map(|situation| situation.parts.iter().map(|name| &self.parts[name]).chain([&situation.set]));
+            let situation_changes = situation.into_iter().flat_map(|situation| {
+                situation.parts.iter().map(|name| &self.parts[name]).chain([&situation.set])
+            });
             let mut scenario = self.base.clone();
-            for (path, value) in [&self.contexts[context]].into_iter().chain(situation_changes).flatten() {
+            for (path, value) in
+                [&self.contexts[context]].into_iter().chain(situation_changes).flatten()
+            {
                 set(&mut scenario, &Field { path: path.clone(), ..Field::default() }, Some(value));
             }
             scenario
@@ -111,7 +121,9 @@ impl Catalog {
 pub fn set(scenario: &mut Value, field: &Field, value: Option<&Value>) -> bool {
     let keys = field.keys().collect::<Vec<_>>();
     let mut current = scenario;
-    for (depth, key) in keys.iter().enumerate().take(if value.is_some() { keys.len() } else { field.depth() - 1 }) {
+    for (depth, key) in
+        keys.iter().enumerate().take(if value.is_some() { keys.len() } else { field.depth() - 1 })
+    {
         if let Ok(index) = key.parse::<usize>() {
             let Some(item) = current.get_mut(index) else { return false };
             current = item;

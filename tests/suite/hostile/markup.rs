@@ -12,7 +12,8 @@ use switchyard_picture::still::{Kind, Request, draw};
 use switchyard_picture::text::Lang;
 
 /// The SVG elements that a figure may contain.
-const ELEMENTS: [&str; 11] = ["svg", "title", "desc", "style", "g", "a", "rect", "circle", "line", "path", "text"];
+const ELEMENTS: [&str; 11] =
+    ["svg", "title", "desc", "style", "g", "a", "rect", "circle", "line", "path", "text"];
 
 /// Draws every kind of figure for a scenario whose texts are replaced by `texts`. Returns an error if that scenario is invalid.
 pub fn figures(texts: &BTreeMap<&str, String>) -> Result<Vec<String>, String> {
@@ -20,7 +21,8 @@ pub fn figures(texts: &BTreeMap<&str, String>) -> Result<Vec<String>, String> {
         "version: 1\nuntil: 2s\ncontrol: raft\nnodes: [{count: 2}, {name: w}]\nworkload: [{arrivals: {poisson: {rate: 40}}, service: {fixed: 50ms}, limit: 40}]\n",
     )
     .expect("it is a good one");
-    let text_or = |key: &str, default: &str| texts.get(key).cloned().unwrap_or_else(|| default.to_owned());
+    let text_or =
+        |key: &str, default: &str| texts.get(key).cloned().unwrap_or_else(|| default.to_owned());
     scenario.title = text_or("title", "T");
     scenario.summary = text_or("summary", "S");
     scenario.notes = vec![text_or("note", "N")];
@@ -39,7 +41,8 @@ pub fn figures(texts: &BTreeMap<&str, String>) -> Result<Vec<String>, String> {
 
 /// Checks that `svg` is well-formed and has no scripts or external resources.
 pub fn check_inert(svg: &str) -> Result<(), TestCaseError> {
-    let document = Document::parse(svg).map_err(|error| TestCaseError::fail(format!("{error}\n{svg}")))?;
+    let document =
+        Document::parse(svg).map_err(|error| TestCaseError::fail(format!("{error}\n{svg}")))?;
     for node in document.descendants().filter(|node| node.is_element()) {
         let tag = node.tag_name().name();
         prop_assert!(ELEMENTS.contains(&tag), "{}", tag);
@@ -90,7 +93,8 @@ fn sources(folder: &Path, found: &mut Vec<PathBuf>) {
 
 #[test]
 fn the_page_has_no_way_to_make_html_from_a_text() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("the tests lie in the workspace");
+    let root =
+        Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("the tests lie in the workspace");
     let mut files = Vec::new();
     for folder in ["web/src", "web/picture/src", "web/browser/src", "web/site/src", "static"] {
         sources(&root.join(folder), &mut files);

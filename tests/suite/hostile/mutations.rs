@@ -85,13 +85,15 @@ fn unexpected_value() -> impl Strategy<Value = Value> {
 
 /// Generates one of the `valid` JSON documents with one to three values replaced, removed or duplicated.
 pub fn mutated_json(valid: Vec<Value>) -> impl Strategy<Value = Value> {
-    (select(valid), vec((0..4_u8, any::<Index>(), unexpected_value()), 1..4)).prop_map(|(mut content, changes)| {
-        for (kind, position, replacement) in changes {
-            let mut position = position.index(count(&content));
-            change(&mut content, &mut position, kind, &replacement);
-        }
-        content
-    })
+    (select(valid), vec((0..4_u8, any::<Index>(), unexpected_value()), 1..4)).prop_map(
+        |(mut content, changes)| {
+            for (kind, position, replacement) in changes {
+                let mut position = position.index(count(&content));
+                change(&mut content, &mut position, kind, &replacement);
+            }
+            content
+        },
+    )
 }
 
 fn count(value: &Value) -> usize {
@@ -110,7 +112,10 @@ fn change(value: &mut Value, position: &mut usize, kind: u8, replacement: &Value
             (0, _) => return true,
             (1, Value::Array(items)) if !items.is_empty() => items.push(items[0].clone()),
             (1, Value::Object(fields)) => {
-                drop(fields.insert(replacement.as_str().unwrap_or("added").to_owned(), replacement.clone()))
+                drop(fields.insert(
+                    replacement.as_str().unwrap_or("added").to_owned(),
+                    replacement.clone(),
+                ))
             }
             _ => *value = replacement.clone(),
         }

@@ -44,10 +44,15 @@ pub fn assert_cost_scales(family: &str, rows: &[Row], iterations: u64) {
     }
     let test = std::thread::current().name().expect("a test has a name").to_owned();
     let module = test.rsplit_once("::").expect("it lies in a module `growth`").0;
-    let folder = std::env::temp_dir().join(format!("switchyard-growth-{family}-{}", std::process::id()));
+    let folder =
+        std::env::temp_dir().join(format!("switchyard-growth-{family}-{}", std::process::id()));
     std::fs::create_dir_all(&folder).expect("there is room for temporary files");
     let output = Command::new("valgrind")
-        .args(["--tool=callgrind", "--toggle-collect=*growth::counted", "--dump-after=*growth::counted"])
+        .args([
+            "--tool=callgrind",
+            "--toggle-collect=*growth::counted",
+            "--dump-after=*growth::counted",
+        ])
         .arg(format!("--callgrind-out-file={}", folder.join("part").display()))
         .arg(std::env::current_exe().expect("it runs"))
         .args(["--test-threads=1", "--exact", &format!("{module}::decides")])
@@ -56,27 +61,36 @@ pub fn assert_cost_scales(family: &str, rows: &[Row], iterations: u64) {
         .expect("valgrind starts");
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
     let read_cost = |number: usize| {
-        let file = std::fs::read_to_string(folder.join(format!("part.{number}"))).expect("a part for each size");
-        let total = file.lines().find_map(|line| line.strip_prefix("totals: ")).expect("a part has its total");
+        let file = std::fs::read_to_string(folder.join(format!("part.{number}")))
+            .expect("a part for each size");
+        let total = file
+            .lines()
+            .find_map(|line| line.strip_prefix("totals: "))
+            .expect("a part has its total");
         total.trim().parse::<u64>().expect("a number") / iterations
     };
     let sizes = counted_sizes();
     let mut failures = Vec::new();
     for (row_index, row) in rows.iter().enumerate() {
-        let costs: Vec<_> = (1..=sizes.len()).map(|size| read_cost(sizes.len() * row_index + size)).collect();
+        let costs: Vec<_> =
+            (1..=sizes.len()).map(|size| read_cost(sizes.len() * row_index + size)).collect();
         println!("{family:8} {:45} {costs:?}", row.policy);
         if grows_too_fast(&costs, row.window) {
             failures.push(format!("{}: {costs:?}", row.policy));
         }
     }
     std::fs::remove_dir_all(&folder).expect("it was made above");
-    assert!(failures.is_empty(), "instructions for a decision while {sizes:?} tasks wait: {failures:#?}");
+    assert!(
+        failures.is_empty(),
+        "instructions for a decision while {sizes:?} tasks wait: {failures:#?}"
+    );
 }
 
 fn grows_too_fast(costs: &[u64], window: u32) -> bool {
     let examined = SIZES.map(|size| f64::from(size.min(window)));
     (1..costs.len()).any(|size| {
-        costs[size] as f64 > costs[size - 1] as f64 * MAX_GROWTH_FACTOR * examined[size] / examined[size - 1]
+        costs[size] as f64
+            > costs[size - 1] as f64 * MAX_GROWTH_FACTOR * examined[size] / examined[size - 1]
     })
 }
 

@@ -24,7 +24,10 @@ pub fn cases<T>(default: T, all: T) -> T {
 /// Panics under `--all`, where no test may be skipped.
 pub fn missing(program: &str) {
     assert!(!is_all(), "{program} is missing, and {ALL} is set");
-    let line = format!("{SKIPPED}{}: {program} is missing\n", thread::current().name().unwrap_or("a test"));
+    let line = format!(
+        "{SKIPPED}{}: {program} is missing\n",
+        thread::current().name().unwrap_or("a test")
+    );
     // `eprintln!` is captured and only shown for failing tests. A single write prevents interleaving.
     std::io::stderr().write_all(line.as_bytes()).expect("standard error takes a line");
 }

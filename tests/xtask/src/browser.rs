@@ -16,7 +16,8 @@ use serde_json::{Map, Value, json};
 
 use crate::step::{on_path, output_of, run, step};
 
-const BROWSERS: [&str; 4] = ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
+const BROWSERS: [&str; 4] =
+    ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
 const BROWSER_MAC: &str = "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome";
 /// The time that a driver may take to close its browsers.
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(5);
@@ -92,7 +93,9 @@ impl Browser {
             .stdout(Stdio::piped())
             .spawn()
             .with_context(|| format!("cannot start {}", self.driver.display()))?;
-        let stdout = BufReader::new(process.stdout.take().context("standard output was asked for as a pipe")?);
+        let stdout = BufReader::new(
+            process.stdout.take().context("standard output was asked for as a pipe")?,
+        );
         let mut driver = Driver { process, port: 0 };
         let port = stdout.lines().map_while(|line| line.ok()).find_map(|line| port_in(&line));
         driver.port = port.context("the driver stopped before it named its port")?;
@@ -114,7 +117,8 @@ impl Driver {
 
     fn request_shutdown(&self) -> std::io::Result<()> {
         let mut stream = TcpStream::connect((Ipv4Addr::LOCALHOST, self.port))?;
-        stream.write_all(b"GET /shutdown HTTP/1.1\r\nHost: 127.0.0.1\r\nConnection: close\r\n\r\n")?;
+        stream
+            .write_all(b"GET /shutdown HTTP/1.1\r\nHost: 127.0.0.1\r\nConnection: close\r\n\r\n")?;
         stream.set_read_timeout(Some(SHUTDOWN_TIMEOUT))?;
         stream.read_to_end(&mut Vec::new()).map(drop)
     }
@@ -137,11 +141,16 @@ impl Drop for Driver {
 
 fn install() -> Result<()> {
     let system = fs::read_to_string("/etc/os-release").unwrap_or_default();
-    let (Some(packages), Some(_)) = (apt_packages(&system), on_path("apt-get")) else { bail!(install_instructions()) };
+    let (Some(packages), Some(_)) = (apt_packages(&system), on_path("apt-get")) else {
+        bail!(install_instructions())
+    };
     // Install only as root, as in a container. On a personal machine, the user decides what is installed.
     ensure!(output_of("id", &["-u"]).is_some_and(|id| id.trim() == "0"), install_instructions());
     let apt = |arguments: &[&str]| {
-        run(Command::new("apt-get").env("DEBIAN_FRONTEND", "noninteractive").arg("-qq").args(arguments))
+        run(Command::new("apt-get")
+            .env("DEBIAN_FRONTEND", "noninteractive")
+            .arg("-qq")
+            .args(arguments))
     };
     step(&format!("installing {} with apt: about a minute, once", packages.join(" and ")), || {
         apt(&["update"])?;
@@ -151,8 +160,10 @@ fn install() -> Result<()> {
 
 /// Returns the apt packages of the browser and the driver, given the contents of `/etc/os-release`, or `None` if the system does not use apt.
 fn apt_packages(os_release: &str) -> Option<&'static [&'static str]> {
-    let value = |key: &str| os_release.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix('='));
-    let names = [value("ID"), value("ID_LIKE")].map(|names| names.unwrap_or_default().trim_matches('"'));
+    let value =
+        |key: &str| os_release.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix('='));
+    let names =
+        [value("ID"), value("ID_LIKE")].map(|names| names.unwrap_or_default().trim_matches('"'));
     let mut names = names.iter().flat_map(|names| names.split(' '));
     names.find_map(|name| match name {
         "debian" => Some(["chromium", "chromium-driver"].as_slice()),
@@ -182,7 +193,8 @@ fn first_words(version: &str) -> String {
 
 /// Returns the major version, such as 156 for `Chromium 156.0.1 built on Debian`.
 fn major(version: &str) -> Option<u32> {
-    let number = version.split_whitespace().find(|word| word.starts_with(|c: char| c.is_ascii_digit()))?;
+    let number =
+        version.split_whitespace().find(|word| word.starts_with(|c: char| c.is_ascii_digit()))?;
     number.split('.').next()?.parse().ok()
 }
 

@@ -42,7 +42,10 @@ impl<'a> Checks<'a> {
             folders.push(Path::new("core").join(entry?.file_name()));
         }
         let manifests = folders.iter().map(|folder| folder.join("peers/Cargo.toml"));
-        Ok(manifests.filter(|file| self.root.join(file).is_file()).map(|file| file.display().to_string()).collect())
+        Ok(manifests
+            .filter(|file| self.root.join(file).is_file())
+            .map(|file| file.display().to_string())
+            .collect())
     }
 
     /// Builds a cargo command that runs in the workspace.
@@ -65,13 +68,16 @@ impl<'a> Checks<'a> {
         let mut stopwatch = Stopwatch::new(threads);
         let mut skipped = Vec::new();
         let outcome = step(description, || {
-            let on_error = |line: &str| skipped.extend(line.strip_prefix(scope::SKIPPED).map(str::to_owned));
+            let on_error =
+                |line: &str| skipped.extend(line.strip_prefix(scope::SKIPPED).map(str::to_owned));
             run_watched(&mut command, |line| report.read(line, &mut stopwatch), on_error)
         });
         self.report.skip_passed(skipped);
         match outcome {
             Ok(()) => {}
-            Err(error) if self.report.failed() == failed_before => self.report.fail(description, &error),
+            Err(error) if self.report.failed() == failed_before => {
+                self.report.fail(description, &error)
+            }
             Err(error) => self.report.name_failure(description, &error),
         }
     }
@@ -109,14 +115,18 @@ mod tests {
     #[test]
     fn a_failure_counts_once_whether_it_names_a_test_or_not() {
         let named = report_tail("echo 'test result: FAILED. 5 passed; 1 failed'; exit 1", 2);
-        assert_eq!(named, (false, vec!["failed: tests".to_owned(), "5 passed, 1 failed".to_owned()]));
+        assert_eq!(
+            named,
+            (false, vec!["failed: tests".to_owned(), "5 passed, 1 failed".to_owned()])
+        );
         assert_eq!(report_tail("exit 1", 1), (false, vec!["0 passed, 1 failed".to_owned()]));
     }
 
     #[test]
     fn a_test_whose_program_is_missing_is_named_and_has_not_passed() {
         let skip = "echo 'skipped: a::b: Node is missing' >&2";
-        let (is_green, lines) = report_tail(&format!("{skip}; {skip}; echo 'test result: ok. 5 passed; 0 failed'"), 2);
+        let (is_green, lines) =
+            report_tail(&format!("{skip}; {skip}; echo 'test result: ok. 5 passed; 0 failed'"), 2);
         assert!(is_green);
         assert_eq!(lines, ["skipped: a::b: Node is missing", "4 passed, 0 failed, 1 skipped"]);
     }

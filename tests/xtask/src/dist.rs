@@ -73,13 +73,22 @@ struct Release<'a> {
 pub fn dist(root: &Path, options: &Options) -> Result<()> {
     let wanted = |part| options.only.is_empty() || options.only.contains(&part);
     let profile = if options.debug { Profile::Dev } else { Profile::Release };
-    let release = Release { root, profile, stage: root.join("target/dist-stage"), out: root.join("target/dist") };
+    let release = Release {
+        root,
+        profile,
+        stage: root.join("target/dist-stage"),
+        out: root.join("target/dist"),
+    };
     // Check for missing tools before the long builds.
     ensure!(on_path("python3").is_some(), "python3 is missing: it writes the archives");
-    ensure!(on_path("npm").is_some() || !wanted(Part::Npm), "npm is missing: install it, or see --only");
+    ensure!(
+        on_path("npm").is_some() || !wanted(Part::Npm),
+        "npm is missing: install it, or see --only"
+    );
     for folder in [&release.stage, &release.out] {
         if folder.exists() {
-            fs::remove_dir_all(folder).with_context(|| format!("cannot empty {}", folder.display()))?;
+            fs::remove_dir_all(folder)
+                .with_context(|| format!("cannot empty {}", folder.display()))?;
         }
         fs::create_dir_all(folder)?;
     }
@@ -101,7 +110,10 @@ pub fn dist(root: &Path, options: &Options) -> Result<()> {
         }
     }
     let artifacts = files(&release.out)?;
-    run(Command::new("python3").args(["-c", CHECKSUMS]).args(&artifacts).current_dir(&release.out))?;
+    run(Command::new("python3")
+        .args(["-c", CHECKSUMS])
+        .args(&artifacts)
+        .current_dir(&release.out))?;
     println!("\n{} files and SHA256SUMS are in {}", artifacts.len(), release.out.display());
     Ok(())
 }
@@ -117,7 +129,10 @@ impl Release<'_> {
         command.args((self.profile == Profile::Dev).then_some("--allow-dirty"));
         run(command.args(workspace.published().flat_map(|name| ["--package", name])))?;
         for file in workspace.published().map(|name| format!("{name}-{VERSION}.crate")) {
-            fs::copy(programs::target(self.root).join("package").join(&file), self.out.join(&file))?;
+            fs::copy(
+                programs::target(self.root).join("package").join(&file),
+                self.out.join(&file),
+            )?;
         }
         Ok(())
     }
@@ -131,7 +146,10 @@ impl Release<'_> {
         let manifest = fs::read_to_string(built.join("module/package.json"))
             .with_context(|| format!("{} is not the whole site", built.display()))?;
         let version = &serde_json::from_str::<serde_json::Value>(&manifest)?["version"];
-        ensure!(version == VERSION, "the site is of version {version}, not {VERSION}: see web/module/package.json");
+        ensure!(
+            version == VERSION,
+            "the site is of version {version}, not {VERSION}: see web/module/package.json"
+        );
         let site = self.stage.join(format!("switchyard-site-{VERSION}"));
         site::publish(&built, &site)?;
         if site.join(SHOTS).exists() {
@@ -155,7 +173,10 @@ impl Release<'_> {
         self.add_program_licences(&project, target)?;
         fs::write(project.join("pyproject.toml"), include_str!("dist/pyproject.toml"))?;
         let mut command = Command::new(maturin);
-        command.current_dir(project).args(["build", "--locked", "--target", target, "--out"]).arg(&self.out);
+        command
+            .current_dir(project)
+            .args(["build", "--locked", "--target", target, "--out"])
+            .arg(&self.out);
         command.args((self.profile == Profile::Release).then_some("--release"));
         // Link the C library statically, so that the program does not depend on its version. macOS does not allow that.
         let linking = (!target.contains("apple")).then_some("-Ctarget-feature=+crt-static");
@@ -165,13 +186,17 @@ impl Release<'_> {
 
     /// Archives the site with the executable that [`Self::wheel`] has compiled.
     fn program_archive(&self, site: &Path, target: &str) -> Result<()> {
-        let (program, extension) =
-            if target.contains("windows") { ("switchyard.exe", "zip") } else { ("switchyard", "tar.gz") };
+        let (program, extension) = if target.contains("windows") {
+            ("switchyard.exe", "zip")
+        } else {
+            ("switchyard", "tar.gz")
+        };
         let profile = if self.profile == Profile::Release { "release" } else { "debug" };
         let compiled = programs::target(self.root).join(target).join(profile).join(program);
         let folder = self.stage.join(format!("switchyard-{VERSION}-{target}"));
         site::publish(site, &folder.join("site"))?;
-        fs::copy(&compiled, folder.join(program)).with_context(|| format!("cannot copy {}", compiled.display()))?;
+        fs::copy(&compiled, folder.join(program))
+            .with_context(|| format!("cannot copy {}", compiled.display()))?;
         self.add_program_licences(&folder, target)?;
         self.archive(&folder, extension)
     }
@@ -181,15 +206,27 @@ impl Release<'_> {
         let name = folder.strip_prefix(&self.stage)?;
         let module = if extension == "zip" { "zipfile" } else { "tarfile" };
         let file = self.out.join(name).with_added_extension(extension);
-        run(Command::new("python3").args(["-m", module, "--create"]).arg(file).arg(name).current_dir(&self.stage))
+        run(Command::new("python3")
+            .args(["-m", module, "--create"])
+            .arg(file)
+            .arg(name)
+            .current_dir(&self.stage))
     }
 
     fn add_program_licences(&self, folder: &Path, target: &str) -> Result<()> {
         fs::write(folder.join("README.md"), include_str!("dist/README.md"))?;
-        licences::write(self.root, folder, &["--package", "switchyard", "--features", "cli"], target)
+        licences::write(
+            self.root,
+            folder,
+            &["--package", "switchyard", "--features", "cli"],
+            target,
+        )
     }
 }
 
 pub(crate) fn host() -> Result<String> {
-    Ok(output_of("rustc", &["--print", "host-tuple"]).context("rustc does not run")?.trim().to_owned())
+    Ok(output_of("rustc", &["--print", "host-tuple"])
+        .context("rustc does not run")?
+        .trim()
+        .to_owned())
 }

@@ -8,8 +8,28 @@ use std::{fs, path::Path};
 use anyhow::{Result, ensure};
 
 const UNCLEAR_OPENINGS: [&str; 23] = [
-    "What", "Who", "Whom", "Whose", "Where", "Which", "When", "Why", "How", "It", "Its", "They",
-    "Their", "Those", "These", "That", "The same", "The thing", "Of", "By", "For", "With",
+    "What",
+    "Who",
+    "Whom",
+    "Whose",
+    "Where",
+    "Which",
+    "When",
+    "Why",
+    "How",
+    "It",
+    "Its",
+    "They",
+    "Their",
+    "Those",
+    "These",
+    "That",
+    "The same",
+    "The thing",
+    "Of",
+    "By",
+    "For",
+    "With",
     "Without",
 ];
 /// The derives that turn doc comments into help texts, which stand beside the name of their flag.
@@ -63,7 +83,11 @@ fn unclear_comments(source: &str) -> Vec<(usize, &str)> {
         }
         let line = line.trim_start();
         let text = line.strip_prefix("///").or_else(|| line.strip_prefix("//!")).map(str::trim);
-        if let Some(text) = text && !is_in_comment && !is_in_help && has_unclear_opening(text) {
+        if let Some(text) = text
+            && !is_in_comment
+            && !is_in_help
+            && has_unclear_opening(text)
+        {
             comments.push((number, text));
         }
         is_in_comment = text.is_some();

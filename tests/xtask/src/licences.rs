@@ -17,7 +17,8 @@ const PROJECT_LICENCES: [&str; 2] = ["LICENSE-MIT", "LICENSE-APACHE"];
 /// The name of the file with the licences of the dependencies.
 pub const THIRD_PARTY: &str = "LICENSE-THIRD-PARTY.txt";
 /// Name prefixes of licence files and of folders that contain them.
-const LICENCE_PREFIXES: [&str; 6] = ["LICENSE", "LICENCE", "COPYING", "COPYRIGHT", "NOTICE", "UNLICENSE"];
+const LICENCE_PREFIXES: [&str; 6] =
+    ["LICENSE", "LICENCE", "COPYING", "COPYRIGHT", "NOTICE", "UNLICENSE"];
 const INTRODUCTION: &str = "Software of others in Switchyard
 
 The Rust standard library: MIT OR Apache-2.0, by the Rust Project Developers.
@@ -33,7 +34,8 @@ at https://www.gnu.org/software/libc/. To link with another version of it, build
 /// Returns an error if cargo cannot list the crates, a crate names no licence, or a file cannot be written.
 pub fn write(root: &Path, folder: &Path, selection: &[&str], target: &str) -> Result<()> {
     for name in PROJECT_LICENCES {
-        fs::copy(root.join(name), folder.join(name)).with_context(|| format!("cannot copy {name}"))?;
+        fs::copy(root.join(name), folder.join(name))
+            .with_context(|| format!("cannot copy {name}"))?;
     }
     Ok(fs::write(folder.join(THIRD_PARTY), text(root, selection, target)?)?)
 }
@@ -43,22 +45,46 @@ pub fn write(root: &Path, folder: &Path, selection: &[&str], target: &str) -> Re
 /// # Errors
 /// Returns an error if [`write()`] fails.
 pub fn write_for_wasm(root: &Path, folder: &Path, programs: &[Program]) -> Result<()> {
-    let selection: Vec<_> = programs.iter().flat_map(|program| ["--package", program.package()]).collect();
+    let selection: Vec<_> =
+        programs.iter().flat_map(|program| ["--package", program.package()]).collect();
     write(root, folder, &selection, WASM)
 }
 
 /// Returns the third-party notices for the packages that the cargo arguments in `selection` choose.
 fn text(root: &Path, selection: &[&str], target: &str) -> Result<String> {
-    let tree = ["tree", "--locked", "--edges", "normal,no-proc-macro", "--prefix", "none", "--target", target];
+    let tree = [
+        "tree",
+        "--locked",
+        "--edges",
+        "normal,no-proc-macro",
+        "--prefix",
+        "none",
+        "--target",
+        target,
+    ];
     let tree = cargo_output(root, &[&tree, selection].concat())?;
-    let linked: BTreeSet<_> = tree.lines().map(|line| line.split(' ').take(2).collect::<Vec<_>>().join(" ")).collect();
-    let metadata = ["metadata", "--locked", "--all-features", "--format-version", "1", "--filter-platform", target];
+    let linked: BTreeSet<_> =
+        tree.lines().map(|line| line.split(' ').take(2).collect::<Vec<_>>().join(" ")).collect();
+    let metadata = [
+        "metadata",
+        "--locked",
+        "--all-features",
+        "--format-version",
+        "1",
+        "--filter-platform",
+        target,
+    ];
     let metadata: Value = serde_json::from_str(&cargo_output(root, &metadata)?)?;
-    let mut text = [INTRODUCTION, if target.ends_with("linux-gnu") { GLIBC } else { "" }, "\n"].concat();
+    let mut text =
+        [INTRODUCTION, if target.ends_with("linux-gnu") { GLIBC } else { "" }, "\n"].concat();
     let mut users = BTreeMap::<String, Vec<String>>::new();
     for package in metadata["packages"].as_array().context("cargo lists packages")? {
         let field = |key: &str| package[key].as_str();
-        let name = format!("{} v{}", field("name").unwrap_or_default(), field("version").unwrap_or_default());
+        let name = format!(
+            "{} v{}",
+            field("name").unwrap_or_default(),
+            field("version").unwrap_or_default()
+        );
         if field("source").is_none() || !linked.contains(&name) {
             continue;
         }
@@ -66,9 +92,17 @@ fn text(root: &Path, selection: &[&str], target: &str) -> Result<String> {
         let authors = package["authors"].as_array().into_iter().flatten().filter_map(Value::as_str);
         text += &format!(
             "{name}: {}\n",
-            [licence].into_iter().chain(authors).chain(field("repository")).collect::<Vec<_>>().join(", ")
+            [licence]
+                .into_iter()
+                .chain(authors)
+                .chain(field("repository"))
+                .collect::<Vec<_>>()
+                .join(", ")
         );
-        let folder = field("manifest_path").map(Path::new).and_then(Path::parent).context("a crate has a folder")?;
+        let folder = field("manifest_path")
+            .map(Path::new)
+            .and_then(Path::parent)
+            .context("a crate has a folder")?;
         for file in licence_files(folder)? {
             users
                 .entry(String::from_utf8_lossy(&fs::read(file)?).trim_end().to_owned())
@@ -101,10 +135,18 @@ mod tests {
 
     #[test]
     fn notices_list_only_linked_third_party_crates() -> Result<()> {
-        let text = text(Path::new(env!("CARGO_MANIFEST_DIR")), &["--package", "xtask"], &crate::dist::host()?)?;
-        let lines = |name: &str| text.lines().filter(|line| line.starts_with(&format!("{name} v"))).count();
+        let text = text(
+            Path::new(env!("CARGO_MANIFEST_DIR")),
+            &["--package", "xtask"],
+            &crate::dist::host()?,
+        )?;
+        let lines =
+            |name: &str| text.lines().filter(|line| line.starts_with(&format!("{name} v"))).count();
         // `tiny_http` appears once in the list, and above each of its 2 licence files.
-        assert_eq!(["tiny_http", "clap_derive", "yew", "switchyard-serve"].map(lines), [3, 0, 0, 0]);
+        assert_eq!(
+            ["tiny_http", "clap_derive", "yew", "switchyard-serve"].map(lines),
+            [3, 0, 0, 0]
+        );
         assert!(text.contains("Permission is hereby granted"));
         Ok(())
     }
@@ -113,7 +155,10 @@ mod tests {
     fn a_c_library_within_a_crate_brings_its_own_notice() -> Result<()> {
         let selection = ["--package", "switchyard", "--features", "cli"];
         let text = text(Path::new(env!("CARGO_MANIFEST_DIR")), &selection, &crate::dist::host()?)?;
-        assert!(text.contains("Microsoft Corporation, Daan Leijen"), "mimalloc's MIT licence asks for it");
+        assert!(
+            text.contains("Microsoft Corporation, Daan Leijen"),
+            "mimalloc's MIT licence asks for it"
+        );
         Ok(())
     }
 }

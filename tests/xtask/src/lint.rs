@@ -14,8 +14,12 @@ use crate::{
 
 const DENY_WARNINGS: [&str; 3] = ["--", "-D", "warnings"];
 /// The folders with Python: the example nodes, the preload of `switchyard test`, and the nodes of its tests.
-const PYTHON: [&str; 4] =
-    ["core/benches/real", "static/manual/nodes/python", "core/src/cli/test/preload", "core/tests/nodes"];
+const PYTHON: [&str; 4] = [
+    "core/benches/real",
+    "static/manual/nodes/python",
+    "core/src/cli/test/preload",
+    "core/tests/nodes",
+];
 /// The TypeScript projects, each with the description of its check.
 const PROJECTS: [(&str, &str); 3] = [
     ("static/header", "the types of the site's scripts"),
@@ -49,7 +53,10 @@ pub fn lint(root: &Path, name: Option<&str>, all: bool) -> bool {
 }
 
 fn rust(checks: &mut Checks, description: &str, fmt_arguments: &[&str], clippy_arguments: &[&str]) {
-    checks.check(&format!("formatting, {description}"), checks.cargo(&[&["fmt", "--check"], fmt_arguments]));
+    checks.check(
+        &format!("formatting, {description}"),
+        checks.cargo(&[&["fmt", "--check"], fmt_arguments]),
+    );
     checks.check(
         &format!("clippy, {description}"),
         checks.cargo(&[&["clippy", "--all-targets"], clippy_arguments, &DENY_WARNINGS]),
@@ -59,18 +66,35 @@ fn rust(checks: &mut Checks, description: &str, fmt_arguments: &[&str], clippy_a
 /// Runs Clippy for wasm on the programs that are nearly empty in a native build, or on all with `--all`. The others differ between the two targets only in a few lines.
 fn wasm(checks: &mut Checks) -> Result<()> {
     tools::add_wasm_target(checks.root)?;
-    let programs =
-        if checks.is_all { &Program::ALL[..] } else { &[Program::Interpreter, Program::Codecs, Program::Unpacker] };
-    let mut selection: Vec<_> = programs.iter().flat_map(|program| ["-p", program.package()]).collect();
+    let programs = if checks.is_all {
+        &Program::ALL[..]
+    } else {
+        &[Program::Interpreter, Program::Codecs, Program::Unpacker]
+    };
+    let mut selection: Vec<_> =
+        programs.iter().flat_map(|program| ["-p", program.package()]).collect();
     if checks.is_all {
-        selection.extend(["-p", "switchyard-tests", "--no-default-features", "--lib", "--bins", "--test", "hosts"]);
+        selection.extend([
+            "-p",
+            "switchyard-tests",
+            "--no-default-features",
+            "--lib",
+            "--bins",
+            "--test",
+            "hosts",
+        ]);
     }
-    checks.check("clippy, in wasm", checks.cargo(&[&["clippy", "--target", WASM], &selection, &DENY_WARNINGS]));
+    checks.check(
+        "clippy, in wasm",
+        checks.cargo(&[&["clippy", "--target", WASM], &selection, &DENY_WARNINGS]),
+    );
     Ok(())
 }
 
 fn javascript(checks: &mut Checks) {
-    let Some(modules) = checks.step("the checkers of JavaScript", tools::node_modules) else { return };
+    let Some(modules) = checks.step("the checkers of JavaScript", tools::node_modules) else {
+        return;
+    };
     let Some(modules) = modules else { return checks.missing("checking the JavaScript", "npm") };
     let root = checks.root;
     let node = |script: &str| {
@@ -79,7 +103,15 @@ fn javascript(checks: &mut Checks) {
         command
     };
     let mut lints = node("oxlint/bin/oxlint");
-    lints.args(["--config", "tests/oxlint.json", "--deny-warnings", "core", "static", "tests", "web"]);
+    lints.args([
+        "--config",
+        "tests/oxlint.json",
+        "--deny-warnings",
+        "core",
+        "static",
+        "tests",
+        "web",
+    ]);
     checks.check("linting the JavaScript", lints);
     for (project, description) in PROJECTS {
         let mut types = node(tools::TYPESCRIPT);
@@ -89,13 +121,22 @@ fn javascript(checks: &mut Checks) {
 }
 
 fn python(checks: &mut Checks) {
-    let Some(checkers) = checks.step("the checkers of Python", tools::python_checkers) else { return };
+    let Some(checkers) = checks.step("the checkers of Python", tools::python_checkers) else {
+        return;
+    };
     let Some(checkers) = checkers else { return checks.missing("checking the Python", "pip") };
     let lints = ["ruff", "check", "--config", "static/manual/nodes/python/ruff.toml"];
     let types = ["mypy", "--strict", "--python-version", "3.10"];
-    for (description, arguments) in [("linting the Python", lints), ("the types of the Python", types)] {
+    for (description, arguments) in
+        [("linting the Python", lints), ("the types of the Python", types)]
+    {
         let mut command = Command::new("python3");
-        command.current_dir(checks.root).env("PYTHONPATH", &checkers).arg("-m").args(arguments).args(PYTHON);
+        command
+            .current_dir(checks.root)
+            .env("PYTHONPATH", &checkers)
+            .arg("-m")
+            .args(arguments)
+            .args(PYTHON);
         command.arg("--cache-dir").arg(target(checks.root).join(arguments[0]));
         checks.check(description, command);
     }

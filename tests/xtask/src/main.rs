@@ -20,7 +20,11 @@ use xtask::{
 };
 
 #[derive(Parser)]
-#[command(name = "cargo xtask", about = "Serve, build and test Switchyard", disable_help_subcommand = true)]
+#[command(
+    name = "cargo xtask",
+    about = "Serve, build and test Switchyard",
+    disable_help_subcommand = true
+)]
 struct Arguments {
     #[command(subcommand)]
     command: Task,
@@ -133,7 +137,10 @@ fn main() -> ExitCode {
 }
 
 fn run_task(task: Task) -> Result<ExitCode> {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).context("xtask lies in tests/xtask")?;
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"))
+        .ancestors()
+        .nth(2)
+        .context("xtask lies in tests/xtask")?;
     match task {
         Task::Serve { port, no_open, debug } => serve(root, port, !no_open, debug)?,
         Task::Build { debug: true } => site::build(root, Profile::Dev)?,
@@ -141,9 +148,13 @@ fn run_task(task: Task) -> Result<ExitCode> {
             site::build(root, Profile::Release)?;
             site::report(root)?;
         }
-        Task::Module { debug } => site::build_module(root, if debug { Profile::Dev } else { Profile::Release })?,
+        Task::Module { debug } => {
+            site::build_module(root, if debug { Profile::Dev } else { Profile::Release })?
+        }
         Task::Dist(options) => dist::dist(root, &options)?,
-        Task::Interpreter => site::add_interpreter(root, Path::new(&std::env::var("TRUNK_STAGING_DIR")?))?,
+        Task::Interpreter => {
+            site::add_interpreter(root, Path::new(&std::env::var("TRUNK_STAGING_DIR")?))?
+        }
         Task::Bench { only } => bench(root, only)?,
         Task::Soak { seeds, first, protocol, mistakes } => {
             let mut command = test::soak(root, &[]);
@@ -183,7 +194,9 @@ fn bench(root: &Path, only: Option<Part>) -> Result<()> {
         run(Command::new("cargo").args(arguments.clone()).current_dir(root))?;
     }
     if wanted(Part::Consensus) {
-        run(Command::new("cargo").args(["bench", "--manifest-path", "tests/peers/Cargo.toml"]).current_dir(root))?;
+        run(Command::new("cargo")
+            .args(["bench", "--manifest-path", "tests/peers/Cargo.toml"])
+            .current_dir(root))?;
     }
     if only == Some(Part::Consensus) {
         return Ok(());
@@ -199,7 +212,10 @@ fn bench(root: &Path, only: Option<Part>) -> Result<()> {
     if wanted(Part::Paint) {
         site::build(root, Profile::Release)?;
         let mut command = Command::new(programs::tool(root, "paint")?);
-        command.current_dir(root).env("CHROME", &browser.chrome).env("CHROMEDRIVER", &browser.driver);
+        command
+            .current_dir(root)
+            .env("CHROME", &browser.chrome)
+            .env("CHROMEDRIVER", &browser.driver);
         run(&mut command)?;
     }
     Ok(())

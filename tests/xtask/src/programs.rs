@@ -46,8 +46,15 @@ pub enum Program {
 
 impl Program {
     /// All wasm programs.
-    pub const ALL: [Self; 7] =
-        [Self::Page, Self::Lab, Self::Engine, Self::Interpreter, Self::Codecs, Self::Unpacker, Self::Module];
+    pub const ALL: [Self; 7] = [
+        Self::Page,
+        Self::Lab,
+        Self::Engine,
+        Self::Interpreter,
+        Self::Codecs,
+        Self::Unpacker,
+        Self::Module,
+    ];
 
     /// Returns the name of the program's cargo package.
     pub fn package(self) -> &'static str {
@@ -64,7 +71,11 @@ impl Program {
 
     /// Returns the path of the `.wasm` file that the linker produces.
     pub fn linked(self, root: &Path, profile: Profile) -> PathBuf {
-        let name = if self.is_binary() { self.package().to_owned() } else { self.package().replace('-', "_") };
+        let name = if self.is_binary() {
+            self.package().to_owned()
+        } else {
+            self.package().replace('-', "_")
+        };
         target(root).join(WASM).join(self.cargo_profile(profile)).join(format!("{name}.wasm"))
     }
 
@@ -98,7 +109,8 @@ const SEPARATOR: &str = "\u{1f}";
 /// Returns an error if a program does not compile.
 pub fn compile(root: &Path, profile: Profile, programs: &[Program]) -> Result<()> {
     for (name, description) in [(DEV, "quickly"), (SMALL, "for size"), (FAST, "for speed")] {
-        let programs: Vec<_> = programs.iter().filter(|program| program.cargo_profile(profile) == name).collect();
+        let programs: Vec<_> =
+            programs.iter().filter(|program| program.cargo_profile(profile) == name).collect();
         if programs.is_empty() {
             continue;
         }
@@ -113,9 +125,14 @@ pub fn compile(root: &Path, profile: Profile, programs: &[Program]) -> Result<()
             command.args(["--target", WASM, "--profile", name]);
             command.args(programs.iter().flat_map(|program| ["--package", program.package()]));
             // Because `--target` is given, cargo applies the flags only to the wasm code.
-            command.env("CARGO_ENCODED_RUSTFLAGS", published_flags(root, (name == FAST).then_some("--cfg=fast_wasm"))?);
+            command.env(
+                "CARGO_ENCODED_RUSTFLAGS",
+                published_flags(root, (name == FAST).then_some("--cfg=fast_wasm"))?,
+            );
         }
-        step(&format!("compiling to wasm, {description}: some minutes the first time"), || run(&mut command))?;
+        step(&format!("compiling to wasm, {description}: some minutes the first time"), || {
+            run(&mut command)
+        })?;
     }
     Ok(())
 }
@@ -152,7 +169,10 @@ pub fn path_remappings(root: &Path) -> Result<Vec<(String, &'static str)>> {
     for registry in fs::read_dir(cargo_home.join("registry/src")).into_iter().flatten() {
         folders.push((registry?.path(), "crates"));
     }
-    Ok(folders.into_iter().map(|(folder, name)| (folder.to_string_lossy().into_owned(), name)).collect())
+    Ok(folders
+        .into_iter()
+        .map(|(folder, name)| (folder.to_string_lossy().into_owned(), name))
+        .collect())
 }
 
 /// Returns `CARGO_ENCODED_RUSTFLAGS` for a published build: the flags that are already set, those that remap local paths, and `extra`.
@@ -161,8 +181,9 @@ pub fn published_flags(root: &Path, extra: Option<&str>) -> Result<String> {
         let spaced = std::env::var("RUSTFLAGS").unwrap_or_default();
         Ok::<_, anyhow::Error>(spaced.split_whitespace().collect::<Vec<_>>().join(SEPARATOR))
     })?;
-    let remappings =
-        path_remappings(root)?.into_iter().map(|(folder, name)| format!("--remap-path-prefix={folder}={name}"));
+    let remappings = path_remappings(root)?
+        .into_iter()
+        .map(|(folder, name)| format!("--remap-path-prefix={folder}={name}"));
     let flags: Vec<_> = (!existing.is_empty())
         .then_some(existing)
         .into_iter()

@@ -35,7 +35,14 @@ impl Report {
     /// Creates an empty report for a run that begins now.
     pub fn begin() -> Self {
         let (times, skipped, failures) = Default::default();
-        Self { start: Instant::now(), counts: Summary::default(), deferred: 0, times, skipped, failures }
+        Self {
+            start: Instant::now(),
+            counts: Summary::default(),
+            deferred: 0,
+            times,
+            skipped,
+            failures,
+        }
     }
 
     /// Processes a line of a test runner's standard output.
@@ -94,7 +101,12 @@ impl fmt::Display for Report {
                 step.title
             )?;
         }
-        writeln!(f, "{:>12}  {:>12}  all, some of them side by side", "", format_duration(self.start.elapsed()))?;
+        writeln!(
+            f,
+            "{:>12}  {:>12}  all, some of them side by side",
+            "",
+            format_duration(self.start.elapsed())
+        )?;
         let mut times: Vec<_> = self.times.iter().collect();
         times.sort_by_key(|(time, _)| Reverse(*time));
         if !times.is_empty() {

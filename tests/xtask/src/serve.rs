@@ -54,7 +54,9 @@ pub fn serve(root: &Path, port: u16, open: bool, watch: bool) -> Result<()> {
         );
         watch_and_rebuild(root, &status);
     }
-    println!("Next come its worker and its interpreter, the lessons, the laboratory and the ES module.");
+    println!(
+        "Next come its worker and its interpreter, the lessons, the laboratory and the ES module."
+    );
     match site::build(root, Profile::Dev) {
         Ok(()) => {
             status.write(2, false)?;
@@ -62,7 +64,9 @@ pub fn serve(root: &Path, port: u16, open: bool, watch: bool) -> Result<()> {
         }
         Err(error) => {
             status.write(1, false)?;
-            println!("\nerror: {error:#}\nWhat was made before stays at {address}play/ (Ctrl-C stops it)");
+            println!(
+                "\nerror: {error:#}\nWhat was made before stays at {address}play/ (Ctrl-C stops it)"
+            );
         }
     }
     park();
@@ -98,12 +102,16 @@ fn watch_and_rebuild(root: &Path, status: &BuildStatus) -> ! {
     loop {
         thread::sleep(POLL_INTERVAL);
         // A file may be deleted during a scan. The next scan then picks up the change.
-        let Some(hash) = sources::source_hash(root, sources::SITE).ok().filter(|hash| *hash != last_hash) else {
+        let Some(hash) =
+            sources::source_hash(root, sources::SITE).ok().filter(|hash| *hash != last_hash)
+        else {
             continue;
         };
         version += 1;
         last_hash = hash;
-        if let Err(error) = write_playground(root, Site::write_programs).and_then(|()| status.write(version, false)) {
+        if let Err(error) =
+            write_playground(root, Site::write_programs).and_then(|()| status.write(version, false))
+        {
             println!("{error:#}");
         }
     }

@@ -49,12 +49,20 @@ impl Server {
 
     /// Returns the URL of the site.
     pub fn address(&self) -> String {
-        format!("http://127.0.0.1:{}/", self.relay.as_ref().map_or(self.http.port(), |relay| relay.port))
+        format!(
+            "http://127.0.0.1:{}/",
+            self.relay.as_ref().map_or(self.http.port(), |relay| relay.port)
+        )
     }
 
-    fn with_handler(folder: &Path, port: u16, handler: fn(&Path, &Target) -> Reply) -> Result<Self> {
+    fn with_handler(
+        folder: &Path,
+        port: u16,
+        handler: fn(&Path, &Target) -> Reply,
+    ) -> Result<Self> {
         let folder = folder.to_owned();
-        let http = switchyard_serve::Server::start(listen(port)?, move |target| handler(&folder, target))?;
+        let http =
+            switchyard_serve::Server::start(listen(port)?, move |target| handler(&folder, target))?;
         Ok(Self { relay: None, http })
     }
 
@@ -66,8 +74,10 @@ impl Server {
 fn file_or_placeholder(folder: &Path, target: &Target) -> Reply {
     let reply = uncached_site_file(folder, target);
     let is_page = Path::new(target.path).extension().is_none_or(|extension| extension == "html");
-    let has_more_pages =
-        || fs::read_to_string(folder.join(BUILD_STATUS_FILE)).is_ok_and(|status| status.contains("\"more\":true"));
+    let has_more_pages = || {
+        fs::read_to_string(folder.join(BUILD_STATUS_FILE))
+            .is_ok_and(|status| status.contains("\"more\":true"))
+    };
     if reply.is_missing() && is_page && has_more_pages() {
         Reply::text("coming.html", PLACEHOLDER_PAGE).with_status(503)
     } else {
@@ -79,7 +89,9 @@ fn file_by_short_address(folder: &Path, target: &Target) -> Reply {
     let page = format!("{}.html", target.path);
     match shortened(target.url) {
         Some(short) => Reply::redirect(&short).with_status(308),
-        None if folder.join(&page).is_file() => site_file(folder, &Target { path: &page, ..*target }),
+        None if folder.join(&page).is_file() => {
+            site_file(folder, &Target { path: &page, ..*target })
+        }
         None => site_file(folder, target),
     }
 }
@@ -104,7 +116,9 @@ mod tests {
     #[test]
     fn a_host_that_is_dropped_closes_the_connections_that_a_browser_keeps() -> Result<()> {
         let server = Server::static_host(Path::new(env!("CARGO_MANIFEST_DIR")), 0)?;
-        let mut stream = TcpStream::connect(server.address().trim_start_matches("http://").trim_end_matches('/'))?;
+        let mut stream = TcpStream::connect(
+            server.address().trim_start_matches("http://").trim_end_matches('/'),
+        )?;
         stream.set_read_timeout(Some(Duration::from_secs(20)))?;
         stream.write_all(b"HEAD /Cargo.toml HTTP/1.1\r\nHost: localhost\r\n\r\n")?;
         let mut status = [0; 12];

@@ -55,7 +55,8 @@ impl Site {
         tools::add_wasm_target(root)?;
         remove_stamp(root)?;
         if folder.exists() {
-            fs::remove_dir_all(folder).with_context(|| format!("cannot empty {}", folder.display()))?;
+            fs::remove_dir_all(folder)
+                .with_context(|| format!("cannot empty {}", folder.display()))?;
         }
         fs::create_dir_all(folder)?;
         Ok(Self { root: root.to_owned(), folder: folder.to_owned(), profile })
@@ -94,7 +95,11 @@ impl Site {
     }
 
     /// Runs `native` while compiling `programs` to wasm, since each alone leaves a core idle at times.
-    fn while_compiling_wasm<T>(&self, programs: &[Program], native: impl FnOnce() -> Result<T>) -> Result<T> {
+    fn while_compiling_wasm<T>(
+        &self,
+        programs: &[Program],
+        native: impl FnOnce() -> Result<T>,
+    ) -> Result<T> {
         thread::scope(|threads| {
             let wasm = threads.spawn(|| compile(&self.root, self.profile, programs));
             let result = native();
@@ -104,7 +109,9 @@ impl Site {
 
     fn bundle(&self, bundler: &Path, part: &str) -> Result<()> {
         let profile = if self.profile == Profile::Release { "release" } else { "dev" };
-        step(&format!("bundling the {part}"), || run(Command::new(bundler).args([part, profile]).arg(&self.folder)))
+        step(&format!("bundling the {part}"), || {
+            run(Command::new(bundler).args([part, profile]).arg(&self.folder))
+        })
     }
 }
 
@@ -137,7 +144,8 @@ pub fn publish(from: &Path, to: &Path) -> Result<()> {
         fs::create_dir_all(destination.parent().context("a file is in a folder")?)?;
         let partial = destination.with_extension("partial");
         fs::write(&partial, content)?;
-        fs::rename(partial, &destination).with_context(|| format!("cannot write {}", destination.display()))?;
+        fs::rename(partial, &destination)
+            .with_context(|| format!("cannot write {}", destination.display()))?;
     }
     Ok(())
 }
@@ -172,7 +180,8 @@ pub fn build_module(root: &Path, profile: Profile) -> Result<()> {
     tools::add_wasm_target(root)?;
     remove_stamp(root)?;
     let site = Site { root: root.to_owned(), folder: dist(root), profile };
-    let bundler = site.while_compiling_wasm(&[Program::Module, Program::Interpreter], || tool(root, BUNDLER))?;
+    let bundler = site
+        .while_compiling_wasm(&[Program::Module, Program::Interpreter], || tool(root, BUNDLER))?;
     site.bundle(&bundler, "module")?;
     println!("\nThe module is in {}", site.folder.join("module").display());
     Ok(())
@@ -185,7 +194,8 @@ pub fn build_module(root: &Path, profile: Profile) -> Result<()> {
 pub fn add_interpreter(root: &Path, folder: &Path) -> Result<()> {
     compile(root, Profile::Release, &[Program::Interpreter])?;
     let name = format!("{}{INTERPRETER_SUFFIX}", Program::Engine.package());
-    Ok(fs::copy(Program::Interpreter.linked(root, Profile::Release), folder.join(name)).map(drop)?)
+    Ok(fs::copy(Program::Interpreter.linked(root, Profile::Release), folder.join(name))
+        .map(drop)?)
 }
 
 /// Prints the download sizes of the published site.
@@ -205,12 +215,21 @@ mod tests {
         let root = std::env::temp_dir().join(format!("switchyard-publish-{}", std::process::id()));
         let new = root.join("new");
         let old = root.join("old");
-        for name in ["new/play/index.html", "new/b.js", "old/play/index.html", "old/play/a.js", "old/shots/a.png"] {
+        for name in [
+            "new/play/index.html",
+            "new/b.js",
+            "old/play/index.html",
+            "old/play/a.js",
+            "old/shots/a.png",
+        ] {
             fs::create_dir_all(root.join(name).parent().context("it is in a folder")?)?;
             fs::write(root.join(name), name)?;
         }
         publish(&new, &old)?;
-        assert!(old.join("play/a.js").is_file(), "the old page had its files for as long as it was there");
+        assert!(
+            old.join("play/a.js").is_file(),
+            "the old page had its files for as long as it was there"
+        );
         remove_others(&new, &old)?;
         assert_eq!(files(&old)?, [old.join("b.js"), old.join("play/index.html")]);
         assert_eq!(fs::read_to_string(old.join("play/index.html"))?, "new/play/index.html");

@@ -10,8 +10,16 @@ use anyhow::Result;
 use crate::files::hash;
 
 /// The site's source paths. They include whole folders, so that a new crate in one is watched too.
-pub const SITE: &[&str] =
-    &["Cargo.lock", "Cargo.toml", "LICENSE-APACHE", "LICENSE-MIT", "core", "static", "tests/xtask/src", "web"];
+pub const SITE: &[&str] = &[
+    "Cargo.lock",
+    "Cargo.toml",
+    "LICENSE-APACHE",
+    "LICENSE-MIT",
+    "core",
+    "static",
+    "tests/xtask/src",
+    "web",
+];
 
 /// The folders of a crate that go into no program.
 const UNBUILT: [&str; 4] = ["benches", "peers", "target", "tests"];

@@ -41,7 +41,11 @@ pub fn step<T>(description: &str, work: impl FnOnce() -> Result<T>) -> Result<T>
     let status = if outcome.is_ok() { "done in" } else { "failed after" };
     let took = start.elapsed();
     println!("==> {status} {}: {}", format_duration(took), title(description));
-    TIMINGS.lock().expect("no holder panics").push(StepTiming { title: title(description).to_owned(), start, took });
+    TIMINGS.lock().expect("no holder panics").push(StepTiming {
+        title: title(description).to_owned(),
+        start,
+        took,
+    });
     outcome
 }
 
@@ -52,8 +56,10 @@ pub fn title(description: &str) -> &str {
 
 /// Runs a program to its end; its output goes to the terminal.
 pub fn run(command: &mut Command) -> Result<()> {
-    let status =
-        command.stdin(Stdio::null()).status().with_context(|| format!("cannot start `{}`", command_line(command)))?;
+    let status = command
+        .stdin(Stdio::null())
+        .status()
+        .with_context(|| format!("cannot start `{}`", command_line(command)))?;
     ensure!(status.success(), "`{}` ended with {status}", command_line(command));
     Ok(())
 }
@@ -70,7 +76,8 @@ pub fn run_watched(
         .stderr(Stdio::piped())
         .spawn()
         .with_context(|| format!("cannot start `{}`", command_line(command)))?;
-    let (output, error) = child.stdout.take().zip(child.stderr.take()).context("both were asked for as pipes")?;
+    let (output, error) =
+        child.stdout.take().zip(child.stderr.take()).context("both were asked for as pipes")?;
     thread::scope(|scope| {
         scope.spawn(|| {
             for line in lines(error) {
@@ -104,7 +111,9 @@ pub fn output_of(program: impl AsRef<OsStr>, arguments: &[&str]) -> Option<Strin
 pub fn on_path(name: &str) -> Option<PathBuf> {
     let extensions: &[&str] = if cfg!(windows) { &[".exe", ".cmd"] } else { &[""] };
     std::env::split_paths(&std::env::var_os("PATH")?)
-        .flat_map(|folder| extensions.iter().map(move |extension| folder.join(format!("{name}{extension}"))))
+        .flat_map(|folder| {
+            extensions.iter().map(move |extension| folder.join(format!("{name}{extension}")))
+        })
         .find(|file| file.is_file())
 }
 

@@ -35,7 +35,9 @@ impl Stopwatch {
             self.ends = Vec::new();
         } else if line.starts_with("test result: ") {
             return self.times();
-        } else if let Some((name, _)) = line.strip_prefix("test ").and_then(|rest| rest.split_once(" ... ")) {
+        } else if let Some((name, _)) =
+            line.strip_prefix("test ").and_then(|rest| rest.split_once(" ... "))
+        {
             self.ends.push((name.to_owned(), now));
         }
         Vec::new()
@@ -47,8 +49,14 @@ impl Stopwatch {
         if self.threads > 1 {
             started.sort();
         }
-        let start = |number: usize| number.checked_sub(self.threads).map_or(self.start, |freed| self.ends[freed].1);
-        started.into_iter().enumerate().map(|(number, (name, end))| (*end - start(number), name.clone())).collect()
+        let start = |number: usize| {
+            number.checked_sub(self.threads).map_or(self.start, |freed| self.ends[freed].1)
+        };
+        started
+            .into_iter()
+            .enumerate()
+            .map(|(number, (name, end))| (*end - start(number), name.clone()))
+            .collect()
     }
 }
 
@@ -69,8 +77,11 @@ mod tests {
         ];
         let mut stopwatch = Stopwatch::new(2);
         let zero = Instant::now();
-        let times = lines.iter().flat_map(|(at, line)| stopwatch.read(line, zero + Duration::from_secs(*at)));
-        let times: Vec<_> = times.map(|(time, name)| format!("{name} {}", time.as_secs())).collect();
+        let times = lines
+            .iter()
+            .flat_map(|(at, line)| stopwatch.read(line, zero + Duration::from_secs(*at)));
+        let times: Vec<_> =
+            times.map(|(time, name)| format!("{name} {}", time.as_secs())).collect();
         assert_eq!(times, ["a 9", "b 1", "c 0", "d 4"]);
     }
 }

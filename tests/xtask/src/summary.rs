@@ -22,7 +22,11 @@ impl Summary {
             let index = words.iter().position(|word| *word == name)?;
             words[..index].last()?.parse().ok()
         };
-        Some(Self { passed: count("passed")?, failed: count("failed")?, skipped: count("ignored").unwrap_or(0) })
+        Some(Self {
+            passed: count("passed")?,
+            failed: count("failed")?,
+            skipped: count("ignored").unwrap_or(0),
+        })
     }
 }
 
@@ -55,12 +59,16 @@ mod tests {
                 "test result: ok. 12 passed; 0 failed; 1 ignored; 0 measured; 3 filtered out; finished in 0.12s",
                 Some((12, 0, 1)),
             ),
-            ("test result: FAILED. 4 passed; 2 failed; 0 ignored; 0 filtered out; finished in 0.02s", Some((4, 2, 0))),
+            (
+                "test result: FAILED. 4 passed; 2 failed; 0 ignored; 0 filtered out; finished in 0.02s",
+                Some((4, 2, 0)),
+            ),
             ("test clock::tests::ok ... ok", None),
             ("running 3 tests", None),
         ];
         for (line, expected) in cases {
-            let expected = expected.map(|(passed, failed, skipped)| Summary { passed, failed, skipped });
+            let expected =
+                expected.map(|(passed, failed, skipped)| Summary { passed, failed, skipped });
             assert_eq!(Summary::from_line(line), expected, "{line}");
         }
     }

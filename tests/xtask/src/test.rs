@@ -18,8 +18,12 @@ use crate::{
 /// The tests that count instructions under Valgrind. They take a minute, and run only with the workspace.
 const INSTRUCTION_COUNT_TESTS: &str = "growth::no_cost_bends_upwards";
 /// The long soak tests as `(number of seeds, name)`. `None` runs each protocol; a named soak draws its own.
-const SOAKS: [(&str, Option<&str>); 4] =
-    [("20000", None), ("20000", Some("laws")), ("20000", Some("resilience")), ("3000", Some("progress"))];
+const SOAKS: [(&str, Option<&str>); 4] = [
+    ("20000", None),
+    ("20000", Some("laws")),
+    ("20000", Some("resilience")),
+    ("3000", Some("progress")),
+];
 
 /// A part of the tests. With `--all`, each tries more cases.
 #[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
@@ -47,7 +51,11 @@ pub const DEFAULT_PARTS: [Part; 3] = [Part::Native, Part::Wasm, Part::Site];
 pub fn one_crate(root: &Path, name: &str) -> bool {
     Checks::run(root, false, |checks| {
         let mut tests = checks.cargo(&[&["test", "--no-fail-fast"]]);
-        tests.args(Workspace::read(root)?.named(name)?.selection()).args(["--", "--skip", INSTRUCTION_COUNT_TESTS]);
+        tests.args(Workspace::read(root)?.named(name)?.selection()).args([
+            "--",
+            "--skip",
+            INSTRUCTION_COUNT_TESTS,
+        ]);
         checks.tests("tests", tests, stopwatch::threads());
         Ok(())
     })
@@ -87,7 +95,9 @@ pub fn test(root: &Path, parts: &[Part], all: bool) -> bool {
                 in_chrome(checks, browser);
             }
             site.and_then(|site| {
-                checks.step("waiting for the site", || site.join().expect("a build ends without a panic"))
+                checks.step("waiting for the site", || {
+                    site.join().expect("a build ends without a panic")
+                })
             })
         });
         if let Some((browser, ())) = browser.zip(is_built) {
@@ -109,7 +119,15 @@ pub fn test(root: &Path, parts: &[Part], all: bool) -> bool {
 /// Builds the command that runs the soak test program, with extra cargo `options`. The caller appends the program's arguments.
 pub fn soak(root: &Path, options: &[&str]) -> Command {
     let mut command = Command::new("cargo");
-    command.current_dir(root).args(["run", "--release", "-q", "-p", "switchyard-tests", "--bin", "soak"]);
+    command.current_dir(root).args([
+        "run",
+        "--release",
+        "-q",
+        "-p",
+        "switchyard-tests",
+        "--bin",
+        "soak",
+    ]);
     command.args(["--no-default-features", "--features", "soak"]).args(options).arg("--");
     command
 }
@@ -131,10 +149,18 @@ fn in_chrome(checks: &mut Checks, browser: &Browser) {
 
 fn in_firefox(checks: &mut Checks) {
     const DESCRIPTION: &str = "tests in wasm, in Firefox";
-    let Some(driver) = on_path("geckodriver") else { return checks.missing(DESCRIPTION, "geckodriver") };
+    let Some(driver) = on_path("geckodriver") else {
+        return checks.missing(DESCRIPTION, "geckodriver");
+    };
     let root = checks.root;
-    let Some(mut tests) = checks.step("the runner of tests in wasm", || hosts_test_command(root)) else { return };
-    tests.env("GECKODRIVER", driver).env_remove("CHROMEDRIVER").env("WASM_BINDGEN_TEST_TIMEOUT", "1800");
+    let Some(mut tests) = checks.step("the runner of tests in wasm", || hosts_test_command(root))
+    else {
+        return;
+    };
+    tests
+        .env("GECKODRIVER", driver)
+        .env_remove("CHROMEDRIVER")
+        .env("WASM_BINDGEN_TEST_TIMEOUT", "1800");
     checks.tests(DESCRIPTION, tests, 1);
 }
 
@@ -148,7 +174,9 @@ fn hosts_test_command(root: &Path) -> Result<Command> {
 /// Builds the command that also runs each crate's own tests in wasm, with the assertions of the profile `dev`.
 fn all_wasm_tests_command(root: &Path) -> Result<Command> {
     let mut tests = wasm_test_command(root)?;
-    tests.args(["--target", tools::WASM, "--no-default-features", "--tests"]).env(crate::scope::ALL, "1");
+    tests
+        .args(["--target", tools::WASM, "--no-default-features", "--tests"])
+        .env(crate::scope::ALL, "1");
     tests.args(Workspace::read(root)?.tested_in_wasm().flat_map(|name| ["-p", name]));
     Ok(tests)
 }
@@ -193,6 +221,7 @@ fn long_soak(checks: &mut Checks) {
         // Use the same features as `instructions`, so that the core is compiled once for both.
         let mut command = soak(checks.root, &["--features", "switchyard/cli"]);
         command.args(["0", seeds]).args(name);
-        checks.check(&format!("soak, {seeds} seeds of {}", name.unwrap_or("each protocol")), command);
+        checks
+            .check(&format!("soak, {seeds} seeds of {}", name.unwrap_or("each protocol")), command);
     }
 }

@@ -39,13 +39,15 @@ pub const WASM: &str = "wasm32-unknown-unknown";
 /// # Errors
 /// Returns an error if the wasm target is missing and rustup cannot add it.
 pub fn add_wasm_target(root: &Path) -> Result<()> {
-    let sysroot =
-        output_of("rustc", &["--print", "sysroot"]).context("rustc does not run: install Rust with rustup")?;
+    let sysroot = output_of("rustc", &["--print", "sysroot"])
+        .context("rustc does not run: install Rust with rustup")?;
     if Path::new(sysroot.trim()).join("lib/rustlib").join(WASM).is_dir() {
         return Ok(());
     }
     if on_path("rustup").is_none() {
-        bail!("the {WASM} target is missing and there is no rustup to add it: install it the way Rust was installed");
+        bail!(
+            "the {WASM} target is missing and there is no rustup to add it: install it the way Rust was installed"
+        );
     }
     step(&format!("adding the {WASM} target: about 20 seconds, once"), || {
         run(Command::new("rustup").args(["target", "add", WASM]).current_dir(root))
@@ -80,7 +82,8 @@ pub fn node_modules() -> Result<Option<PathBuf>> {
     static INSTALLING: Mutex<()> = Mutex::new(());
     let _guard = INSTALLING.lock();
     let Some(npm) = on_path("npm") else { return Ok(None) };
-    let home = tools_home()?.join(format!("npm-{}", hash(&NPM.map(|(_, content)| content.as_bytes()))));
+    let home =
+        tools_home()?.join(format!("npm-{}", hash(&NPM.map(|(_, content)| content.as_bytes()))));
     let modules = home.join("node_modules");
     // npm writes this file last.
     if modules.join(".package-lock.json").is_file() {
@@ -89,7 +92,8 @@ pub fn node_modules() -> Result<Option<PathBuf>> {
     fs::create_dir_all(&home)?;
     NPM.iter().try_for_each(|(name, content)| fs::write(home.join(name), content))?;
     let flags = ["ci", "--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error"];
-    Ok(fetch("the tools of tests/package.json", Command::new(npm).args(flags).current_dir(home)).then_some(modules))
+    Ok(fetch("the tools of tests/package.json", Command::new(npm).args(flags).current_dir(home))
+        .then_some(modules))
 }
 
 /// Returns the path of a file or folder below [`node_modules`].
@@ -131,9 +135,17 @@ fn pip_packages(packages: &[&str], module: &str) -> Result<Option<PathBuf>> {
     if on_path("python3").is_none() {
         return Ok(None);
     }
-    let flags = ["-m", "pip", "install", "--quiet", "--disable-pip-version-check", "--no-compile", "--target"];
-    let is_installed =
-        home.join(module).is_dir() || fetch(&name, Command::new("python3").args(flags).arg(&home).args(packages));
+    let flags = [
+        "-m",
+        "pip",
+        "install",
+        "--quiet",
+        "--disable-pip-version-check",
+        "--no-compile",
+        "--target",
+    ];
+    let is_installed = home.join(module).is_dir()
+        || fetch(&name, Command::new("python3").args(flags).arg(&home).args(packages));
     Ok(is_installed.then_some(home))
 }
 
@@ -142,8 +154,19 @@ fn conda_package(package: &str, version: &str, program: &str) -> Result<Option<P
     let home = tools_home()?.join(format!("conda-{package}-{version}"));
     let file = home.join("bin").join(program);
     if let Some(micromamba) = on_path("micromamba").filter(|_| !file.is_file()) {
-        let flags = ["create", "--quiet", "--yes", "--override-channels", "--channel", "conda-forge", "--prefix"];
-        fetch(package, Command::new(micromamba).args(flags).arg(&home).arg(format!("{package}={version}")));
+        let flags = [
+            "create",
+            "--quiet",
+            "--yes",
+            "--override-channels",
+            "--channel",
+            "conda-forge",
+            "--prefix",
+        ];
+        fetch(
+            package,
+            Command::new(micromamba).args(flags).arg(&home).arg(format!("{package}={version}")),
+        );
     }
     Ok(file.is_file().then_some(file))
 }

@@ -26,8 +26,10 @@ impl Workspace {
     /// # Errors
     /// Returns an error if a manifest cannot be read.
     pub fn read(root: &Path) -> Result<Self> {
-        let metadata: Value =
-            serde_json::from_str(&cargo_output(root, &["metadata", "--no-deps", "--format-version", "1"])?)?;
+        let metadata: Value = serde_json::from_str(&cargo_output(
+            root,
+            &["metadata", "--no-deps", "--format-version", "1"],
+        )?)?;
         let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
         let package = |package: &Value| Package {
             name: text(&package["name"]),
@@ -44,7 +46,14 @@ impl Workspace {
                 .map(|dependency| text(&dependency["name"]))
                 .collect(),
         };
-        Ok(Self(metadata["packages"].as_array().context("cargo lists packages")?.iter().map(package).collect()))
+        Ok(Self(
+            metadata["packages"]
+                .as_array()
+                .context("cargo lists packages")?
+                .iter()
+                .map(package)
+                .collect(),
+        ))
     }
 
     /// Returns the package called `name`, with or without the prefix `switchyard-`.
@@ -52,7 +61,8 @@ impl Workspace {
     /// # Errors
     /// Returns an error if there is no such package. The error lists the existing ones.
     pub fn named(&self, name: &str) -> Result<&Package> {
-        let found = self.0.iter().find(|package| package.name == name || package.short_name() == name);
+        let found =
+            self.0.iter().find(|package| package.name == name || package.short_name() == name);
         found.with_context(|| {
             let names: Vec<_> = self.0.iter().map(Package::short_name).collect();
             format!("there is no crate {name:?}: expected one of {}", names.join(", "))
@@ -66,7 +76,9 @@ impl Workspace {
 
     /// Returns the names of the packages whose tests can run in a browser.
     pub fn tested_in_wasm(&self) -> impl Iterator<Item = &str> {
-        let has_runner = |package: &&Package| package.dependencies.iter().any(|name| name == "wasm-bindgen-test");
+        let has_runner = |package: &&Package| {
+            package.dependencies.iter().any(|name| name == "wasm-bindgen-test")
+        };
         self.0.iter().filter(has_runner).map(|package| package.name.as_str())
     }
 }
@@ -74,7 +86,8 @@ impl Workspace {
 impl Package {
     /// Returns the cargo arguments that select only this package, with the features that its tests need.
     pub fn selection(&self) -> Vec<&str> {
-        let features = self.features.iter().filter(|feature| ["cli", "history"].contains(&feature.as_str()));
+        let features =
+            self.features.iter().filter(|feature| ["cli", "history"].contains(&feature.as_str()));
         let features = features.flat_map(|feature| ["--features", feature]);
         ["-p", &self.name].into_iter().chain(features).collect()
     }
@@ -89,8 +102,17 @@ impl Package {
 /// # Errors
 /// Returns an error if cargo fails.
 pub fn cargo_output(root: &Path, arguments: &[&str]) -> Result<String> {
-    let output = Command::new("cargo").args(arguments).current_dir(root).stderr(Stdio::inherit()).output()?;
-    ensure!(output.status.success(), "`cargo {}` ended with {}", arguments.join(" "), output.status);
+    let output = Command::new("cargo")
+        .args(arguments)
+        .current_dir(root)
+        .stderr(Stdio::inherit())
+        .output()?;
+    ensure!(
+        output.status.success(),
+        "`cargo {}` ended with {}",
+        arguments.join(" "),
+        output.status
+    );
     Ok(String::from_utf8(output.stdout)?)
 }
 
@@ -101,16 +123,20 @@ mod tests {
     #[test]
     fn a_crate_is_found_by_either_name_and_by_its_folder() -> Result<()> {
         let workspace = Workspace::read(Path::new(env!("CARGO_MANIFEST_DIR")))?;
-        for (query, name) in
-            [("history", "switchyard-history"), ("switchyard-web", "switchyard-web"), ("xtask", "xtask")]
-        {
+        for (query, name) in [
+            ("history", "switchyard-history"),
+            ("switchyard-web", "switchyard-web"),
+            ("xtask", "xtask"),
+        ] {
             assert_eq!(workspace.named(query)?.name, name);
         }
         assert_eq!(
             workspace.named("switchyard")?.selection(),
             ["-p", "switchyard", "--features", "cli", "--features", "history"]
         );
-        assert!(workspace.named("histroy").is_err_and(|error| error.to_string().contains(" history")));
+        assert!(
+            workspace.named("histroy").is_err_and(|error| error.to_string().contains(" history"))
+        );
         assert!(workspace.tested_in_wasm().any(|name| name == "switchyard-tests"));
         Ok(())
     }

@@ -35,7 +35,10 @@ pub fn focus_first(selector: &str) {
 
 /// Returns the `message` property of a JavaScript error or error event.
 pub fn error_message(error: &JsValue) -> String {
-    Reflect::get(error, &"message".into()).ok().and_then(|message| message.as_string()).unwrap_or_default()
+    Reflect::get(error, &"message".into())
+        .ok()
+        .and_then(|message| message.as_string())
+        .unwrap_or_default()
 }
 
 /// A `ResizeObserver` for one element, which disconnects when dropped.

@@ -11,7 +11,8 @@ use web_sys::{Blob, HtmlAnchorElement, Url};
 /// Returns an error if the browser throws an exception.
 pub fn download(blob: &Blob, name: &str) -> Result<(), JsValue> {
     let url = Url::create_object_url_with_blob(blob)?;
-    let anchor: HtmlAnchorElement = document().ok_or(JsValue::NULL)?.create_element("a")?.unchecked_into();
+    let anchor: HtmlAnchorElement =
+        document().ok_or(JsValue::NULL)?.create_element("a")?.unchecked_into();
     anchor.set_href(&url);
     anchor.set_download(name);
     anchor.click();
@@ -20,7 +21,9 @@ pub fn download(blob: &Blob, name: &str) -> Result<(), JsValue> {
 
 /// Copies `text` to the clipboard, and resolves to whether that succeeded. The write starts immediately, while the click still counts as a user gesture. A page without HTTPS has no clipboard.
 pub fn copy(text: &str) -> impl Future<Output = bool> + use<> {
-    let clipboard = window().map(|window| window.navigator().clipboard()).filter(|clipboard| !clipboard.is_undefined());
+    let clipboard = window()
+        .map(|window| window.navigator().clipboard())
+        .filter(|clipboard| !clipboard.is_undefined());
     let written = clipboard.map(|clipboard| JsFuture::from(clipboard.write_text(text)));
     async move {
         match written {

@@ -26,7 +26,9 @@ pub fn is_zip(head: &[u8]) -> bool {
 /// # Errors
 /// Returns an error if the workbook is damaged, or the file is recognised as another program's format.
 pub async fn read_sheet(file: &File, prefers_history: bool) -> Result<Option<Sheet>, String> {
-    let Some(promise) = site::call("readSheet", file, &prefers_history.into()) else { return Ok(None) };
+    let Some(promise) = site::call("readSheet", file, &prefers_history.into()) else {
+        return Ok(None);
+    };
     let sheet = JsFuture::from(promise).await.map_err(|error| error_message(&error))?;
     let field = |name: &str| Reflect::get(&sheet, &name.into()).unwrap_or_default();
     let note = field("note").as_string();

@@ -32,11 +32,13 @@ impl Worker {
         on_message: impl Fn(JsValue) + 'static,
         on_error: impl Fn(String) + 'static,
     ) -> Result<Self, String> {
-        let url = element("meta[name='switchyard-worker']").and_then(|meta| meta.get_attribute("content"));
+        let url = element("meta[name='switchyard-worker']")
+            .and_then(|meta| meta.get_attribute("content"));
         let url = url.unwrap_or_default();
         let options = WorkerOptions::new();
         options.set_name(name);
-        let worker = web_sys::Worker::new_with_options(&url, &options).map_err(|error| error_message(&error))?;
+        let worker = web_sys::Worker::new_with_options(&url, &options)
+            .map_err(|error| error_message(&error))?;
         let waiting = Rc::new(RefCell::new(Some(Vec::new())));
         let handle = worker.clone();
         let queue = Rc::clone(&waiting);

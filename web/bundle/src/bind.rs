@@ -27,7 +27,12 @@ pub struct BoundProgram {
 impl BoundProgram {
     /// Returns a hash of the program's files and of its start script `start`.
     pub fn hash(&self, start: &str) -> String {
-        hash(&[self.script.as_bytes(), &self.wasm, self.interpreter.as_deref().unwrap_or_default(), start.as_bytes()])
+        hash(&[
+            self.script.as_bytes(),
+            &self.wasm,
+            self.interpreter.as_deref().unwrap_or_default(),
+            start.as_bytes(),
+        ])
     }
 
     /// Writes the program's files to `folder`, with `name` as their prefix.
@@ -37,8 +42,9 @@ impl BoundProgram {
     pub fn write(&self, folder: &Path, name: &str) -> Result<()> {
         fs::create_dir_all(folder)?;
         let interpreter = self.interpreter.as_deref().map(|content| (INTERPRETER_SUFFIX, content));
-        for (suffix, content) in
-            [(".js", self.script.as_bytes()), ("_bg.wasm", &self.wasm)].into_iter().chain(interpreter)
+        for (suffix, content) in [(".js", self.script.as_bytes()), ("_bg.wasm", &self.wasm)]
+            .into_iter()
+            .chain(interpreter)
         {
             fs::write(folder.join(format!("{name}{suffix}")), content)
                 .with_context(|| format!("cannot write {name}{suffix}"))?;
@@ -85,9 +91,15 @@ pub fn bind(root: &Path, profile: Profile, program: Program) -> Result<BoundProg
     let has_interpreter = matches!(program, Program::Engine | Program::Module);
     Ok(BoundProgram {
         script: fs::read_to_string(file(".js"))?,
-        declarations: if program == Program::Module { fs::read_to_string(file(".d.ts"))? } else { String::new() },
+        declarations: if program == Program::Module {
+            fs::read_to_string(file(".d.ts"))?
+        } else {
+            String::new()
+        },
         wasm: read(&file("_bg.wasm"))?,
         // The interpreter has no imports, so it needs no glue code.
-        interpreter: has_interpreter.then(|| read(&Program::Interpreter.linked(root, profile))).transpose()?,
+        interpreter: has_interpreter
+            .then(|| read(&Program::Interpreter.linked(root, profile)))
+            .transpose()?,
     })
 }

@@ -15,7 +15,8 @@ pub const ENTRY_PAGE: &str = "lab/index.html";
 /// The file name prefix of the page's program, which is followed by a hash.
 pub const PAGE_PREFIX: &str = "page-";
 /// The style sheets in `static/` that are concatenated into one.
-const STYLES: [&str; 4] = ["styles/tokens.css", "header/header.css", "styles/pages.css", "lab/lab.css"];
+const STYLES: [&str; 4] =
+    ["styles/tokens.css", "header/header.css", "styles/pages.css", "lab/lab.css"];
 /// The script that starts the page's program.
 const START: &str = "import init from './NAME.js';
 await init({ module_or_path: new URL('./NAME_bg.wasm', import.meta.url) });
@@ -28,8 +29,10 @@ await init({ module_or_path: new URL('./NAME_bg.wasm', import.meta.url) });
 pub fn write(root: &Path, site: &Path, page: &BoundProgram, engine: &WrittenProgram) -> Result<()> {
     let folder = site.join(FOLDER);
     fs::create_dir_all(&folder)?;
-    let read =
-        |file: &str| fs::read_to_string(root.join("static").join(file)).with_context(|| format!("cannot read {file}"));
+    let read = |file: &str| {
+        fs::read_to_string(root.join("static").join(file))
+            .with_context(|| format!("cannot read {file}"))
+    };
     let write_hashed = |stem: &str, extension: &str, content: &str| -> Result<String> {
         let name = format!("{stem}-{}.{extension}", hash(&[content.as_bytes()]));
         fs::write(folder.join(&name), content)?;
@@ -55,16 +58,27 @@ mod tests {
     #[test]
     fn every_file_that_the_page_names_is_there() -> Result<()> {
         let site = std::env::temp_dir().join(format!("switchyard-lab-{}", std::process::id()));
-        let root = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).context("the workspace")?;
-        write(root, &site, &BoundProgram::default(), &WrittenProgram { name: "engine".to_owned(), bytes: 7 })?;
+        let root =
+            Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).context("the workspace")?;
+        write(
+            root,
+            &site,
+            &BoundProgram::default(),
+            &WrittenProgram { name: "engine".to_owned(), bytes: 7 },
+        )?;
         let page = fs::read_to_string(site.join(ENTRY_PAGE))?;
         assert!(page.contains("\"../engine_loader.js\""));
-        let referenced: Vec<_> = page.split("=\"./").skip(1).filter_map(|rest| rest.split('"').next()).collect();
+        let referenced: Vec<_> =
+            page.split("=\"./").skip(1).filter_map(|rest| rest.split('"').next()).collect();
         assert!(referenced.len() == 3, "{referenced:?}");
-        assert!(referenced.iter().all(|file| site.join(FOLDER).join(file).is_file()), "{referenced:?}");
+        assert!(
+            referenced.iter().all(|file| site.join(FOLDER).join(file).is_file()),
+            "{referenced:?}"
+        );
         for start in referenced.iter().filter(|file| file.contains('_')) {
             let script = fs::read_to_string(site.join(FOLDER).join(start))?;
-            let loaded: Vec<_> = script.split("'./").skip(1).filter_map(|rest| rest.split('\'').next()).collect();
+            let loaded: Vec<_> =
+                script.split("'./").skip(1).filter_map(|rest| rest.split('\'').next()).collect();
             assert!(loaded.len() == 2, "{script}");
             assert!(loaded.iter().all(|file| site.join(FOLDER).join(file).is_file()), "{script}");
         }

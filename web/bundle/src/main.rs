@@ -38,7 +38,10 @@ enum Part {
 
 fn main() -> Result<()> {
     let Arguments { part, profile, site } = Arguments::parse();
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).context("the bundler lies in web/bundle")?;
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"))
+        .ancestors()
+        .nth(2)
+        .context("the bundler lies in web/bundle")?;
     match part {
         Part::Page => playground::write_page(root, &site, profile, Program::Engine.package()),
         Part::Programs => write_programs(root, &site, profile),
@@ -54,7 +57,11 @@ fn main() -> Result<()> {
             let sizes = Sizes::measure(&site)?;
             println!("\n{}", sizes.table());
             let violations = sizes.budget_violations();
-            ensure!(violations.is_empty(), "the site is over its budget:\n{}", violations.join("\n"));
+            ensure!(
+                violations.is_empty(),
+                "the site is over its budget:\n{}",
+                violations.join("\n")
+            );
             Ok(())
         }
     }
@@ -75,7 +82,8 @@ fn check_no_local_paths(root: &Path, site: &Path) -> Result<()> {
         let content = fs::read(&file).with_context(|| format!("cannot read {}", file.display()))?;
         let content = String::from_utf8_lossy(&content);
         for (folder, _) in &folders {
-            let has_local_path = content.contains(&format!("{folder}{}", std::path::MAIN_SEPARATOR));
+            let has_local_path =
+                content.contains(&format!("{folder}{}", std::path::MAIN_SEPARATOR));
             ensure!(!has_local_path, "{} tells a path of this machine: {folder}", file.display());
         }
     }

@@ -31,21 +31,27 @@ pub fn write(root: &Path, site: &Path, profile: Profile) -> Result<()> {
     let mut bound = bind(root, profile, Program::Module)?;
     bound.script = patch_wasm_url(&bound.script)? + INTERPRETER;
     bound.write(&folder, name)?;
-    fs::write(folder.join(format!("{name}.d.ts")), public_declarations(&bound.declarations)? + INTERPRETER_TYPE)?;
+    fs::write(
+        folder.join(format!("{name}.d.ts")),
+        public_declarations(&bound.declarations)? + INTERPRETER_TYPE,
+    )?;
     let source = root.join("web/module");
     for file in ["package.json", "node.js", "README.md"] {
-        fs::copy(source.join(file), folder.join(file)).with_context(|| format!("cannot copy {file}"))?;
+        fs::copy(source.join(file), folder.join(file))
+            .with_context(|| format!("cannot copy {file}"))?;
     }
     licences::write_for_wasm(root, &folder, &[Program::Module, Program::Interpreter])?;
     for file in files(&source.join("examples"))? {
-        fs::copy(&file, folder.join("examples").join(file.file_name().context("a file has a name")?))?;
+        fs::copy(
+            &file,
+            folder.join("examples").join(file.file_name().context("a file has a name")?),
+        )?;
     }
     Ok(())
 }
 
 /// JavaScript that locates the interpreter of scripted policies, in a form that bundlers recognise.
-const INTERPRETER: &str =
-    "export const interpreter = { source: () => unmoved(new URL('switchyard_script.wasm', import.meta.url)).href };\n";
+const INTERPRETER: &str = "export const interpreter = { source: () => unmoved(new URL('switchyard_script.wasm', import.meta.url)).href };\n";
 const INTERPRETER_TYPE: &str = "
 /** Returns the address or the bytes of `switchyard_script.wasm`, when the first script needs it. It may be replaced. */
 export const interpreter: { source: () => string | Uint8Array };
@@ -70,11 +76,16 @@ fn patch_wasm_url(script: &str) -> Result<String> {
 
 /// Removes the raw wasm exports, which are internal and typed `any`, from the declarations. Also removes `Symbol.dispose`, which only the newest TypeScript libraries accept.
 fn public_declarations(declarations: &str) -> Result<String> {
-    const OPENING: &str = "export interface InitOutput {\n    readonly memory: WebAssembly.Memory;\n";
-    let (before, rest) =
-        declarations.split_once(OPENING).context("wasm-bindgen wrote other declarations than before")?;
+    const OPENING: &str =
+        "export interface InitOutput {\n    readonly memory: WebAssembly.Memory;\n";
+    let (before, rest) = declarations
+        .split_once(OPENING)
+        .context("wasm-bindgen wrote other declarations than before")?;
     let (exports, after) = rest.split_once("}\n").context("an interface has an end")?;
-    ensure!(exports.lines().all(|line| line.trim_start().starts_with("readonly ")), "exports were expected: {exports}");
+    ensure!(
+        exports.lines().all(|line| line.trim_start().starts_with("readonly ")),
+        "exports were expected: {exports}"
+    );
     let before = before.replace("    [Symbol.dispose](): void;\n", "");
     Ok(format!("{before}{OPENING}}}\n{after}"))
 }
@@ -86,9 +97,9 @@ mod tests {
     #[test]
     fn the_script_looks_for_its_program_in_the_package() -> Result<()> {
         let script = patch_wasm_url(&format!("a\n{WASM_URL}\nb\n"))?;
-        assert!(
-            script.starts_with("a\nmodule_or_path = unmoved(new URL('switchyard_bg.wasm', import.meta.url));\nb\n")
-        );
+        assert!(script.starts_with(
+            "a\nmodule_or_path = unmoved(new URL('switchyard_bg.wasm', import.meta.url));\nb\n"
+        ));
         assert!(script.contains("function unmoved("));
         assert!(patch_wasm_url("nothing").is_err());
         Ok(())
@@ -97,7 +108,8 @@ mod tests {
     #[test]
     fn the_programs_own_exports_are_not_declared() -> Result<()> {
         let written = "    [Symbol.dispose](): void;\na\nexport interface InitOutput {\n    readonly memory: WebAssembly.Memory;\n    readonly run: (a: any) => any;\n}\nb\n";
-        let expected = "a\nexport interface InitOutput {\n    readonly memory: WebAssembly.Memory;\n}\nb\n";
+        let expected =
+            "a\nexport interface InitOutput {\n    readonly memory: WebAssembly.Memory;\n}\nb\n";
         assert_eq!(public_declarations(written)?, expected);
         assert!(public_declarations("nothing").is_err());
         Ok(())

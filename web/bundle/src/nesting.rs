@@ -95,7 +95,10 @@ mod tests {
     fn nested_rules_get_their_full_selectors() {
         for (nested, flat) in [
             ("a{top:0;b,:is(c,d){top:1px}left:0}", "a{top:0;}a b,a :is(c,d){top:1px}a{left:0}"),
-            ("@media print{a{&:hover{> b{top:0}}}c{top:0}}", "@media print{a:hover > b{top:0}c{top:0}}"),
+            (
+                "@media print{a{&:hover{> b{top:0}}}c{top:0}}",
+                "@media print{a:hover > b{top:0}c{top:0}}",
+            ),
             ("a,#b{c{top:0}}", ":is(a,#b) c{top:0}"),
             ("a b{c &{top:0}}", "c :is(a b){top:0}"),
             ("a{@media print{top:0;b{top:0}}}", "@media print{a{top:0;}a b{top:0}}"),

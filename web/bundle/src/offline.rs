@@ -23,10 +23,16 @@ use crate::{
 
 const SOURCES: &str = "static/offline";
 /// The files that are copied unchanged, relative to `SOURCES`.
-const COPIED: [&str; 5] = ["icon-192.png", "icon-512.png", "../logo.svg", "maskable-512.png", "manifest.webmanifest"];
+const COPIED: [&str; 5] =
+    ["icon-192.png", "icon-512.png", "../logo.svg", "maskable-512.png", "manifest.webmanifest"];
 /// The scripts, below `static/`. Every page fetches the first two.
-const SCRIPTS: [&str; 5] =
-    ["offline/offline.js", "header/header.js", "header/version.js", "header/search.js", "header/handover.js"];
+const SCRIPTS: [&str; 5] = [
+    "offline/offline.js",
+    "header/header.js",
+    "header/version.js",
+    "header/search.js",
+    "header/handover.js",
+];
 const WORKER: &str = "sw.js";
 /// A copy of the service worker's file lists, used to build SCORM packages. Some hosts, including `cargo xtask serve`, have no service worker.
 const LISTS: &str = "files.txt";
@@ -43,15 +49,27 @@ const LANGUAGES: [&str; 2] = ["en", "zh"];
 /// The folders that few visits need. They are cached when the network is idle.
 const IDLE_CACHED: [&str; 4] = ["embed/stills/", "manual/nodes/", "clip/", "scorm/"];
 /// Paths that are never cached: files that no page loads, and encoders that few users need.
-const UNCACHED: [&str; 9] =
-    ["LICENSE-", "module/", "codecs/", "learn/scenarios/", SHOTS, WORKER, LISTS, PLAIN_SCRIPT, HEADERS_FILE];
+const UNCACHED: [&str; 9] = [
+    "LICENSE-",
+    "module/",
+    "codecs/",
+    "learn/scenarios/",
+    SHOTS,
+    WORKER,
+    LISTS,
+    PLAIN_SCRIPT,
+    HEADERS_FILE,
+];
 
 fn is_uncached(name: &str) -> bool {
     // `*.subject.svg` stills serve snippets in third-party pages, and the gallery is usable without its thumbnails.
-    let is_still = name.ends_with(".subject.svg") || name.starts_with("scenarios/") && name.ends_with(".svg");
+    let is_still =
+        name.ends_with(".subject.svg") || name.starts_with("scenarios/") && name.ends_with(".svg");
     // Programs are cached in decompressed form. The ES module is cached because the teacher's tools load it.
     let is_optional = is_still || packed::is_packing_output(name);
-    is_optional || UNCACHED.iter().any(|prefix| name.starts_with(prefix)) && !sizes::MODULE_FILES.contains(&name)
+    is_optional
+        || UNCACHED.iter().any(|prefix| name.starts_with(prefix))
+            && !sizes::MODULE_FILES.contains(&name)
 }
 
 /// Adds offline support to the finished site in `dist`.
@@ -61,13 +79,20 @@ fn is_uncached(name: &str) -> bool {
 pub fn write(root: &Path, dist: &Path) -> Result<()> {
     for name in COPIED {
         let to = dist.join(name.trim_start_matches("../"));
-        fs::copy(root.join(SOURCES).join(name), to).with_context(|| format!("cannot copy {name}"))?;
+        fs::copy(root.join(SOURCES).join(name), to)
+            .with_context(|| format!("cannot copy {name}"))?;
     }
     for script in SCRIPTS {
         let name = script.rsplit('/').next().unwrap_or(script);
-        fs::write(dist.join(name), minify_script(&fs::read_to_string(root.join("static").join(script))?))?;
+        fs::write(
+            dist.join(name),
+            minify_script(&fs::read_to_string(root.join("static").join(script))?),
+        )?;
     }
-    for file in files(dist)?.iter().filter(|file| file.extension().is_some_and(|extension| extension == "html")) {
+    for file in files(dist)?
+        .iter()
+        .filter(|file| file.extension().is_some_and(|extension| extension == "html"))
+    {
         let name = file.strip_prefix(dist)?.to_string_lossy().replace('\\', "/");
         if is_uncached(&name) {
             continue;
@@ -99,7 +124,10 @@ pub fn write_worker(root: &Path, dist: &Path) -> Result<()> {
 /// Adds the tags that load the manifest and the offline scripts to `page`. Embedded figures and redirect pages are returned unchanged.
 fn make_installable(name: &str, page: &str) -> Result<String> {
     // Check only the `<html>` tag, because style sheets mention `data-embed` too.
-    let root = page.split_once("<html").and_then(|(_, rest)| rest.split_once('>')).map_or("", |(root, _)| root);
+    let root = page
+        .split_once("<html")
+        .and_then(|(_, rest)| rest.split_once('>'))
+        .map_or("", |(root, _)| root);
     if root.contains("data-embed") || !page.contains("connect-src 'self'") {
         return Ok(page.to_owned());
     }
@@ -125,21 +153,32 @@ fn make_installable(name: &str, page: &str) -> Result<String> {
     );
     let page = page.replacen("</head>", &lines, 1).replacen("connect-src 'self';", policy, 1);
     // Replace an inline icon by the shared one, which is fetched only once.
-    Ok(match page.split_once(ICON).and_then(|(before, rest)| Some((before, rest.split_once('"')?.1))) {
-        Some((before, after)) => format!("{before}<link rel=\"icon\" href=\"{to_root}logo.svg\"{after}"),
-        None => page,
-    })
+    Ok(
+        match page
+            .split_once(ICON)
+            .and_then(|(before, rest)| Some((before, rest.split_once('"')?.1)))
+        {
+            Some((before, after)) => {
+                format!("{before}<link rel=\"icon\" href=\"{to_root}logo.svg\"{after}")
+            }
+            None => page,
+        },
+    )
 }
 
 /// Returns the JavaScript that precedes the service worker: the version, and the files with their digests by cache group.
 fn cache_lists(files: &[(String, Vec<u8>)]) -> Result<String> {
-    let playground = files.iter().find(|(name, _)| name == ENTRY_PAGES[0]).context("there is a playground")?;
+    let playground =
+        files.iter().find(|(name, _)| name == ENTRY_PAGES[0]).context("there is a playground")?;
     let playground = String::from_utf8_lossy(&playground.1);
     // Find the top-level files that only the playground references.
-    let others: Vec<_> =
-        files.iter().filter(|(name, _)| name.ends_with(".html") && !ENTRY_PAGES.contains(&&**name)).collect();
+    let others: Vec<_> = files
+        .iter()
+        .filter(|(name, _)| name.ends_with(".html") && !ENTRY_PAGES.contains(&&**name))
+        .collect();
     let is_playground_only = |name: &str| {
-        let by_others = || others.iter().any(|(_, page)| String::from_utf8_lossy(page).contains(name));
+        let by_others =
+            || others.iter().any(|(_, page)| String::from_utf8_lossy(page).contains(name));
         !name.contains('/') && !name.ends_with(".html") && playground.contains(name) && !by_others()
     };
     let group = |name: &str| match name {
@@ -152,14 +191,19 @@ fn cache_lists(files: &[(String, Vec<u8>)]) -> Result<String> {
         _ if sizes::MODULE_FILES.contains(&name) => "module",
         _ if name.starts_with(lab::FOLDER) => "lab",
         _ if name.starts_with(PROGRAM_PREFIX) || is_playground_only(name) => "program",
-        _ => LANGUAGES.iter().find(|folder| format!("/{name}").contains(&format!("/{folder}/"))).unwrap_or(&"shared"),
-    };
-    let mut groups: BTreeMap<_, String> =
-        ["shared", "program", "doors", "engine", "single", "rare", "lab", "labDoor", "module", "script"]
+        _ => LANGUAGES
             .iter()
-            .chain(&LANGUAGES)
-            .map(|name| (*name, String::new()))
-            .collect();
+            .find(|folder| format!("/{name}").contains(&format!("/{folder}/")))
+            .unwrap_or(&"shared"),
+    };
+    let mut groups: BTreeMap<_, String> = [
+        "shared", "program", "doors", "engine", "single", "rare", "lab", "labDoor", "module",
+        "script",
+    ]
+    .iter()
+    .chain(&LANGUAGES)
+    .map(|name| (*name, String::new()))
+    .collect();
     let mut version_hasher = Sha256::new();
     for (name, content) in files {
         let digest = Sha256::digest(content);
@@ -167,8 +211,10 @@ fn cache_lists(files: &[(String, Vec<u8>)]) -> Result<String> {
         *groups.entry(group(name)).or_default() +=
             &format!("    [\"{name}\", \"sha256-{}\"],\n", STANDARD.encode(digest));
     }
-    let version: String = version_hasher.finalize().iter().take(8).map(|byte| format!("{byte:02x}")).collect();
-    let groups: String = groups.iter().map(|(name, files)| format!("  {name}: [\n{files}  ],\n")).collect();
+    let version: String =
+        version_hasher.finalize().iter().take(8).map(|byte| format!("{byte:02x}")).collect();
+    let groups: String =
+        groups.iter().map(|(name, files)| format!("  {name}: [\n{files}  ],\n")).collect();
     Ok(format!("const VERSION = \"{version}\";\nconst FILES = {{\n{groups}}};\n"))
 }
 
@@ -184,7 +230,10 @@ mod tests {
         assert!(page.contains("href=\"../../manifest.webmanifest\""));
         assert!(page.contains("src=\"../../offline.js\""));
         assert!(page.contains("connect-src 'self'; manifest-src 'self'; base-uri 'none'"));
-        let page = make_installable("zh/index.html", &format!("<link rel=\"icon\" href=\"data:,x\">{HEAD}"))?;
+        let page = make_installable(
+            "zh/index.html",
+            &format!("<link rel=\"icon\" href=\"data:,x\">{HEAD}"),
+        )?;
         assert!(page.starts_with("<link rel=\"icon\" href=\"../logo.svg\"><meta"), "{page}");
         assert!(page.contains("theme-color"));
         assert!(page.contains("href=\"../manifest.webmanifest\""));
@@ -216,7 +265,8 @@ mod tests {
             file("switchyard-engine_script.wasm", ""),
         ];
         let text = cache_lists(&files)?;
-        let names: Vec<_> = text.split(['"', ' ', '\n']).filter(|part| part.contains(['.', ':'])).collect();
+        let names: Vec<_> =
+            text.split(['"', ' ', '\n']).filter(|part| part.contains(['.', ':'])).collect();
         let expected =
             "doors: embed/index.html play/index.html en: learn/en/a.html engine: switchyard-engine.wasm lab: lab/page.wasm
             labDoor: lab/index.html module: module/switchyard.js program: boot.js switchyard-web.wasm
@@ -224,9 +274,16 @@ mod tests {
             zh: zh/index.html";
         assert_eq!(names, expected.split_whitespace().collect::<Vec<_>>());
         // The SHA-256 digest of an empty file.
-        assert!(text.contains("[\"boot.js\", \"sha256-47DEQpj8HBSa+/TImW+5JCeuQeRkm5NMpJWZG3hSuFU=\"]"), "{text}");
+        assert!(
+            text.contains("[\"boot.js\", \"sha256-47DEQpj8HBSa+/TImW+5JCeuQeRkm5NMpJWZG3hSuFU=\"]"),
+            "{text}"
+        );
         files[2].1.push(b'x');
-        assert_ne!(cache_lists(&files)?.lines().next(), text.lines().next(), "another file is another version");
+        assert_ne!(
+            cache_lists(&files)?.lines().next(),
+            text.lines().next(),
+            "another file is another version"
+        );
         Ok(())
     }
 }

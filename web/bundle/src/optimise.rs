@@ -42,7 +42,8 @@ const CACHED_MAX: usize = 20;
 /// Returns the path of `wasm-opt` in a release build, if it is available. The site works without it.
 pub fn wasm_opt(profile: Profile) -> Option<&'static Path> {
     static FOUND: OnceLock<Option<PathBuf>> = OnceLock::new();
-    (profile == Profile::Release).then(|| FOUND.get_or_init(|| tools::wasm_opt().ok().flatten()).as_deref())?
+    (profile == Profile::Release)
+        .then(|| FOUND.get_or_init(|| tools::wasm_opt().ok().flatten()).as_deref())?
 }
 
 /// Returns the content of a wasm file, optimised if the build has a [`wasm_opt`].
@@ -54,14 +55,25 @@ pub fn optimise(root: &Path, profile: Profile, file: &Path) -> Result<Vec<u8>> {
     let Some(wasm_opt) = wasm_opt(profile) else { return Ok(content) };
     let version = output_of(wasm_opt, &["--version"]).context("wasm-opt does not run")?;
     let cache_dir = root.join("target/wasm-opt");
-    let result = cache_dir.join(format!("{}.wasm", hash(&[&content, version.as_bytes(), PASSES.concat().as_bytes()])));
+    let result = cache_dir.join(format!(
+        "{}.wasm",
+        hash(&[&content, version.as_bytes(), PASSES.concat().as_bytes()])
+    ));
     if !result.is_file() {
         fs::create_dir_all(&cache_dir)?;
         // Write to a temporary name first, so that an interrupted run leaves no partial file in the cache.
         let partial = result.with_extension("partial");
-        let description = format!("wasm-opt on {}: up to a minute", file.file_name().unwrap_or_default().display());
+        let description = format!(
+            "wasm-opt on {}: up to a minute",
+            file.file_name().unwrap_or_default().display()
+        );
         step(&description, || {
-            run(Command::new(wasm_opt).args(PASSES).args(FEATURES).arg(file).arg("-o").arg(&partial))
+            run(Command::new(wasm_opt)
+                .args(PASSES)
+                .args(FEATURES)
+                .arg(file)
+                .arg("-o")
+                .arg(&partial))
         })?;
         fs::rename(partial, &result)?;
     }

@@ -34,7 +34,10 @@ pub fn write_unpacker(root: &Path, site: &Path, profile: Profile) -> Result<Opti
 /// # Errors
 /// Returns an error if the file cannot be written.
 pub fn write(site: &Path, name: &str, program: &[u8]) -> Result<()> {
-    Ok(fs::write(site.join(format!("{name}_bg.wasm{EXTENSION}")), switchyard_unpack::pack(program)?)?)
+    Ok(fs::write(
+        site.join(format!("{name}_bg.wasm{EXTENSION}")),
+        switchyard_unpack::pack(program)?,
+    )?)
 }
 
 /// Returns whether `name` is a file that this module writes.

@@ -35,7 +35,9 @@ pub fn write(
 ) -> Result<String> {
     let WrittenProgram { name: program, bytes } = program;
     let sources = root.join(SOURCES);
-    let read = |file: &str| fs::read_to_string(sources.join(file)).with_context(|| format!("cannot read {file}"));
+    let read = |file: &str| {
+        fs::read_to_string(sources.join(file)).with_context(|| format!("cannot read {file}"))
+    };
     let write_hashed = |file: &str, content: String| -> Result<String> {
         let (stem, extension) = base_name(file).rsplit_once('.').context("a file has an ending")?;
         let name = format!("{stem}-{}.{extension}", hash(&[content.as_bytes()]));
@@ -43,8 +45,10 @@ pub fn write(
         Ok(name)
     };
     let copy_hashed = |file: &str| write_hashed(file, read(file)?);
-    let start =
-        write_hashed("start.js", loader(root, &["unpack.js", "download.js", "waiting.js", "start.js"], unpacker)?)?;
+    let start = write_hashed(
+        "start.js",
+        loader(root, &["unpack.js", "download.js", "waiting.js", "start.js"], unpacker)?,
+    )?;
     let mut styles = String::new();
     let page = replace_marked(&read("index.html")?, |tag| {
         let file = || attribute(tag, "href").with_context(|| format!("{tag} names no file"));
@@ -53,10 +57,13 @@ pub fn write(
                 styles += &minify_css(&read(file()?)?);
                 String::new()
             }
-            (Some("icon"), _) => format!("<link rel=\"icon\" href=\"./{}\"/>", copy_hashed(file()?)?),
+            (Some("icon"), _) => {
+                format!("<link rel=\"icon\" href=\"./{}\"/>", copy_hashed(file()?)?)
+            }
             (Some("copy-dir"), _) if file()? == LOADER => String::new(),
             (Some("copy-file"), _) => {
-                fs::copy(sources.join(file()?), site.join(base_name(file()?))).map(|_| String::new())?
+                fs::copy(sources.join(file()?), site.join(base_name(file()?)))
+                    .map(|_| String::new())?
             }
             (Some("rust"), _) if attribute(tag, "data-type") == Some("worker") => String::new(),
             (Some("rust"), _) => format!(
@@ -64,13 +71,21 @@ pub fn write(
                  data-bytes=\"{bytes}\" data-gallery></script>"
             ),
             (None, Some(script)) => {
-                format!("<script src=\"./{}\"></script>", write_hashed(script, minify_script(&read(script)?))?)
+                format!(
+                    "<script src=\"./{}\"></script>",
+                    write_hashed(script, minify_script(&read(script)?))?
+                )
             }
-            _ => bail!("static/index.html has something for trunk that `cargo xtask` does not know: {tag}"),
+            _ => bail!(
+                "static/index.html has something for trunk that `cargo xtask` does not know: {tag}"
+            ),
         })
     })?;
     for expected in [NONCE, WORKER, "</head>"] {
-        ensure!(page.matches(expected).count() == 1, "static/index.html has no {expected}, or more than one");
+        ensure!(
+            page.matches(expected).count() == 1,
+            "static/index.html has no {expected}, or more than one"
+        );
     }
     let styles = write_hashed("playground.css", styles)?;
     // Chromium's preload scanner stops at a script if the CSP is in a meta element, so request the files for the first paint before the first script.
@@ -92,15 +107,18 @@ pub fn write(
 pub fn loader(root: &Path, modules: &[&str], unpacker: Option<&str>) -> Result<String> {
     let mut script = String::new();
     for name in modules {
-        let module = fs::read_to_string(root.join(SOURCES).join(LOADER).join(name)).context(name.to_string())?;
-        for line in
-            minify_script(&strip_comments(&module, "/**", "*/")).lines().filter(|line| !line.starts_with("import "))
+        let module = fs::read_to_string(root.join(SOURCES).join(LOADER).join(name))
+            .context(name.to_string())?;
+        for line in minify_script(&strip_comments(&module, "/**", "*/"))
+            .lines()
+            .filter(|line| !line.starts_with("import "))
         {
             script.extend([line.trim_start_matches("export "), "\n"]);
         }
     }
     ensure!(script.contains(NO_UNPACKER), "the loader has no {NO_UNPACKER}");
-    Ok(script.replace(NO_UNPACKER, &format!("const UNPACKER = \"{}\";", unpacker.unwrap_or_default())))
+    Ok(script
+        .replace(NO_UNPACKER, &format!("const UNPACKER = \"{}\";", unpacker.unwrap_or_default())))
 }
 
 fn base_name(path: &str) -> &str {
@@ -125,7 +143,8 @@ fn replace_marked(page: &str, mut replace: impl FnMut(&str) -> Result<String>) -
 /// Returns the value of the attribute `name` in `tag`.
 pub fn attribute<'a>(tag: &'a str, name: &str) -> Option<&'a str> {
     let opening = format!("{name}=\"");
-    let starts_attribute = |(offset, _): &(usize, &str)| tag[..*offset].ends_with(char::is_whitespace);
+    let starts_attribute =
+        |(offset, _): &(usize, &str)| tag[..*offset].ends_with(char::is_whitespace);
     let (offset, _) = tag.match_indices(&opening).find(starts_attribute)?;
     tag[offset + opening.len()..].split('"').next()
 }
@@ -155,9 +174,18 @@ mod tests {
     fn the_page_names_its_files_and_nothing_is_left_for_trunk() -> Result<()> {
         let site = std::env::temp_dir().join(format!("switchyard-page-{}", std::process::id()));
         fs::create_dir_all(&site)?;
-        let root = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).context("the workspace")?;
-        let page = write(root, &site, &WrittenProgram { name: "program-0a".to_owned(), bytes: 7 }, "worker-0b", None)?;
-        for expected in ["data-bytes=\"7\"", "\"./worker-0b_loader.js\"", "data-wasm=\"./program-0a_bg.wasm\""] {
+        let root =
+            Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).context("the workspace")?;
+        let page = write(
+            root,
+            &site,
+            &WrittenProgram { name: "program-0a".to_owned(), bytes: 7 },
+            "worker-0b",
+            None,
+        )?;
+        for expected in
+            ["data-bytes=\"7\"", "\"./worker-0b_loader.js\"", "data-wasm=\"./program-0a_bg.wasm\""]
+        {
             assert!(page.contains(expected), "{expected}");
         }
         assert!(!page.contains(MARK));

@@ -16,7 +16,10 @@ pub fn write(dist: &Path, page: &str) -> Result<()> {
         fs::write(folder.join("index.html"), page)?;
     }
     fs::write(dist.join(HEADERS_FILE), format!("/*\n  {}\n", SITE_HEADERS.join("\n  ")))?;
-    Ok(fs::write(dist.join(PLAIN_SCRIPT), to_plain_script(&fs::read_to_string(dist.join("figure.js"))?)?)?)
+    Ok(fs::write(
+        dist.join(PLAIN_SCRIPT),
+        to_plain_script(&fs::read_to_string(dist.join("figure.js"))?)?,
+    )?)
 }
 
 /// The file that asks some hosts, Netlify among them, to send [`SITE_HEADERS`]. They do not serve it.
@@ -61,8 +64,7 @@ mod tests {
 
     #[test]
     fn embed_page_references_assets_in_the_parent_folder() -> Result<()> {
-        let page =
-            "<html lang=\"en\"><meta charset=\"utf-8\" /><script src=\"./a.js\"></script><meta content=\"./w.js\">";
+        let page = "<html lang=\"en\"><meta charset=\"utf-8\" /><script src=\"./a.js\"></script><meta content=\"./w.js\">";
         let embedded = embed_page(page)?;
         assert!(embedded.starts_with("<html lang=\"en\" data-embed>"));
         assert!(embedded.contains("noindex"));
@@ -75,7 +77,8 @@ mod tests {
 
     #[test]
     fn a_module_becomes_a_plain_script() -> Result<()> {
-        let script = to_plain_script("// What it is.\nconst base = new URL(\"./\", import.meta.url);\n")?;
+        let script =
+            to_plain_script("// What it is.\nconst base = new URL(\"./\", import.meta.url);\n")?;
         assert!(script.ends_with(
             "(() => {\n\"use strict\";\nconst base = new URL(\"./\", document.currentScript.src);\n})();\n"
         ));

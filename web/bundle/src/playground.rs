@@ -30,13 +30,17 @@ pub fn write_engine(root: &Path, site: &Path, profile: Profile) -> Result<Writte
     let mut engine = bind(root, profile, Program::Engine)?;
     engine.script = minify_script(&engine.script);
     let unpacker = packed::write_unpacker(root, site, profile)?;
-    let loader = page::loader(root, &["unpack.js", "download.js"], unpacker.as_deref())? + START_ENGINE;
+    let loader =
+        page::loader(root, &["unpack.js", "download.js"], unpacker.as_deref())? + START_ENGINE;
     let name = format!("{}-{}", Program::Engine.package(), engine.hash(&loader));
     engine.write(site, &name)?;
     if unpacker.is_some() {
         packed::write(site, &name, &engine.wasm)?;
     }
-    fs::write(site.join(format!("{name}_loader.js")), loader.replace("./NAME", &format!("./{name}")))?;
+    fs::write(
+        site.join(format!("{name}_loader.js")),
+        loader.replace("./NAME", &format!("./{name}")),
+    )?;
     Ok(WrittenProgram { name, bytes: engine.wasm.len() })
 }
 

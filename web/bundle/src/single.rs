@@ -20,7 +20,8 @@ use crate::{
 /// The template's path in the site.
 pub const TEMPLATE: &str = "embed/offline.tpl";
 /// The script that decompresses and starts the inlined program.
-const START: &str = concat!(include_str!("../../../static/loader/unpack.js"), include_str!("single/start.js"));
+const START: &str =
+    concat!(include_str!("../../../static/loader/unpack.js"), include_str!("single/start.js"));
 
 /// Writes `embed/offline.tpl` and `embed/sizes.json`.
 ///
@@ -29,12 +30,20 @@ const START: &str = concat!(include_str!("../../../static/loader/unpack.js"), in
 pub fn write(root: &Path, dist: &Path, profile: Profile) -> Result<()> {
     let page = text(dist, "embed/index.html")?;
     let resolve = |file: &str| sizes::resolve_path("embed", file);
-    let files: Vec<String> = sizes::blocking_files(&page).iter().map(|file| resolve(file)).collect();
-    let loader = page.split('<').find(|tag| attribute(tag, "data-wasm").is_some()).context("the page has a loader")?;
-    let loader_path = |name| attribute(loader, name).map(resolve).context("the loader names the program");
+    let files: Vec<String> =
+        sizes::blocking_files(&page).iter().map(|file| resolve(file)).collect();
+    let loader = page
+        .split('<')
+        .find(|tag| attribute(tag, "data-wasm").is_some())
+        .context("the page has a loader")?;
+    let loader_path =
+        |name| attribute(loader, name).map(resolve).context("the loader names the program");
     let start = loader_path("src")?;
     let script = loader_path("data-script")?;
-    let engine = page.split('"').find_map(|value| value.strip_suffix("_loader.js")).context("the page has a worker")?;
+    let engine = page
+        .split('"')
+        .find_map(|value| value.strip_suffix("_loader.js"))
+        .context("the page has a worker")?;
     // Hosts use the best compression. That takes 15 s for an unoptimised program, so only release builds do the same.
     let level = if profile == Profile::Release { Compression::best() } else { Compression::fast() };
     let gzip_file = |file: &str| sizes::gzipped(&fs::read(dist.join(file))?, level);
@@ -49,7 +58,11 @@ pub fn write(root: &Path, dist: &Path, profile: Profile) -> Result<()> {
     };
     parts.push(("interpreter", interpreter));
     let template = template(dist, &files, &script, &parts)?;
-    let loaded = files.iter().chain([&start, &script]).map(|file| Ok(gzip_file(file)?.len())).sum::<Result<usize>>()?;
+    let loaded = files
+        .iter()
+        .chain([&start, &script])
+        .map(|file| Ok(gzip_file(file)?.len()))
+        .sum::<Result<usize>>()?;
     let download_sizes = serde_json::json!({
         "element": gzip_file(pages::PLAIN_SCRIPT)?.len(),
         "figure": sizes::gzip_size(page.as_bytes())? + loaded + program.len(),
@@ -60,7 +73,12 @@ pub fn write(root: &Path, dist: &Path, profile: Profile) -> Result<()> {
 }
 
 /// Returns the template with the styles and scripts in `files` and the compressed programs in `packed` inlined.
-fn template(dist: &Path, files: &[String], script: &str, packed: &[(&str, Vec<u8>)]) -> Result<String> {
+fn template(
+    dist: &Path,
+    files: &[String],
+    script: &str,
+    packed: &[(&str, Vec<u8>)],
+) -> Result<String> {
     let mut styles = String::new();
     let mut scripts = Vec::new();
     for file in files {
@@ -72,7 +90,12 @@ fn template(dist: &Path, files: &[String], script: &str, packed: &[(&str, Vec<u8
     let element = |(kind, bytes): &(&str, Vec<u8>)| {
         format!("<script type=\"text/plain\" data-{kind}>{}</script>\n", STANDARD.encode(bytes))
     };
-    assemble_page(&styles, &scripts, &packed.iter().map(element).collect::<String>(), &(text(dist, script)? + START))
+    assemble_page(
+        &styles,
+        &scripts,
+        &packed.iter().map(element).collect::<String>(),
+        &(text(dist, script)? + START),
+    )
 }
 
 fn assemble_page(styles: &str, scripts: &[String], parts: &str, program: &str) -> Result<String> {
@@ -80,10 +103,14 @@ fn assemble_page(styles: &str, scripts: &[String], parts: &str, program: &str) -
         let can_inline = ["</script", "<!--", "\r"].iter().all(|end| !script.contains(end));
         ensure!(can_inline, "a script would not survive within a page");
     }
-    ensure!(["</", "url(", "\r"].iter().all(|end| !styles.contains(end)), "the styles would not survive within a page");
+    ensure!(
+        ["</", "url(", "\r"].iter().all(|end| !styles.contains(end)),
+        "the styles would not survive within a page"
+    );
     let hashes: String = scripts.iter().map(String::as_str).chain([program]).map(hash).collect();
     let sheet = hash(styles);
-    let inline_scripts: String = scripts.iter().map(|script| format!("<script>{script}</script>\n")).collect();
+    let inline_scripts: String =
+        scripts.iter().map(|script| format!("<script>{script}</script>\n")).collect();
     Ok(format!(
         "<!doctype html>
 <html lang=\"{{{{LANG}}}}\" data-embed=\"{{{{QUERY}}}}\" data-site=\"{{{{SITE}}}}\">
@@ -125,8 +152,12 @@ mod tests {
     #[test]
     fn template_has_its_placeholders_in_order_and_allows_scripts_by_hash() -> Result<()> {
         let page = assemble_page("p { color: red }", &["let a;".to_owned()], "", "let b;")?;
-        let placeholders: Vec<_> = page.split("{{").skip(1).filter_map(|rest| Some(rest.split_once("}}")?.0)).collect();
-        assert_eq!(placeholders, ["LANG", "QUERY", "SITE", "TITLE", "NAME", "PICTURE", "ALT", "WORDS"]);
+        let placeholders: Vec<_> =
+            page.split("{{").skip(1).filter_map(|rest| Some(rest.split_once("}}")?.0)).collect();
+        assert_eq!(
+            placeholders,
+            ["LANG", "QUERY", "SITE", "TITLE", "NAME", "PICTURE", "ALT", "WORDS"]
+        );
         // The expected hash is from `printf 'let a;' | openssl dgst -sha256 -binary | base64`.
         assert!(page.contains("'sha256-81WALLbUROF1pWdYjuQYKuIcGgY/+TqVJr8UsV6Tkvo='"), "{page}");
         assert!(page.contains("<script>let a;</script>"));

@@ -60,11 +60,14 @@ impl Sizes {
             if file.starts_with(folder.join(SHOTS)) {
                 continue;
             }
-            let content = fs::read(&file).with_context(|| format!("cannot read {}", file.display()))?;
+            let content =
+                fs::read(&file).with_context(|| format!("cannot read {}", file.display()))?;
             if file.extension().is_some_and(|extension| extension == "html") {
                 pages.push((rows.len(), blocking_files(&String::from_utf8_lossy(&content))));
             }
-            let packed = file.extension().is_some_and(|extension| PACKED.iter().any(|packed| extension == *packed));
+            let packed = file
+                .extension()
+                .is_some_and(|extension| PACKED.iter().any(|packed| extension == *packed));
             rows.push(Row {
                 name: file.strip_prefix(folder)?.to_string_lossy().replace('\\', "/"),
                 raw: content.len(),
@@ -87,12 +90,16 @@ impl Sizes {
     pub fn table(&self) -> String {
         let names = self.rows.iter().chain(&self.paints).map(|row| row.name.len());
         let width = names.max().unwrap_or(0).max(24);
-        let mut table = format!("{:width$}  {:>9}  {:>9}  {:>9}", "size in kB", "raw", "gzip", "brotli");
+        let mut table =
+            format!("{:width$}  {:>9}  {:>9}  {:>9}", "size in kB", "raw", "gzip", "brotli");
         let mut line = |row: &Row| {
             let [raw, gzip, brotli] = [row.raw, row.gzip, row.brotli].map(kilobytes);
             table += &format!("\n{:width$}  {raw:>9}  {gzip:>9}  {brotli:>9}", row.name);
         };
-        self.rows.iter().filter(|row| self.collapsed_folder(&row.name).is_none()).for_each(&mut line);
+        self.rows
+            .iter()
+            .filter(|row| self.collapsed_folder(&row.name).is_none())
+            .for_each(&mut line);
         let collapsed_folders: BTreeSet<_> =
             self.rows.iter().filter_map(|row| self.collapsed_folder(&row.name)).collect();
         for folder in collapsed_folders {
@@ -110,22 +117,30 @@ impl Sizes {
                 .map(|row| row.gzip);
             gzip.max().unwrap_or_default()
         };
-        budgets
-            .retain(|(row, _)| self.collapsed_folder(page_of(row)).is_none_or(|folder| row.gzip == heaviest(folder)));
+        budgets.retain(|(row, _)| {
+            self.collapsed_folder(page_of(row)).is_none_or(|folder| row.gzip == heaviest(folder))
+        });
         for (row, budget) in budgets {
-            let [raw, gzip, brotli, budget] = [row.raw, row.gzip, row.brotli, budget].map(kilobytes);
-            table += &format!("\n{:width$}  {raw:>9}  {gzip:>9}  {brotli:>9}  of {budget}", row.name);
+            let [raw, gzip, brotli, budget] =
+                [row.raw, row.gzip, row.brotli, budget].map(kilobytes);
+            table +=
+                &format!("\n{:width$}  {raw:>9}  {gzip:>9}  {brotli:>9}  of {budget}", row.name);
         }
         table
     }
 
     /// Returns the folder of the page `name` if that folder has too many pages to list.
     fn collapsed_folder<'a>(&self, name: &'a str) -> Option<&'a str> {
-        let folder_of =
-            |name: &'a str| name.strip_suffix(".html").and_then(|name| name.rsplit_once('/')).map(|(folder, _)| folder);
+        let folder_of = |name: &'a str| {
+            name.strip_suffix(".html")
+                .and_then(|name| name.rsplit_once('/'))
+                .map(|(folder, _)| folder)
+        };
         let folder = folder_of(name)?;
         let inside = |row: &&Row| {
-            row.name.strip_prefix(folder).is_some_and(|rest| rest.rfind('/') == Some(0) && rest.ends_with(".html"))
+            row.name
+                .strip_prefix(folder)
+                .is_some_and(|rest| rest.rfind('/') == Some(0) && rest.ends_with(".html"))
         };
         (self.rows.iter().filter(inside).count() > PAGES_LISTED).then_some(folder)
     }
@@ -134,7 +149,12 @@ impl Sizes {
     pub fn budget_violations(&self) -> Vec<String> {
         let over = self.budgets().into_iter().filter(|(row, budget)| row.gzip > *budget);
         let describe = |(row, budget): (Row, usize)| {
-            format!("{}: {} kB in gzip, where {} are allowed", row.name, kilobytes(row.gzip), kilobytes(budget))
+            format!(
+                "{}: {} kB in gzip, where {} are allowed",
+                row.name,
+                kilobytes(row.gzip),
+                kilobytes(budget)
+            )
         };
         over.map(describe).collect()
     }
@@ -143,21 +163,28 @@ impl Sizes {
     fn budgets(&self) -> Vec<(Row, usize)> {
         let has = |name: String| self.rows.iter().any(|row| row.name == name);
         let program = |name: &str, stem: &str| {
-            let is_packed =
-                self.rows.iter().any(|row| row.name.starts_with(stem) && packed::is_packing_output(&row.name));
-            let is_sent =
-                |name: &str| !name.ends_with(INTERPRETER_SUFFIX) && !has(format!("{name}{}", packed::EXTENSION));
+            let is_packed = self
+                .rows
+                .iter()
+                .any(|row| row.name.starts_with(stem) && packed::is_packing_output(&row.name));
+            let is_sent = |name: &str| {
+                !name.ends_with(INTERPRETER_SUFFIX) && !has(format!("{name}{}", packed::EXTENSION))
+            };
             sum(&self.rows, name.to_owned(), |row| {
                 row.name.starts_with(stem) && is_sent(&row.name)
                     || is_packed && row.name.starts_with(packed::UNPACKER_PREFIX)
             })
         };
-        let module = sum(&self.rows, "module wasm and js".to_owned(), |row| MODULE_FILES.contains(&&*row.name));
+        let module = sum(&self.rows, "module wasm and js".to_owned(), |row| {
+            MODULE_FILES.contains(&&*row.name)
+        });
         let paints = self.paints.iter().map(|row| (row.clone(), first_paint_budget(page_of(row))));
         let element = sum(&self.rows, "embed script".to_owned(), |row| row.name == PLAIN_SCRIPT);
-        let is_interpreter = |row: &Row| row.name.ends_with(INTERPRETER_SUFFIX) && !row.name.contains('/');
+        let is_interpreter =
+            |row: &Row| row.name.ends_with(INTERPRETER_SUFFIX) && !row.name.contains('/');
         let interpreter = sum(&self.rows, "interpreter of scripts".to_owned(), is_interpreter);
-        let single = sum(&self.rows, "figure in one file".to_owned(), |row| row.name == single::TEMPLATE);
+        let single =
+            sum(&self.rows, "figure in one file".to_owned(), |row| row.name == single::TEMPLATE);
         [
             (program("playground", Program::Page.package()), PLAYGROUND_MAX),
             (program("laboratory", &[lab::FOLDER, lab::PAGE_PREFIX].concat()), LAB_PAGE_MAX),
@@ -259,10 +286,14 @@ mod tests {
             row("switchyard-web-0a1b_bg.wasm.lzma2", 240_000, 240_000, 240_000),
             row("unpack-2c3d.wasm", 20_000, 10_000, 9_000),
         ];
-        let paint = sum(&rows, "first paint of index.html".to_owned(), |row| row.name == "index.html");
+        let paint =
+            sum(&rows, "first paint of index.html".to_owned(), |row| row.name == "index.html");
         let mut sizes = Sizes { rows, paints: vec![paint] };
         let table = sizes.table();
-        let lines: Vec<_> = table.lines().map(|line| line.split_whitespace().collect::<Vec<_>>().join(" ")).collect();
+        let lines: Vec<_> = table
+            .lines()
+            .map(|line| line.split_whitespace().collect::<Vec<_>>().join(" "))
+            .collect();
         let expected = [
             "size in kB raw gzip brotli".to_owned(),
             "switchyard-web-0a1b.js 40.0 10.0 9.0".to_owned(),
@@ -279,7 +310,8 @@ mod tests {
         sizes.paints[0].gzip = 60_001;
         assert_eq!(sizes.budget_violations().len(), 2, "{:?}", sizes.budget_violations());
         assert!(
-            sizes.budget_violations()[0].starts_with(&format!("playground: {} kB in gzip", kilobytes(PLAYGROUND_MAX))),
+            sizes.budget_violations()[0]
+                .starts_with(&format!("playground: {} kB in gzip", kilobytes(PLAYGROUND_MAX))),
             "{:?}",
             sizes.budget_violations()
         );
@@ -287,18 +319,26 @@ mod tests {
 
     #[test]
     fn large_folder_is_collapsed_to_its_sum_and_largest_page() {
-        let mut rows: Vec<_> =
-            (0..20).map(|page| row(&format!("book/en/p{page}.html"), 2_000, 1_000 + page, 900)).collect();
+        let mut rows: Vec<_> = (0..20)
+            .map(|page| row(&format!("book/en/p{page}.html"), 2_000, 1_000 + page, 900))
+            .collect();
         rows.push(row("book/en/search.json", 500, 400, 300));
         rows.push(row("book/index.html", 300, 200, 100));
         let paints = rows.iter().filter(|row| row.name.ends_with("html"));
-        let paints = paints.map(|page| Row { name: format!("{PAINT}{}", page.name), ..page.clone() }).collect();
+        let paints = paints
+            .map(|page| Row { name: format!("{PAINT}{}", page.name), ..page.clone() })
+            .collect();
         let mut sizes = Sizes { rows, paints };
         let table = sizes.table();
-        let lines: Vec<_> = table.lines().skip(1).map(|line| line.split("  ").next().unwrap_or_default()).collect();
-        let expected = ["book/en/search.json", "book/index.html", "book/en/, 20 pages", "all files"];
+        let lines: Vec<_> =
+            table.lines().skip(1).map(|line| line.split("  ").next().unwrap_or_default()).collect();
+        let expected =
+            ["book/en/search.json", "book/index.html", "book/en/, 20 pages", "all files"];
         assert_eq!(lines[..4], expected);
-        assert_eq!(lines[lines.len() - 2..], ["first paint of book/en/p19.html", "first paint of book/index.html"]);
+        assert_eq!(
+            lines[lines.len() - 2..],
+            ["first paint of book/en/p19.html", "first paint of book/index.html"]
+        );
         sizes.paints[3].gzip = 60_001;
         assert_eq!(sizes.budget_violations().len(), 1, "each page has its budget all the same");
     }

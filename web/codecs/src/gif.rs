@@ -21,7 +21,8 @@ impl Gif {
     pub fn new(width: u16, height: u16, delay: u16) -> Result<Self, JsError> {
         let mut encoder = Encoder::new(Vec::new(), width, height, &[])?;
         encoder.set_repeat(Repeat::Infinite)?;
-        let frame = Frame { width, height, delay, dispose: DisposalMethod::Keep, ..Frame::default() };
+        let frame =
+            Frame { width, height, delay, dispose: DisposalMethod::Keep, ..Frame::default() };
         Ok(Self { encoder, frame, previous: Vec::new() })
     }
 
@@ -29,11 +30,16 @@ impl Gif {
     pub fn add(&mut self, rgba: &[u8]) -> Result<(), JsError> {
         let pixels = rgba.as_chunks().0;
         let changed = || {
-            pixels.iter().enumerate().map(|(index, pixel)| (self.previous.get(index) != Some(pixel)).then_some(*pixel))
+            pixels
+                .iter()
+                .enumerate()
+                .map(|(index, pixel)| (self.previous.get(index) != Some(pixel)).then_some(*pixel))
         };
         let mut palette = Palette::from_pixels(changed().flatten());
         let transparent = palette.colours.len() as u8;
-        let buffer = changed().map(|pixel| pixel.map_or(transparent, |pixel| palette.index_of(pixel))).collect();
+        let buffer = changed()
+            .map(|pixel| pixel.map_or(transparent, |pixel| palette.index_of(pixel)))
+            .collect();
         palette.colours.push([0; 3]);
         let palette = Some(palette.colours.concat());
         let transparent = Some(transparent);

@@ -26,16 +26,26 @@ impl Palette {
         }
         cells.retain(|(count, _)| *count > 0);
         cells.sort_unstable_by_key(|(count, _)| Reverse(*count));
-        let mean = |(count, sums): &(u64, [u64; 3])| sums.map(|sum| ((sum + count / 2) / count) as u8);
-        Self { colours: cells.iter().take(COLOURS_MAX).map(mean).collect(), nearest: vec![None; CELLS] }
+        let mean =
+            |(count, sums): &(u64, [u64; 3])| sums.map(|sum| ((sum + count / 2) / count) as u8);
+        Self {
+            colours: cells.iter().take(COLOURS_MAX).map(mean).collect(),
+            nearest: vec![None; CELLS],
+        }
     }
 
     pub fn index_of(&mut self, pixel: [u8; 4]) -> u8 {
         *self.nearest[cell(pixel)].get_or_insert_with(|| {
             let distance = |colour: &[u8; 3]| -> u32 {
-                colour.iter().zip(pixel).map(|(channel, other)| u32::from(channel.abs_diff(other)).pow(2)).sum()
+                colour
+                    .iter()
+                    .zip(pixel)
+                    .map(|(channel, other)| u32::from(channel.abs_diff(other)).pow(2))
+                    .sum()
             };
-            (0..self.colours.len()).min_by_key(|index| distance(&self.colours[*index])).unwrap_or_default() as u8
+            (0..self.colours.len())
+                .min_by_key(|index| distance(&self.colours[*index]))
+                .unwrap_or_default() as u8
         })
     }
 }

@@ -131,14 +131,21 @@ impl Contents {
         let reader = Reader::new(file, log)?;
         match reader.identity()? {
             (0, 0) if reader.is_empty()? => return Err(ReadFailure::Empty),
-            (APPLICATION, version) if version > Self::VERSION => return Err(ReadFailure::Newer(version)),
+            (APPLICATION, version) if version > Self::VERSION => {
+                return Err(ReadFailure::Newer(version));
+            }
             (APPLICATION, 1..) => {}
             // A database restored from sqlite3's `.dump` has the tables, but not the header fields.
-            (0, 0) if Table::all().all(|table| matches!(reader.root(table.name()), Ok(Some(_)))) => {}
+            (0, 0)
+                if Table::all().all(|table| matches!(reader.root(table.name()), Ok(Some(_)))) => {}
             _ => return Err(ReadFailure::Foreign),
         }
         let mut unlisted = 0;
-        Ok(Self { runs: runs(&reader, &mut unlisted)?, sweeps: sweeps(&reader, &mut unlisted)?, unlisted })
+        Ok(Self {
+            runs: runs(&reader, &mut unlisted)?,
+            sweeps: sweeps(&reader, &mut unlisted)?,
+            unlisted,
+        })
     }
 }
 
@@ -206,8 +213,19 @@ fn sweeps(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Sweep>,
         let setting = text(row, 2)?.to_owned();
         let baseline = text(row, 7)?.to_owned();
         let (estimate, difference) = (estimate(row, 4)?, estimate(row, 8)?);
-        let parsed = Row { setting, seeds: count(row, 3)?, estimate, baseline, difference, wins: count(row, 11)? > 0 };
-        sweep.estimates.entry(text(row, 1)?.to_owned()).or_default().insert(parsed.setting.clone(), parsed);
+        let parsed = Row {
+            setting,
+            seeds: count(row, 3)?,
+            estimate,
+            baseline,
+            difference,
+            wins: count(row, 11)? > 0,
+        };
+        sweep
+            .estimates
+            .entry(text(row, 1)?.to_owned())
+            .or_default()
+            .insert(parsed.setting.clone(), parsed);
         Ok(())
     })?;
     if reader.root("shortfalls")?.is_some() {
@@ -216,17 +234,31 @@ fn sweeps(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Sweep>,
             Ok(())
         })?;
     }
-    let sweep = |(number, StoredSweep { design, scenario, trials, unmet: unmet_trials, mut estimates, shortfalls })| {
+    let sweep = |(
+        number,
+        StoredSweep { design, scenario, trials, unmet: unmet_trials, mut estimates, shortfalls },
+    )| {
         let design: Design = from_text(&design).map_err(|_| Damaged)?;
         design.check().map_err(|_| Damaged)?;
         let comparison = |metric: &String| {
             let mut rows = estimates.remove(metric)?;
-            let rows = design.settings.iter().filter_map(|setting| rows.remove(&setting.name)).collect();
+            let rows =
+                design.settings.iter().filter_map(|setting| rows.remove(&setting.name)).collect();
             Some(Comparison { metric: metric.clone(), rows })
         };
         let comparisons = design.figures.iter().filter_map(comparison).collect();
         let utilisation_counts_reserved = design.has_reserved_utilisation(&scenario);
-        Ok((number, Sweep { design, trials, unmet_trials, comparisons, shortfalls, utilisation_counts_reserved }))
+        Ok((
+            number,
+            Sweep {
+                design,
+                trials,
+                unmet_trials,
+                comparisons,
+                shortfalls,
+                utilisation_counts_reserved,
+            },
+        ))
     };
     sweeps.into_iter().map(sweep).collect()
 }
@@ -268,7 +300,11 @@ fn text<'a>(row: &[Value<'a>], column: usize) -> Result<&'a str, Damaged> {
 }
 
 fn count(row: &[Value], column: usize) -> Result<u64, Damaged> {
-    if let Some(Integer(count @ 0..)) = row.get(column) { Ok(count.cast_unsigned()) } else { Err(Damaged) }
+    if let Some(Integer(count @ 0..)) = row.get(column) {
+        Ok(count.cast_unsigned())
+    } else {
+        Err(Damaged)
+    }
 }
 
 fn number(row: &[Value], column: usize) -> Result<Option<f64>, Damaged> {

@@ -31,8 +31,9 @@ impl Run {
         // Request one extra event from a finished run, to check that none follows.
         let remaining = self.events + u64::from(self.state == State::Finished);
         let mut prefix = PrefixFingerprint { remaining, fingerprint: Fingerprint::default() };
-        let has_ended = (0..STEPS_MAX / STEPS_PER_BATCH)
-            .any(|_| world.run_some(Time::NEVER, STEPS_PER_BATCH, &mut prefix) || prefix.remaining == 0);
+        let has_ended = (0..STEPS_MAX / STEPS_PER_BATCH).any(|_| {
+            world.run_some(Time::NEVER, STEPS_PER_BATCH, &mut prefix) || prefix.remaining == 0
+        });
         match prefix.fingerprint {
             _ if !has_ended => ReplayOutcome::Untried,
             fingerprint if fingerprint.to_string() == self.fingerprint => ReplayOutcome::Same,

@@ -2,7 +2,9 @@
 
 use crate::sqlite::{Value, Writer};
 use switchyard::clock::Time;
-use switchyard::export::database::{APPLICATION, Batch, Cell, End, MIGRATIONS, Origin, Recorder, Table};
+use switchyard::export::database::{
+    APPLICATION, Batch, Cell, End, MIGRATIONS, Origin, Recorder, Table,
+};
 use switchyard::export::document::{Document, MadeBy};
 use switchyard::export::{Report, summary};
 use switchyard::scenario::{Problem, RunConfig};
@@ -42,8 +44,11 @@ pub fn save(source: &str, config: &RunConfig, at: Time) -> Result<Vec<u8>, SaveF
     let mut recorder = Recorder::new(&origin);
     let mut is_done = false;
     while !is_done {
-        is_done =
-            world.run_some(if is_early { at } else { Time::NEVER }, STEPS, &mut fingerprint.before(&mut recorder));
+        is_done = world.run_some(
+            if is_early { at } else { Time::NEVER },
+            STEPS,
+            &mut fingerprint.before(&mut recorder),
+        );
         recorder.gather(&world);
         if recorder.batch.bytes() > BYTES_MAX {
             return Err(SaveFailure::TooLong);
@@ -53,12 +58,20 @@ pub fn save(source: &str, config: &RunConfig, at: Time) -> Result<Vec<u8>, SaveF
     let report = Report::new(scenario, &view, &world, fingerprint);
     let provenance = MadeBy::new(source, Vec::new(), Some(scenario));
     let progress = world.progress();
-    let text = format!("{}{}\n", summary::with_progress(scenario, &view, &report, &progress), provenance.line(source));
+    let text = format!(
+        "{}{}\n",
+        summary::with_progress(scenario, &view, &report, &progress),
+        provenance.line(source)
+    );
     let notes = world.notes_after(config.notes());
-    let json = Document::new(&report, &view, &provenance, is_early).with_progress(&progress).with_notes(&notes).text();
+    let json = Document::new(&report, &view, &provenance, is_early)
+        .with_progress(&progress)
+        .with_notes(&notes)
+        .text();
     let end = End { report: &report, text, json, is_early };
     let reached = recorder.finish(&world, fingerprint, &end);
-    file(&[&origin.batch_with(&config.additions, &reached), &recorder.batch]).ok_or(SaveFailure::TooLong)
+    file(&[&origin.batch_with(&config.additions, &reached), &recorder.batch])
+        .ok_or(SaveFailure::TooLong)
 }
 
 /// Builds a database with the full schema and with `batches` as the rows of run 1.
@@ -66,7 +79,10 @@ fn file(batches: &[&Batch]) -> Option<Vec<u8>> {
     // Only one migration is supported, because a second would alter tables and there is no SQL engine here.
     let [schema] = MIGRATIONS;
     let mut writer = Writer::default();
-    for sql in schema.split_inclusive(";\n").filter_map(|text| text[text.find("CREATE ")?..].strip_suffix(";\n")) {
+    for sql in schema
+        .split_inclusive(";\n")
+        .filter_map(|text| text[text.find("CREATE ")?..].strip_suffix(";\n"))
+    {
         let name = sql.split_whitespace().nth(2)?;
         let table = Table::all().find(|table| table.name() == name);
         let mut rows = table.map(|table| rows(batches, table)).unwrap_or_default();
@@ -99,7 +115,9 @@ fn rows<'a>(batches: &[&'a Batch], table: Table) -> Vec<Vec<Value<'a>>> {
     for batch in batches {
         let mut cells = batch.cells(table).map(value);
         while cells.len() > 0 {
-            rows.push([Value::Integer(1)].into_iter().chain(cells.by_ref().take(table.width())).collect());
+            rows.push(
+                [Value::Integer(1)].into_iter().chain(cells.by_ref().take(table.width())).collect(),
+            );
         }
     }
     rows

@@ -45,7 +45,8 @@ impl Tree {
         const INTERIOR_INDEX: u8 = 2;
         const INTERIOR_TABLE: u8 = 5;
         const LEAF_BIT: u8 = 8;
-        (if self == Self::Table { INTERIOR_TABLE } else { INTERIOR_INDEX }) + if is_leaf { LEAF_BIT } else { 0 }
+        (if self == Self::Table { INTERIOR_TABLE } else { INTERIOR_INDEX })
+            + if is_leaf { LEAF_BIT } else { 0 }
     }
 
     /// Returns how many bytes of a record are stored in its cell. The rest go into a chain of overflow pages.
@@ -66,7 +67,8 @@ fn page_header(is_leaf: bool) -> usize {
 }
 
 fn u16_at(bytes: &[u8], offset: usize) -> Result<usize, Damaged> {
-    Ok(u16::from_be_bytes(*bytes.get(offset..).and_then(<[u8]>::first_chunk).ok_or(Damaged)?).into())
+    Ok(u16::from_be_bytes(*bytes.get(offset..).and_then(<[u8]>::first_chunk).ok_or(Damaged)?)
+        .into())
 }
 
 fn u32_at(bytes: &[u8], offset: usize) -> Result<u32, Damaged> {

@@ -13,15 +13,15 @@ use switchyard::rng::Rng;
 use switchyard_database::sqlite::{Damaged, Reader, Value, Writer};
 
 const PLAIN: &str = "CREATE TABLE plain (number INTEGER, text TEXT UNIQUE, real REAL)";
-const KEYED: &str =
-    "CREATE TABLE keyed (number INTEGER, text TEXT, real REAL, PRIMARY KEY (number, text)) WITHOUT ROWID";
+const KEYED: &str = "CREATE TABLE keyed (number INTEGER, text TEXT, real REAL, PRIMARY KEY (number, text)) WITHOUT ROWID";
 
 /// A test's database file, in a temporary folder of its own.
 struct Scratch(PathBuf);
 
 impl Scratch {
     fn new(name: &str) -> Self {
-        let folder = std::env::temp_dir().join(format!("switchyard-format-{name}-{}", std::process::id()));
+        let folder =
+            std::env::temp_dir().join(format!("switchyard-format-{name}-{}", std::process::id()));
         fs::create_dir_all(&folder).unwrap();
         Self(folder.join("a.db"))
     }
@@ -46,14 +46,20 @@ impl Drop for Scratch {
 /// Returns integers of every width and sign, paired with distinct texts padded by `lengths`.
 fn samples(lengths: impl Iterator<Item = usize>) -> Vec<(i64, String)> {
     let mut rng = Rng::stream(1, "samples");
-    let sample =
-        |(index, length)| (rng.bits().cast_signed() >> rng.below(64), format!("{index}é{}", "x".repeat(length)));
+    let sample = |(index, length)| {
+        (rng.bits().cast_signed() >> rng.below(64), format!("{index}é{}", "x".repeat(length)))
+    };
     lengths.enumerate().map(sample).collect()
 }
 
 fn rows(samples: &[(i64, String)]) -> Vec<Vec<Value<'_>>> {
-    let real = |number: i64| if number % 3 == 0 { Value::Null } else { Value::Real((number % 1_000) as f64 + 0.5) };
-    samples.iter().map(|(number, text)| vec![Value::Integer(*number), Value::Text(text), real(*number)]).collect()
+    let real = |number: i64| {
+        if number % 3 == 0 { Value::Null } else { Value::Real((number % 1_000) as f64 + 0.5) }
+    };
+    samples
+        .iter()
+        .map(|(number, text)| vec![Value::Integer(*number), Value::Text(text), real(*number)])
+        .collect()
 }
 
 fn written(samples: &[(i64, String)]) -> Vec<u8> {
@@ -108,8 +114,12 @@ fn sqlite_reads_and_changes_trees_of_every_shape() {
         let db = scratch.open();
         let context = format!("shape {index}");
         assert_integrity(&db, &context);
-        let lines = |samples: &[_]| rows(samples).iter().map(|row| format!("{row:?}")).collect::<Vec<_>>();
-        assert!(query_sqlite(&db, "SELECT * FROM plain ORDER BY rowid") == lines(&samples), "{context}");
+        let lines =
+            |samples: &[_]| rows(samples).iter().map(|row| format!("{row:?}")).collect::<Vec<_>>();
+        assert!(
+            query_sqlite(&db, "SELECT * FROM plain ORDER BY rowid") == lines(&samples),
+            "{context}"
+        );
         samples.sort();
         assert!(query_sqlite(&db, "SELECT * FROM keyed") == lines(&samples), "{context}");
         db.execute_batch(
@@ -125,9 +135,13 @@ fn a_schema_of_any_length_has_its_root_on_the_first_page() {
     for length in (3_900..4_100).step_by(10).chain([20_000]) {
         let scratch = Scratch::new("schema");
         let mut writer = Writer::default();
-        writer.view("long", &format!("CREATE VIEW long AS SELECT length('{}')", "x".repeat(length)));
+        writer
+            .view("long", &format!("CREATE VIEW long AS SELECT length('{}')", "x".repeat(length)));
         fs::write(&scratch.0, writer.finish((7, 3)).unwrap()).unwrap();
-        let found = query_sqlite(&scratch.open(), "SELECT * FROM long, pragma_application_id, pragma_user_version");
+        let found = query_sqlite(
+            &scratch.open(),
+            "SELECT * FROM long, pragma_application_id, pragma_user_version",
+        );
         assert_eq!(found, [format!("[Integer({length}), Integer(7), Integer(3)]")]);
         assert_integrity(&scratch.open(), &length.to_string());
     }
@@ -140,14 +154,23 @@ fn reader_reads_sqlite_files_of_every_page_size() {
         let db = scratch.open();
         db.execute_batch(&format!("PRAGMA page_size = {size}; BEGIN; {PLAIN}; {KEYED}")).unwrap();
         for (number, text) in samples((0..600).chain([4_061, 17_000, 70_000, 140_000])) {
-            db.execute("INSERT INTO plain VALUES (?1, ?2, nullif(?1 % 5, 0) + 0.25)", (number, text)).unwrap();
-        }
-        db.execute_batch("INSERT INTO keyed SELECT * FROM plain; DELETE FROM keyed WHERE number % 7 = 3; COMMIT")
+            db.execute(
+                "INSERT INTO plain VALUES (?1, ?2, nullif(?1 % 5, 0) + 0.25)",
+                (number, text),
+            )
             .unwrap();
+        }
+        db.execute_batch(
+            "INSERT INTO keyed SELECT * FROM plain; DELETE FROM keyed WHERE number % 7 = 3; COMMIT",
+        )
+        .unwrap();
         for table in ["plain", "keyed"] {
             let read = read_with_reader(&scratch.bytes("db"), &[], table).unwrap();
             assert!(read.len() > 500, "{table}, {size}");
-            assert!(read == query_sqlite(&db, &format!("SELECT * FROM {table}")), "{table}, {size}");
+            assert!(
+                read == query_sqlite(&db, &format!("SELECT * FROM {table}")),
+                "{table}, {size}"
+            );
         }
     }
 }
@@ -166,7 +189,10 @@ fn wal_is_read_up_to_its_last_complete_commit() {
     let file = scratch.bytes("db");
     let mut log = scratch.bytes("db-wal");
     let count = |file: &[u8], log: &[u8]| read_with_reader(file, log, "plain").unwrap().len();
-    assert_eq!([count(&file, &[]), count(&file, &log), count(&file, &log[..log.len() - 1])], [0, 2, 1]);
+    assert_eq!(
+        [count(&file, &[]), count(&file, &log), count(&file, &log[..log.len() - 1])],
+        [0, 2, 1]
+    );
     *log.last_mut().unwrap() ^= 1;
     assert_eq!(count(&file, &log), 1);
     // After a checkpoint the log restarts, and stale frames remain after the new ones.
@@ -190,7 +216,8 @@ fn a_damaged_file_gives_rows_or_an_error() {
         for _ in 0..6 {
             // Headers and pointers are at the start of a page, and the cells of interior pages at its end.
             let page = rng.bits() as usize % (file.len() / 4_096);
-            let offset = page * 4_096 + (4_096 - 24 + rng.bits() as usize % if page == 0 { 140 } else { 48 }) % 4_096;
+            let offset = page * 4_096
+                + (4_096 - 24 + rng.bits() as usize % if page == 0 { 140 } else { 48 }) % 4_096;
             file[offset] = (rng.bits() as u8) >> rng.below(8);
         }
         refused += usize::from(read(&file).is_err());

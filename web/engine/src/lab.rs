@@ -21,8 +21,9 @@ pub fn serve() {
         let request = message.get(0).as_string().unwrap_or_default();
         let source = message.get(1);
         cached.take_if(|(cached_source, _)| *cached_source != source);
-        let (_, handler) =
-            cached.get_or_insert_with(|| (source.clone(), Handler::open(&source.as_string().unwrap_or_default())));
+        let (_, handler) = cached.get_or_insert_with(|| {
+            (source.clone(), Handler::open(&source.as_string().unwrap_or_default()))
+        });
         let mut last_report_ms = Date::now();
         let mut report = |progress: Reply| {
             if Date::now() - last_report_ms >= PROGRESS_INTERVAL_MS {

@@ -6,5 +6,9 @@ mod lab;
 
 fn main() {
     switchyard_interpreter::install(switchyard_interpreter::source_beside_worker);
-    if scope::name() == switchyard_picture::worker::NAME { playground::serve() } else { lab::serve() }
+    if scope::name() == switchyard_picture::worker::NAME {
+        playground::serve()
+    } else {
+        lab::serve()
+    }
 }

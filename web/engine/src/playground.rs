@@ -21,7 +21,9 @@ const PROGRESS_INTERVAL_MS: f64 = 80.0;
 pub fn serve() {
     std::panic::set_hook(Box::new(|info| post_message(&WorkerMessage::Failed(info.to_string()))));
     listen(|message| {
-        let Some(text) = message.as_string() else { return spawn_local(answer(message.unchecked_into())) };
+        let Some(text) = message.as_string() else {
+            return spawn_local(answer(message.unchecked_into()));
+        };
         reply(from_text(&text).map_err(|error| error.to_string()).and_then(run_job));
     });
     post_message(&WorkerMessage::Ready);
@@ -42,7 +44,8 @@ fn reply(outcome: Result<WorkerMessage, String>) {
 async fn answer(message: Array) {
     let written = match serde_json::from_str(&message.get(0).as_string().unwrap_or_default()) {
         Ok(Request::Cluster(question)) => {
-            cluster::reply(question, message.iter().skip(1).map(JsCast::unchecked_into).collect()).await
+            cluster::reply(question, message.iter().skip(1).map(JsCast::unchecked_into).collect())
+                .await
         }
         Ok(Request::Open(name, columns)) => {
             let bytes = message.get(1).unchecked_into::<Uint8Array>().to_vec();
@@ -56,21 +59,29 @@ async fn answer(message: Array) {
 fn run_job(job: Job) -> Result<WorkerMessage, String> {
     match job {
         Job::Sweep { scenario, additions, settings, rhos, seeds } => {
-            sweep(&RunConfig::new(*scenario, additions), &settings, rhos, seeds).map(WorkerMessage::Done)
+            sweep(&RunConfig::new(*scenario, additions), &settings, rhos, seeds)
+                .map(WorkerMessage::Done)
         }
         Job::Trial(scenario, additions, plan, trial) => {
             Ok(WorkerMessage::Tried(trial, plan.run(RunConfig::new(*scenario, additions), trial)))
         }
         Job::Write(request) => request.render().map(WorkerMessage::Written),
         Job::Frames { order: request, moments: times } => {
-            request.frames(times.into_iter().map(Time))?.for_each(|frame| reply(Ok(WorkerMessage::Written(frame))));
+            request
+                .frames(times.into_iter().map(Time))?
+                .for_each(|frame| reply(Ok(WorkerMessage::Written(frame))));
             Ok(WorkerMessage::Ready)
         }
     }
 }
 
 /// Runs a load sweep, and posts its progress periodically.
-fn sweep(config: &RunConfig, settings: &[Setting], rhos: Vec<f64>, seeds: u32) -> Result<Curves, String> {
+fn sweep(
+    config: &RunConfig,
+    settings: &[Setting],
+    rhos: Vec<f64>,
+    seeds: u32,
+) -> Result<Curves, String> {
     let sweep = race::Sweep::from_config(config, settings, rhos, seeds);
     let mut sweep = sweep.map_err(|error| error.to_string())?;
     let mut last_report_ms = js_sys::Date::now();

@@ -15,8 +15,10 @@ pub fn name() -> String {
 
 /// Calls `on_message` for every message, for the lifetime of the worker.
 pub fn listen(mut on_message: impl FnMut(JsValue) + 'static) {
-    EventListener::new(&scope(), "message", move |event| on_message(event.unchecked_ref::<MessageEvent>().data()))
-        .forget();
+    EventListener::new(&scope(), "message", move |event| {
+        on_message(event.unchecked_ref::<MessageEvent>().data())
+    })
+    .forget();
 }
 
 pub fn post(message: &JsValue) {

@@ -28,11 +28,22 @@ pub fn install(source: fn() -> JsValue) {
 pub fn source_beside_worker() -> JsValue {
     let global = js_sys::global();
     let from_meta_tag = || {
-        get(&call(&get(&global, "document")?, "querySelector", &[&"meta[name=switchyard-worker]".into()])?, "content")
+        get(
+            &call(
+                &get(&global, "document")?,
+                "querySelector",
+                &[&"meta[name=switchyard-worker]".into()],
+            )?,
+            "content",
+        )
     };
-    let loader = || from_meta_tag().or_else(|_| get(&get(&global, "location")?, "href")).ok()?.as_string();
-    let embedded = get(&global, "switchyardInterpreter").ok().filter(|embedded| !embedded.is_undefined());
-    embedded.unwrap_or_else(|| loader().unwrap_or_default().replace("_loader.js", "_script.wasm").into())
+    let loader =
+        || from_meta_tag().or_else(|_| get(&get(&global, "location")?, "href")).ok()?.as_string();
+    let embedded =
+        get(&global, "switchyardInterpreter").ok().filter(|embedded| !embedded.is_undefined());
+    embedded.unwrap_or_else(|| {
+        loader().unwrap_or_default().replace("_loader.js", "_script.wasm").into()
+    })
 }
 
 /// Fetches the interpreter without blocking. If that fails, the first script retries and reports the error.
@@ -42,7 +53,8 @@ pub async fn preload() {
             Ok(loaded) => LOADED.set(Some(loaded)),
             // The site asks its host whether a new deployment has removed the file.
             Err(_) => drop(
-                get(&js_sys::global(), "switchyardSite").and_then(|site| call(&site, "missing", &[&SOURCE.get()()])),
+                get(&js_sys::global(), "switchyardSite")
+                    .and_then(|site| call(&site, "missing", &[&SOURCE.get()()])),
             ),
         }
     }
@@ -92,7 +104,13 @@ impl Loaded {
         let reserve = function("reserve")?;
         let serve = function("serve")?;
         let reply = function("reply")?;
-        Ok(Self { memory: get(&exports, "memory")?, buffer: "buffer".into(), reserve, serve, reply })
+        Ok(Self {
+            memory: get(&exports, "memory")?,
+            buffer: "buffer".into(),
+            reserve,
+            serve,
+            reply,
+        })
     }
 
     fn send(&self, message: &Message<'_>) -> Option<Answer> {
@@ -106,7 +124,8 @@ impl Loaded {
             Some(Uint8Array::new_with_byte_offset_and_length(&buffer, address, length))
         };
         let request = postcard::to_allocvec(message).ok()?;
-        bytes(call_export(reserve, request.len() as u32)?, request.len() as u32)?.copy_from(&request);
+        bytes(call_export(reserve, request.len() as u32)?, request.len() as u32)?
+            .copy_from(&request);
         let length = call_export(serve, 0)?;
         postcard::from_bytes(&bytes(call_export(reply, 0)?, length)?.to_vec()).ok()
     }
@@ -138,9 +157,16 @@ fn get(object: &JsValue, name: &str) -> Js {
 }
 
 fn call(object: &JsValue, name: &str, arguments: &[&JsValue]) -> Js {
-    Reflect::apply(get(object, name)?.unchecked_ref::<Function>(), object, &arguments.iter().collect::<Array>())
+    Reflect::apply(
+        get(object, name)?.unchecked_ref::<Function>(),
+        object,
+        &arguments.iter().collect::<Array>(),
+    )
 }
 
 fn construct(scope: &JsValue, name: &str, arguments: &[&JsValue]) -> Js {
-    Reflect::construct(get(scope, name)?.unchecked_ref::<Function>(), &arguments.iter().collect::<Array>())
+    Reflect::construct(
+        get(scope, name)?.unchecked_ref::<Function>(),
+        &arguments.iter().collect::<Array>(),
+    )
 }

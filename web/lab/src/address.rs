@@ -28,7 +28,9 @@ impl Query {
     pub fn read(query: &str) -> Self {
         let value = |name: &str| {
             let mut pairs = form_urlencoded::parse(query.trim_start_matches('?').as_bytes());
-            pairs.find(|(key, value)| key == name && !value.is_empty()).map(|(_, value)| value.into_owned())
+            pairs
+                .find(|(key, value)| key == name && !value.is_empty())
+                .map(|(_, value)| value.into_owned())
         };
         let view = value("view");
         Self {
@@ -52,7 +54,9 @@ impl Query {
 
     /// Returns the URL that opens the input `link` with these options in the laboratory at `page`.
     pub fn address(&self, page: &str, link: &str) -> String {
-        let part = |prefix: char, text: &str| if text.is_empty() { String::new() } else { format!("{prefix}{text}") };
+        let part = |prefix: char, text: &str| {
+            if text.is_empty() { String::new() } else { format!("{prefix}{text}") }
+        };
         format!("{page}{}{}", part('?', &self.pairs()), part('#', link))
     }
 
@@ -61,9 +65,14 @@ impl Query {
         let site = page.rsplit_once("lab/").map_or(page, |(site, _)| site);
         let language_code = language.code();
         let pairs = self.pairs();
-        let frame =
-            format!("{page}?embed&language={language_code}{}{pairs}#{link}", if pairs.is_empty() { "" } else { "&" });
-        let model = self.consistency.as_deref().map(|key| format!(" data-consistency=\"{}\"", escaped(key)));
+        let frame = format!(
+            "{page}?embed&language={language_code}{}{pairs}#{link}",
+            if pairs.is_empty() { "" } else { "&" }
+        );
+        let model = self
+            .consistency
+            .as_deref()
+            .map(|key| format!(" data-consistency=\"{}\"", escaped(key)));
         let view = view_key(self.view.unwrap_or(View::Operations));
         let model = model.unwrap_or_default();
         let [site, link, title, frame] = [site, link, title, &frame].map(escaped);
@@ -81,7 +90,11 @@ mod tests {
 
     #[test]
     fn an_address_reads_back_as_it_was_written() {
-        let query = Query { view: Some(View::Messages), consistency: Some("causal".into()), key: Some("a&b #".into()) };
+        let query = Query {
+            view: Some(View::Messages),
+            consistency: Some("causal".into()),
+            key: Some("a&b #".into()),
+        };
         let address = query.address("lab/", "x1.a");
         assert_eq!(address, "lab/?view=messages&consistency=causal&key=a%26b+%23#x1.a");
         assert_eq!(Query::read(&address["lab/".len()..address.len() - "#x1.a".len()]), query);
@@ -90,9 +103,17 @@ mod tests {
 
     #[test]
     fn a_title_stays_text_in_the_snippet() {
-        let snippet = Query::default().snippet("https://example.org/lab/lab/", "lock", "\"><b>\n\n", Language::Zh);
+        let snippet = Query::default().snippet(
+            "https://example.org/lab/lab/",
+            "lock",
+            "\"><b>\n\n",
+            Language::Zh,
+        );
         assert!(snippet.contains("<summary>&quot;&gt;&lt;b&gt;  </summary>"), "{snippet}");
-        assert!(snippet.contains("src=\"https://example.org/lab/lab/?embed&amp;language=zh#lock\""), "{snippet}");
+        assert!(
+            snippet.contains("src=\"https://example.org/lab/lab/?embed&amp;language=zh#lock\""),
+            "{snippet}"
+        );
         assert!(snippet.contains("src=\"https://example.org/lab/embed.js\""), "{snippet}");
     }
 }

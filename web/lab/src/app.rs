@@ -144,20 +144,26 @@ impl Component for Lab {
 
     fn update(&mut self, cx: &Context<Self>, message: Message) -> bool {
         match message {
-            Message::Open(source, Origin::Search) if source == self.requested.source => self.focus = Some("#headline"),
+            Message::Open(source, Origin::Search) if source == self.requested.source => {
+                self.focus = Some("#headline")
+            }
             Message::Open(source, origin) => {
                 // An edited history is checked against the same model.
-                let consistency = self.requested.query.consistency.clone().filter(|_| origin == Origin::Editor);
+                let consistency =
+                    self.requested.query.consistency.clone().filter(|_| origin == Origin::Editor);
                 let query = Query { consistency, ..Query::default() };
                 self.request_view(cx, ViewSettings { source, origin, query, window: None });
             }
-            Message::OpenFile(file) => cx.link().send_future_batch(open(file, self.language, self.embedded)),
+            Message::OpenFile(file) => {
+                cx.link().send_future_batch(open(file, self.language, self.embedded))
+            }
             Message::Unreadable(error) => self.error = Some((Origin::Chooser, error)),
             Message::Navigated => self.request_view(cx, settings_from_address()),
-            Message::Choose(query) => {
-                self.request_view(cx, ViewSettings { query, window: None, ..self.requested.clone() })
+            Message::Choose(query) => self
+                .request_view(cx, ViewSettings { query, window: None, ..self.requested.clone() }),
+            Message::Window(window) => {
+                self.request_view(cx, ViewSettings { window, ..self.requested.clone() })
             }
-            Message::Window(window) => self.request_view(cx, ViewSettings { window, ..self.requested.clone() }),
             Message::Condition((condition, typed)) => {
                 if let Some(target) = &mut self.search_target {
                     target.condition = condition;
@@ -181,7 +187,9 @@ impl Component for Lab {
                 if self.embedded {
                     host::answer(
                         &event,
-                        self.displayed.as_ref().and_then(|displayed| displayed.rendered.story.as_ref()),
+                        self.displayed
+                            .as_ref()
+                            .and_then(|displayed| displayed.rendered.story.as_ref()),
                     );
                 }
                 return false;
@@ -197,7 +205,8 @@ impl Component for Lab {
     fn rendered(&mut self, cx: &Context<Self>, first: bool) {
         if first && let Some(container) = self.picture_ref.cast::<Element>() {
             let link = cx.link().clone();
-            self._resizes = ResizeWatcher::new(&container, move || link.send_message(Message::Resized));
+            self._resizes =
+                ResizeWatcher::new(&container, move || link.send_message(Message::Resized));
             // Measure once now, because browsers report no resizes in a hidden or off-screen iframe.
             cx.link().send_message(Message::Resized);
         }
@@ -226,7 +235,8 @@ impl Lab {
     }
 
     fn connection(&mut self, cx: &Context<Self>) -> &Connection {
-        self.connection.get_or_insert_with(|| Connection::open(cx.link().callback(Message::Replied)))
+        self.connection
+            .get_or_insert_with(|| Connection::open(cx.link().callback(Message::Replied)))
     }
 
     fn send_request(&mut self, cx: &Context<Self>) {
@@ -268,8 +278,10 @@ impl Lab {
             }
             _ => return,
         };
-        let (view_settings, options) =
-            self.pending.take().unwrap_or_else(|| (self.requested.clone(), self.draw_options(&self.requested)));
+        let (view_settings, options) = self
+            .pending
+            .take()
+            .unwrap_or_else(|| (self.requested.clone(), self.draw_options(&self.requested)));
         let outdated = view_settings != self.requested;
         let redraw = outcome.is_ok() && options != self.draw_options(&self.requested);
         match outcome {
@@ -283,12 +295,24 @@ impl Lab {
     }
 
     fn show(&mut self, view_settings: ViewSettings, mut rendered: RenderedSource) {
-        let is_new =
-            self.displayed.as_ref().is_none_or(|displayed| displayed.view_settings.source != view_settings.source);
+        let is_new = self
+            .displayed
+            .as_ref()
+            .is_none_or(|displayed| displayed.view_settings.source != view_settings.source);
         if is_new && view_settings.origin == Origin::Search {
             self.focus = Some("#headline");
-        } else if is_new && self.search_target.as_ref().is_none_or(|target| target.source != view_settings.source) {
-            let condition = rendered.about.conditions.first().map(|condition| condition.en.clone()).unwrap_or_default();
+        } else if is_new
+            && self
+                .search_target
+                .as_ref()
+                .is_none_or(|target| target.source != view_settings.source)
+        {
+            let condition = rendered
+                .about
+                .conditions
+                .first()
+                .map(|condition| condition.en.clone())
+                .unwrap_or_default();
             let generation = self.search_target.as_ref().map_or(0, |target| target.generation + 1);
             self.search_target = Some(SearchTarget {
                 source: view_settings.source.clone(),
@@ -328,7 +352,10 @@ impl Lab {
 
     fn title(&self) -> &str {
         match &self.displayed {
-            Some(Displayed { view_settings: ViewSettings { origin: Origin::File { name, .. }, .. }, .. }) => name,
+            Some(Displayed {
+                view_settings: ViewSettings { origin: Origin::File { name, .. }, .. },
+                ..
+            }) => name,
             Some(displayed) if !displayed.rendered.about.title.en.is_empty() => {
                 displayed.rendered.about.title.get(self.language)
             }

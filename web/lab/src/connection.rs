@@ -21,10 +21,16 @@ impl Connection {
             let reply = serde_json::from_str(&data.as_string().unwrap_or_default());
             on_reply.emit(reply.unwrap_or_else(|error| Reply::Lost(error.to_string())));
         };
-        let worker = Worker::start("laboratory", on_message, move |message| on_lost.emit(Reply::Lost(message)));
+        let worker = Worker::start("laboratory", on_message, move |message| {
+            on_lost.emit(Reply::Lost(message))
+        });
         Self(
             worker
-                .map_err(|reason| wasm_bindgen_futures::spawn_local(async move { callback.emit(Reply::Lost(reason)) }))
+                .map_err(|reason| {
+                    wasm_bindgen_futures::spawn_local(
+                        async move { callback.emit(Reply::Lost(reason)) },
+                    )
+                })
                 .ok(),
         )
     }

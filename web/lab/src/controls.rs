@@ -4,8 +4,8 @@ use switchyard_diagram::Language;
 use switchyard_text::translate;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::{
-    AttrValue, Callback, Event, Html, MouseEvent, NodeRef, Properties, TargetCast, component, html, use_effect,
-    use_node_ref,
+    AttrValue, Callback, Event, Html, MouseEvent, NodeRef, Properties, TargetCast, component, html,
+    use_effect, use_node_ref,
 };
 
 /// The properties of [`Select`].
@@ -32,7 +32,9 @@ pub fn Select(props: &SelectProps) -> Html {
             select.set_value(&value);
         }
     });
-    let onchange = props.choose.reform(|event: Event| event.target_unchecked_into::<HtmlSelectElement>().value());
+    let onchange = props
+        .choose
+        .reform(|event: Event| event.target_unchecked_into::<HtmlSelectElement>().value());
     html! { <select ref={node} id={&props.id} data-testid={&props.id} {onchange}>{ props.children.clone() }</select> }
 }
 
@@ -69,7 +71,11 @@ pub fn number_value(node: &NodeRef) -> Option<u64> {
 
 /// Formats `number` with commas as thousands separators.
 pub fn format_count(number: u64) -> String {
-    if number < 1000 { number.to_string() } else { format!("{},{:03}", format_count(number / 1000), number % 1000) }
+    if number < 1000 {
+        number.to_string()
+    } else {
+        format!("{},{:03}", format_count(number / 1000), number % 1000)
+    }
 }
 
 /// Renders a decorative icon from one SVG path, to accompany a text or label.
@@ -78,7 +84,12 @@ pub fn icon(path: &'static str) -> Html {
 }
 
 /// Renders an icon button. If `onclick` is `None` it is marked `aria-disabled`, because a `disabled` button would lose the focus.
-pub fn icon_button(id: &'static str, label: String, path: &'static str, onclick: Option<Callback<MouseEvent>>) -> Html {
+pub fn icon_button(
+    id: &'static str,
+    label: String,
+    path: &'static str,
+    onclick: Option<Callback<MouseEvent>>,
+) -> Html {
     let disabled = onclick.is_none().to_string();
     html! {
         <button data-testid={id} title={label.clone()} aria-label={label} aria-disabled={disabled} {onclick}>{ icon(path) }</button>
@@ -115,6 +126,9 @@ mod tests {
 
     #[test]
     fn format_count_separates_thousands() {
-        assert_eq!([0, 999, 1000, 296_448, 1_000_005].map(format_count), ["0", "999", "1,000", "296,448", "1,000,005"]);
+        assert_eq!(
+            [0, 999, 1000, 296_448, 1_000_005].map(format_count),
+            ["0", "999", "1,000", "296,448", "1,000,005"]
+        );
     }
 }

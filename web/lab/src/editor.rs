@@ -5,8 +5,8 @@ use switchyard_diagram::Language;
 use switchyard_text::translate;
 use web_sys::HtmlTextAreaElement;
 use yew::{
-    Callback, Html, InputEvent, KeyboardEvent, Properties, TargetCast, component, html, use_effect_with, use_node_ref,
-    use_state_eq,
+    Callback, Html, InputEvent, KeyboardEvent, Properties, TargetCast, component, html,
+    use_effect_with, use_node_ref, use_state_eq,
 };
 
 /// The properties of [`Editor`].
@@ -33,16 +33,25 @@ pub fn Editor(Props { text, error, language, run }: &Props) -> Html {
     let error_line = error.as_deref().and_then(line_of).filter(|line| (1..=lines).contains(line));
     let field = node.clone();
     // Move the caret to the start, because setting a field's value puts it at the end.
-    use_effect_with((), move |()| drop(field.cast::<HtmlTextAreaElement>().map(|area| area.set_selection_range(0, 0))));
+    use_effect_with((), move |()| {
+        drop(field.cast::<HtmlTextAreaElement>().map(|area| area.set_selection_range(0, 0)))
+    });
     let field = node.clone();
     use_effect_with((error_line, error.clone()), move |(error_line, _)| {
         if let (Some(line), Some(field)) = (error_line, field.cast::<HtmlTextAreaElement>()) {
-            let caret = field.value().split_inclusive('\n').take(line - 1).flat_map(str::encode_utf16).count() as u32;
+            let caret = field
+                .value()
+                .split_inclusive('\n')
+                .take(line - 1)
+                .flat_map(str::encode_utf16)
+                .count() as u32;
             let _ = field.set_selection_range(caret, caret).and_then(|()| field.focus());
         }
     });
     let write = draft.setter();
-    let oninput = move |event: InputEvent| write.set(event.target_unchecked_into::<HtmlTextAreaElement>().value());
+    let oninput = move |event: InputEvent| {
+        write.set(event.target_unchecked_into::<HtmlTextAreaElement>().value())
+    };
     let run = {
         let draft = draft.clone();
         run.reform(move |()| (*draft).clone())
@@ -53,7 +62,8 @@ pub fn Editor(Props { text, error, language, run }: &Props) -> Html {
             run.emit(());
         }
     };
-    let numbers = |from: usize, to: usize| (from..=to).map(|line| format!("{line}\n")).collect::<String>();
+    let numbers =
+        |from: usize, to: usize| (from..=to).map(|line| format!("{line}\n")).collect::<String>();
     let marked = error_line.unwrap_or(lines + 1);
     html! {
         <section class="card editing" aria-labelledby="editor-title">
@@ -84,7 +94,10 @@ pub fn Editor(Props { text, error, language, run }: &Props) -> Html {
 
 /// Extracts the line number from an error message.
 fn line_of(error: &str) -> Option<usize> {
-    error.split("line ").skip(1).find_map(|rest| rest.split(|ch: char| !ch.is_ascii_digit()).next()?.parse().ok())
+    error
+        .split("line ")
+        .skip(1)
+        .find_map(|rest| rest.split(|ch: char| !ch.is_ascii_digit()).next()?.parse().ok())
 }
 
 #[cfg(test)]
@@ -93,7 +106,8 @@ mod tests {
 
     #[test]
     fn an_error_names_its_line() {
-        let errors = ["line 4, column 2: store.nodes", "the deadline is wrong (line 12)", "no line at all"];
+        let errors =
+            ["line 4, column 2: store.nodes", "the deadline is wrong (line 12)", "no line at all"];
         assert_eq!(errors.map(line_of), [Some(4), Some(12), None]);
     }
 }

@@ -1,7 +1,9 @@
 //! The model checker: a web worker of its own visits every interleaving of a small system.
 
 use crate::connection::{Connection, Source};
-use crate::controls::{Number, error_alert, format_count, number_value, verdict_sign, worker_lost_message};
+use crate::controls::{
+    Number, error_alert, format_count, number_value, verdict_sign, worker_lost_message,
+};
 use crate::protocol::{Exploration, Outcome, Reply, Request};
 use switchyard_diagram::Language;
 use switchyard_text::translate;
@@ -62,7 +64,9 @@ impl Component for Explore {
 
     fn update(&mut self, cx: &Context<Self>, message: Message) -> bool {
         self.state = match (std::mem::take(&mut self.state), message) {
-            (State::Running { exploration: so_far, .. }, Message::Pressed) => State::Cancelled(so_far.states),
+            (State::Running { exploration: so_far, .. }, Message::Pressed) => {
+                State::Cancelled(so_far.states)
+            }
             (_, Message::Pressed) => self.start(cx),
             (State::Running { _connection, .. }, Message::Replied(Reply::Exploring(so_far))) => {
                 State::Running { _connection, exploration: so_far }
@@ -137,7 +141,10 @@ fn progress(so_far: &Exploration, language: Language) -> Html {
 
 fn exploration_result(props: &Props, exploration: &Exploration) -> Html {
     let language = props.language;
-    let refuted = exploration.properties.iter().any(|outcome| outcome.holds == Some(false) && outcome.text.is_some());
+    let refuted = exploration
+        .properties
+        .iter()
+        .any(|outcome| outcome.holds == Some(false) && outcome.text.is_some());
     let title = match (refuted, exploration.complete) {
         (true, _) => translate!(language, "There is a counterexample", "存在反例"),
         (false, true) => translate!(language, "Every state was visited", "已访问全部状态"),
@@ -170,10 +177,14 @@ fn property(props: &Props, outcome: &Outcome) -> Html {
         None => translate!(language, "{expected}: not decided", "{expected}：未能判定"),
     };
     let (id, label) = match outcome.holds {
-        Some(false) => {
-            ("counterexample", translate!(language, "Show the {steps}-step counterexample", "显示反例（{steps} 步）"))
-        }
-        _ => ("example", translate!(language, "Show the {steps}-step example", "显示例子（{steps} 步）")),
+        Some(false) => (
+            "counterexample",
+            translate!(language, "Show the {steps}-step counterexample", "显示反例（{steps} 步）"),
+        ),
+        _ => (
+            "example",
+            translate!(language, "Show the {steps}-step example", "显示例子（{steps} 步）"),
+        ),
     };
     html! {
         <li>

@@ -41,7 +41,10 @@ pub struct Futures {
 impl Futures {
     fn send_request(&self, Props { source, condition, options, .. }: &Props) {
         if let Some(connection) = &self.connection {
-            connection.send(&Request::Futures { condition: condition.clone(), options: options.clone() }, source);
+            connection.send(
+                &Request::Futures { condition: condition.clone(), options: options.clone() },
+                source,
+            );
         }
     }
 }
@@ -58,7 +61,9 @@ impl Component for Futures {
         let new = cx.props();
         if new.source != old.source || new.condition != old.condition {
             *self = Self::default();
-        } else if (new.options.width, new.options.language) != (old.options.width, old.options.language) {
+        } else if (new.options.width, new.options.language)
+            != (old.options.width, old.options.language)
+        {
             self.send_request(new);
         }
         true
@@ -69,7 +74,10 @@ impl Component for Futures {
         match message {
             Message::Pressed if self.connection.is_some() => *self = Self::default(),
             Message::Pressed => {
-                *self = Self { connection: Some(Connection::open(cx.link().callback(Message::Replied))), curve: None };
+                *self = Self {
+                    connection: Some(Connection::open(cx.link().callback(Message::Replied))),
+                    curve: None,
+                };
                 self.send_request(cx.props());
             }
             Message::Replied(Reply::Futures(drawing)) => self.curve = Some(Ok(Rc::new(drawing))),
@@ -85,7 +93,8 @@ impl Component for Futures {
     fn view(&self, cx: &Context<Self>) -> Html {
         let language = cx.props().options.language;
         let condition_label = &cx.props().condition_label;
-        let title = translate!(language, "Since when was it bound to happen?", "从何时起已无法避免？");
+        let title =
+            translate!(language, "Since when was it bound to happen?", "从何时起已无法避免？");
         let button = match (&self.connection, &self.curve) {
             (None, _) => translate!(language, "Sample futures", "模拟其他可能"),
             (Some(_), None) => translate!(language, "Cancel", "取消"),

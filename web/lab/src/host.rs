@@ -20,7 +20,8 @@ pub fn report_failure(message: &str) {
 
 /// Sends the host page the height that the iframe needs, including its border.
 pub fn report_height() {
-    let height = browser::element("#lab").map(|page| page.get_bounding_client_rect().height().ceil() + 2.0);
+    let height =
+        browser::element("#lab").map(|page| page.get_bounding_client_rect().height().ceil() + 2.0);
     post(json!({ "event": "height", "height": height }));
 }
 
@@ -34,7 +35,9 @@ pub fn answer(event: &MessageEvent, caption: Option<&Caption>) -> Option<()> {
     let id = field("id")?.as_f64()?;
     post(match field("do")?.as_string()?.as_str() {
         "state" => json!({ "id": id, "ok": true, "state": state(caption) }),
-        _ => json!({ "id": id, "ok": false, "error": "a figure of the laboratory takes only the order state" }),
+        _ => {
+            json!({ "id": id, "ok": false, "error": "a figure of the laboratory takes only the order state" })
+        }
     });
     Some(())
 }
@@ -46,7 +49,9 @@ fn state(caption: Option<&Caption>) -> String {
 
 fn post(mut message: Value) {
     message["switchyard"] = json!(1);
-    if let (Ok(Some(parent)), Ok(message)) = (browser::window().parent(), JSON::parse(&message.to_string())) {
+    if let (Ok(Some(parent)), Ok(message)) =
+        (browser::window().parent(), JSON::parse(&message.to_string()))
+    {
         // Any target origin is fine: the host page supplied the input, so nothing here is secret from it.
         let _ = parent.post_message(&message, "*");
     }

@@ -3,14 +3,19 @@
 mod ranges;
 
 use crate::connection::{Connection, Source};
-use crate::controls::{Number, Select, error_alert, format_count, number_value, worker_lost_message};
+use crate::controls::{
+    Number, Select, error_alert, format_count, number_value, worker_lost_message,
+};
 use crate::protocol::{Counterexample, Reply, Request};
 use js_sys::Date;
 use ranges::SeedRanges;
 use switchyard_diagram::{Language, Text};
 use switchyard_text::translate;
 use web_sys::HtmlInputElement;
-use yew::{Callback, Component, Context, Html, InputEvent, NodeRef, Properties, SubmitEvent, TargetCast, html};
+use yew::{
+    Callback, Component, Context, Html, InputEvent, NodeRef, Properties, SubmitEvent, TargetCast,
+    html,
+};
 
 /// The number of seeds to try if the user enters none.
 const SEEDS_DEFAULT: u64 = 100_000;
@@ -131,12 +136,17 @@ impl Component for Hunt {
 
 impl Hunt {
     fn start(&mut self, cx: &Context<Self>) {
-        let threads =
-            number_value(&self.threads).map_or_else(default_threads, |threads| (threads as usize).clamp(1, cores()));
-        let connect = |thread| Connection::open(cx.link().callback(move |reply| Message::Replied(thread, reply)));
+        let threads = number_value(&self.threads)
+            .map_or_else(default_threads, |threads| (threads as usize).clamp(1, cores()));
+        let connect = |thread| {
+            Connection::open(cx.link().callback(move |reply| Message::Replied(thread, reply)))
+        };
         self.state = State::Running {
             connections: (0..threads).map(connect).collect(),
-            ranges: SeedRanges::new(number_value(&self.seeds).unwrap_or(SEEDS_DEFAULT).min(SEEDS_MAX), threads),
+            ranges: SeedRanges::new(
+                number_value(&self.seeds).unwrap_or(SEEDS_DEFAULT).min(SEEDS_MAX),
+                threads,
+            ),
             condition: cx.props().condition.clone(),
             started_ms: Date::now(),
         };
@@ -150,12 +160,14 @@ impl Hunt {
             Reply::Tried(tried) => return ranges.advance(thread, tried),
             Reply::Refused(error) => return self.state = State::Failed(error),
             Reply::Lost(reason) => {
-                return self.state = State::Failed(worker_lost_message(cx.props().language, &reason));
+                return self.state =
+                    State::Failed(worker_lost_message(cx.props().language, &reason));
             }
             _ => return,
         }
         if let Some(seeds) = ranges.assign(thread) {
-            connections[thread].send(&Request::Hunt { condition: condition.clone(), seeds }, &cx.props().source);
+            connections[thread]
+                .send(&Request::Hunt { condition: condition.clone(), seeds }, &cx.props().source);
         } else if ranges.is_over() {
             if let Some(counterexample) = ranges.best() {
                 cx.props().show.emit(counterexample.text.clone());
@@ -176,13 +188,19 @@ impl Hunt {
         let language = props.language;
         let tried = format_count(ranges.tried());
         let message = match (ranges.is_over(), ranges.best()) {
-            (true, Some(counterexample)) => return counterexample_result(props, counterexample, *seconds),
+            (true, Some(counterexample)) => {
+                return counterexample_result(props, counterexample, *seconds);
+            }
             (true, None) => translate!(
                 language,
                 "Not found. Seeds tried: {tried}, in {seconds:.1} s. This is evidence, not proof.",
                 "没有找到。已尝试 {tried} 个种子，用时 {seconds:.1} 秒。这是证据，但不是证明。"
             ),
-            (false, _) => translate!(language, "Cancelled. Seeds tried: {tried}.", "已取消。已尝试 {tried} 个种子。"),
+            (false, _) => translate!(
+                language,
+                "Cancelled. Seeds tried: {tried}.",
+                "已取消。已尝试 {tried} 个种子。"
+            ),
         };
         html! { <p class="result">{ message }</p> }
     }
@@ -191,11 +209,11 @@ impl Hunt {
 /// Renders the suggested conditions and a field for a custom one.
 fn conditions(props: &Props, running: bool) -> Html {
     let language = props.language;
-    let render_option =
-        |suggestion: &Text| html! { <option value={suggestion.en.clone()}>{ suggestion.get(language) }</option> };
+    let render_option = |suggestion: &Text| html! { <option value={suggestion.en.clone()}>{ suggestion.get(language) }</option> };
     let choose = props.choose.reform(|condition: String| (condition.clone(), condition.is_empty()));
-    let oninput =
-        props.choose.reform(|event: InputEvent| (event.target_unchecked_into::<HtmlInputElement>().value(), true));
+    let oninput = props.choose.reform(|event: InputEvent| {
+        (event.target_unchecked_into::<HtmlInputElement>().value(), true)
+    });
     html! {
         <fieldset class="conditions" disabled={running}>
             <label for="conditions">{ translate!(language, "Until", "条件") }</label>

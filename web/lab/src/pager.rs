@@ -49,9 +49,17 @@ impl<'p> Pager<'p> {
         if self.is_on_a_page() {
             translate!(language, "Page {first} of {total}", "第 {first} 页，共 {total} 页")
         } else if first == last {
-            translate!(language, "Part of page {first} of {total}", "第 {first} 页的一部分，共 {total} 页")
+            translate!(
+                language,
+                "Part of page {first} of {total}",
+                "第 {first} 页的一部分，共 {total} 页"
+            )
         } else {
-            translate!(language, "Pages {first} to {last} of {total}", "第 {first} 至 {last} 页，共 {total} 页")
+            translate!(
+                language,
+                "Pages {first} to {last} of {total}",
+                "第 {first} 至 {last} 页，共 {total} 页"
+            )
         }
     }
 
@@ -60,13 +68,15 @@ impl<'p> Pager<'p> {
         let (first, last) = self.numbers();
         let total = format_count(self.pages.len() as u64);
         let value = if self.is_on_a_page() { first.to_string() } else { String::new() };
-        let placeholder = if first == last { first.to_string() } else { format!("{first}–{last}") };
+        let placeholder =
+            if first == last { first.to_string() } else { format!("{first}–{last}") };
         let pages = self.pages.to_vec();
         let show_page = show.clone();
         let onchange = move |event: Event| {
-            if let Some(page) =
-                nearest_page(&pages, event.target_unchecked_into::<HtmlInputElement>().value_as_number())
-            {
+            if let Some(page) = nearest_page(
+                &pages,
+                event.target_unchecked_into::<HtmlInputElement>().value_as_number(),
+            ) {
                 show_page.emit(page);
             }
         };
@@ -122,7 +132,9 @@ mod tests {
 
     #[test]
     fn a_requested_page_counts_before_it_is_drawn_and_a_requested_zoom_does_not() {
-        let position = |requested| Pager::new(&PAGES, Some(requested), (0, 10)).unwrap().describe(Language::Zh);
+        let position = |requested| {
+            Pager::new(&PAGES, Some(requested), (0, 10)).unwrap().describe(Language::Zh)
+        };
         assert_eq!([(10, 20), (0, 25)].map(position), ["第 2 页，共 3 页", "第 1 页，共 3 页"]);
     }
 

@@ -6,8 +6,8 @@ use switchyard_diagram::{Drawing, Language, Stop};
 use switchyard_text::translate;
 use web_sys::Element;
 use yew::{
-    AttrValue, Event, Html, KeyboardEvent, MouseEvent, NodeRef, PointerEvent, Properties, TargetCast, component, html,
-    use_effect_with, use_node_ref, use_state_eq,
+    AttrValue, Event, Html, KeyboardEvent, MouseEvent, NodeRef, PointerEvent, Properties,
+    TargetCast, component, html, use_effect_with, use_node_ref, use_state_eq,
 };
 
 /// The properties of [`Picture`].
@@ -37,7 +37,8 @@ pub fn Picture(Props { id, label, drawing, language, children }: &Props) -> Html
     let stop = selected.and_then(|index| drawing.stops.get(index));
     let picture_ref = node.clone();
     use_effect_with((stop.map(|stop| stop.id), Rc::clone(drawing)), move |(id, _)| {
-        let classes = id.and_then(|id| element_of(&picture_ref, id)).map(|element| element.class_list());
+        let classes =
+            id.and_then(|id| element_of(&picture_ref, id)).map(|element| element.class_list());
         let _ = classes.as_ref().map(|classes| classes.add_1("at"));
         move || drop(classes.map(|classes| classes.remove_1("at")))
     });
@@ -45,7 +46,10 @@ pub fn Picture(Props { id, label, drawing, language, children }: &Props) -> Html
         let selected = selected.setter();
         let drawing = Rc::clone(drawing);
         move |event: &Event| {
-            selected.set(target_stop(event).and_then(|id| drawing.stops.iter().position(|stop| stop.id == id)))
+            selected.set(
+                target_stop(event)
+                    .and_then(|id| drawing.stops.iter().position(|stop| stop.id == id)),
+            )
         }
     };
     let onclick = {
@@ -79,7 +83,9 @@ pub fn Picture(Props { id, label, drawing, language, children }: &Props) -> Html
         }
     };
     let list = is_list_open.setter();
-    let ontoggle = move |event: Event| list.set(event.target_unchecked_into::<Element>().has_attribute("open"));
+    let ontoggle = move |event: Event| {
+        list.set(event.target_unchecked_into::<Element>().has_attribute("open"))
+    };
     let hint = translate!(
         language,
         "Point at a part of the picture, or walk through it with the arrow keys.",
@@ -120,7 +126,13 @@ fn element_of(picture: &NodeRef, id: usize) -> Option<Element> {
 
 /// Returns the ID of the stop that contains the event's target.
 fn target_stop(event: &Event) -> Option<usize> {
-    event.target_dyn_into::<Element>()?.closest("[data-stop]").ok()??.get_attribute("data-stop")?.parse().ok()
+    event
+        .target_dyn_into::<Element>()?
+        .closest("[data-stop]")
+        .ok()??
+        .get_attribute("data-stop")?
+        .parse()
+        .ok()
 }
 
 /// Returns the index of the stop that `key` selects. Left and right follow the stops' order; up and down go to the nearest stop in the next row that has one.
@@ -128,8 +140,10 @@ fn stop_after_key(stops: &[Stop], from: Option<usize>, key: &str) -> Option<usiz
     let last = stops.len().checked_sub(1)?;
     let nearest_in_next_row = |from: usize, is_in_direction: fn(&usize, &usize) -> bool| {
         let current = &stops[from];
-        let others = stops.iter().enumerate().filter(|(_, stop)| is_in_direction(&stop.row, &current.row));
-        let nearest = others.min_by_key(|(_, stop)| (stop.row.abs_diff(current.row), stop.at.abs_diff(current.at)));
+        let others =
+            stops.iter().enumerate().filter(|(_, stop)| is_in_direction(&stop.row, &current.row));
+        let nearest = others
+            .min_by_key(|(_, stop)| (stop.row.abs_diff(current.row), stop.at.abs_diff(current.at)));
         nearest.map_or(from, |(index, _)| index)
     };
     Some(match (key, from.filter(|from| *from <= last)) {
@@ -149,8 +163,12 @@ mod tests {
 
     #[test]
     fn arrow_keys_follow_the_stop_order_and_cross_rows() {
-        let stops =
-            [(0, 0), (2, 5), (2, 40), (0, 45)].map(|(row, at)| Stop { id: 0, row, at, sentence: String::new() });
+        let stops = [(0, 0), (2, 5), (2, 40), (0, 45)].map(|(row, at)| Stop {
+            id: 0,
+            row,
+            at,
+            sentence: String::new(),
+        });
         let cases = [
             (None, "ArrowRight", Some(0)),
             (None, "ArrowLeft", Some(3)),

@@ -37,8 +37,9 @@ pub fn Share(Props { address, snippet, save_figure, save_text, language }: &Prop
             });
         }
     };
-    let current =
-        copied.as_ref().filter(|(text, _)| [address, snippet].iter().any(|candidate| candidate.as_ref() == Some(text)));
+    let current = copied.as_ref().filter(|(text, _)| {
+        [address, snippet].iter().any(|candidate| candidate.as_ref() == Some(text))
+    });
     let note = match (current, address) {
         (Some((_, true)), _) => translate!(language, "Copied.", "已复制。"),
         (Some((_, false)), _) => translate!(
@@ -46,7 +47,9 @@ pub fn Share(Props { address, snippet, save_figure, save_text, language }: &Prop
             "The browser refuses the clipboard here. Copy it from the address bar or the field.",
             "浏览器不允许此页使用剪贴板。请从地址栏或文本框中复制。"
         ),
-        (None, None) => translate!(language, "This is too long for a link.", "内容太长，无法放进链接。"),
+        (None, None) => {
+            translate!(language, "This is too long for a link.", "内容太长，无法放进链接。")
+        }
         (None, Some(_)) => String::new(),
     };
     html! {

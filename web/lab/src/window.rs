@@ -57,6 +57,9 @@ mod tests {
 
     #[test]
     fn the_longest_times_do_not_overflow() {
-        assert_eq!(WindowMove::ZoomOut.apply((i64::MIN, 0), (i64::MIN, i64::MAX)), Some((i64::MIN, i64::MAX)));
+        assert_eq!(
+            WindowMove::ZoomOut.apply((i64::MIN, 0), (i64::MIN, i64::MAX)),
+            Some((i64::MIN, i64::MAX))
+        );
     }
 }

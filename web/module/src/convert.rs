@@ -49,7 +49,11 @@ const STEPS_PER_EVENT: u64 = 8;
 
 impl Limits {
     /// Calls `advance` until it reaches its target or a limit is hit, and returns whether it reached the target. `advance` takes a number of steps, and returns whether it has arrived and the total number of events, which starts at `events_before`.
-    pub fn run_within(self, events_before: u64, mut advance: impl FnMut(u64) -> (bool, u64)) -> bool {
+    pub fn run_within(
+        self,
+        events_before: u64,
+        mut advance: impl FnMut(u64) -> (bool, u64),
+    ) -> bool {
         let max_events = self.max_events.unwrap_or(EVENTS_DEFAULT);
         let mut steps_left = max_events.saturating_mul(STEPS_PER_EVENT);
         let mut new_events = 0_u64;
@@ -99,7 +103,9 @@ pub fn time(argument: &JsValue) -> Result<Time, Thrown> {
         (Some(seconds), _) => seconds.to_string().parse::<Time>(),
         (None, Some(text)) => text.parse(),
         (None, None) => {
-            return Err(Thrown::argument("a time was expected: a number of seconds, or a text such as 250ms"));
+            return Err(Thrown::argument(
+                "a time was expected: a number of seconds, or a text such as 250ms",
+            ));
         }
     };
     parsed.map_err(|error| Thrown::argument(&error.to_string()))
@@ -110,8 +116,14 @@ fn text(argument: &JsValue, expected: &str) -> Result<(String, bool), Thrown> {
     if let Some(text) = argument.as_string() {
         return Ok((text, true));
     }
-    let json = argument.is_object().then(|| JSON::stringify(argument).ok()).flatten().and_then(|json| json.as_string());
-    let json = json.ok_or_else(|| Thrown::argument(&format!("{expected} was expected: a text or an object")))?;
+    let json = argument
+        .is_object()
+        .then(|| JSON::stringify(argument).ok())
+        .flatten()
+        .and_then(|json| json.as_string());
+    let json = json.ok_or_else(|| {
+        Thrown::argument(&format!("{expected} was expected: a text or an object"))
+    })?;
     Ok((json, false))
 }
 
@@ -135,10 +147,12 @@ pub fn input(argument: &JsValue) -> Result<Input, Thrown> {
 /// Returns an error for the first problem in the scenario.
 pub fn scenario(argument: &JsValue, options: &Options) -> Result<RunConfig, Thrown> {
     let (text, is_text) = text(argument, "a scenario")?;
-    let mut overrides: Vec<_> = options.set.iter().map(|(path, value)| (path.clone(), yaml(value))).collect();
+    let mut overrides: Vec<_> =
+        options.set.iter().map(|(path, value)| (path.clone(), yaml(value))).collect();
     overrides.extend(options.until.map(|until| ("until".to_owned(), until.to_string())));
     overrides.extend(options.seed.map(|seed| ("seed".to_owned(), seed.to_string())));
-    let overrides: Vec<_> = overrides.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
+    let overrides: Vec<_> =
+        overrides.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
     let config = if is_text && link::is_link(&text) {
         let config = RunLink::decode(&text)?.to_config();
         if overrides.is_empty() { config } else { config.changed(&overrides)? }
@@ -153,8 +167,13 @@ pub fn scenario(argument: &JsValue, options: &Options) -> Result<RunConfig, Thro
 /// Records `seed` for panic reports, or rejects it if JavaScript cannot represent it exactly.
 fn note_seed(seed: u64) -> Result<(), Thrown> {
     if seed > SEED_MAX {
-        let message = format!("{seed} is more than JavaScript counts exactly: expected at most {SEED_MAX}");
-        return Err(ScenarioError { path: "seed".to_owned(), ..ScenarioError::without_position(message) }.into());
+        let message =
+            format!("{seed} is more than JavaScript counts exactly: expected at most {SEED_MAX}");
+        return Err(ScenarioError {
+            path: "seed".to_owned(),
+            ..ScenarioError::without_position(message)
+        }
+        .into());
     }
     remember_seed(seed);
     Ok(())
@@ -165,7 +184,8 @@ fn note_seed(seed: u64) -> Result<(), Thrown> {
 /// # Errors
 /// Returns an error in the same cases as [`scenario`].
 pub fn session(argument: &JsValue, options: &Options) -> Result<(Session, Option<String>), Thrown> {
-    let has_no_overrides = options.set.is_empty() && options.until.is_none() && options.seed.is_none();
+    let has_no_overrides =
+        options.set.is_empty() && options.until.is_none() && options.seed.is_none();
     match argument.as_string().filter(|text| has_no_overrides && link::is_link(text)) {
         Some(text) => {
             let shared = RunLink::decode(&text)?;
@@ -179,7 +199,8 @@ pub fn session(argument: &JsValue, options: &Options) -> Result<(Session, Option
 
 /// Returns the text of the built-in scenario named `text`, or `None` if `text` does not look like a name. An unknown name is an error.
 fn builtin_text(text: &str) -> Result<Option<&'static str>, Thrown> {
-    let looks_like_name = !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
+    let looks_like_name =
+        !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
     let found = builtin::SCENARIOS.iter().find(|(key, _)| *key == text).map(|(_, text)| *text);
     if found.is_some() || !looks_like_name {
         return Ok(found);

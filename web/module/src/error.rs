@@ -91,7 +91,10 @@ impl From<Rejected> for Thrown {
 /// Returns an error if the module has panicked before.
 pub fn record_call(call: String) -> Result<(), Thrown> {
     if POISONED.get() {
-        return Err(Thrown::new("BrokenError", "the simulation broke before: load the module anew"));
+        return Err(Thrown::new(
+            "BrokenError",
+            "the simulation broke before: load the module anew",
+        ));
     }
     if !HOOKS_INSTALLED.replace(true) {
         throw_panics();
@@ -115,13 +118,20 @@ pub fn remember_seed(seed: u64) {
 fn throw_panics() {
     std::panic::set_hook(Box::new(|info| {
         POISONED.set(true);
-        let calls = CALLS.try_with(|calls| calls.try_borrow().map(|calls| calls.iter().cloned().collect::<Vec<_>>()));
+        let calls = CALLS.try_with(|calls| {
+            calls.try_borrow().map(|calls| calls.iter().cloned().collect::<Vec<_>>())
+        });
         let calls = calls.ok().and_then(Result::ok).unwrap_or_default();
         let version = env!("CARGO_PKG_VERSION");
-        let message =
-            format!("Switchyard {version} broke: {info}\nseed {}, last calls: {}", SEED.get(), calls.join(", "));
+        let message = format!(
+            "Switchyard {version} broke: {info}\nseed {}, last calls: {}",
+            SEED.get(),
+            calls.join(", ")
+        );
         let calls: js_sys::Array = calls.into_iter().map(JsValue::from).collect();
-        let error = Thrown::new("BrokenError", &message).with("seed", SEED.get() as f64).with("calls", calls);
+        let error = Thrown::new("BrokenError", &message)
+            .with("seed", SEED.get() as f64)
+            .with("calls", calls);
         wasm_bindgen::throw_val(error.into());
     }));
 }

@@ -49,7 +49,12 @@ pub fn declare(out: &mut crate::typescript::Declarations) {
 }
 
 /// Returns the `Outcome` for the current state of `world` as a JavaScript object.
-pub fn report(config: &RunConfig, view: &View, world: &World, fingerprint: Fingerprint) -> Result<JsValue, Thrown> {
+pub fn report(
+    config: &RunConfig,
+    view: &View,
+    world: &World,
+    fingerprint: Fingerprint,
+) -> Result<JsValue, Thrown> {
     world.check_scripts()?;
     let report = Report::new(&config.scenario, view, world, fingerprint);
     let progress = world.progress();
@@ -80,8 +85,9 @@ pub fn run(
     let config = convert::scenario(&scenario, &Options { seed, until, set })?;
     let mut world = World::from_config(&config)?;
     let mut fingerprint = Fingerprint::default();
-    Limits { max_events }
-        .run_within(0, |steps| (world.run_some(Time::NEVER, steps, &mut fingerprint), world.next_seq().0));
+    Limits { max_events }.run_within(0, |steps| {
+        (world.run_some(Time::NEVER, steps, &mut fingerprint), world.next_seq().0)
+    });
     report(&config, &world.view(), &world, fingerprint)
 }
 
@@ -97,7 +103,10 @@ pub fn scenario(
         param_description = "a built-in scenario's name, YAML or JSON, an object, or a link"
     )]
     source: JsValue,
-    #[wasm_bindgen(unchecked_optional_param_type = "Options", param_description = "what of it is replaced")]
+    #[wasm_bindgen(
+        unchecked_optional_param_type = "Options",
+        param_description = "what of it is replaced"
+    )]
     given: JsValue,
 ) -> Result<JsValue, Thrown> {
     record_call("scenario".to_owned())?;
@@ -107,14 +116,19 @@ pub fn scenario(
 /// Solves textbook exercises, and returns one answer per case, in order. A case that cannot be solved yields `{ error: { path, message } }` and does not affect the others.
 #[wasm_bindgen(unchecked_return_type = "Answer[]")]
 pub fn solve(
-    #[wasm_bindgen(unchecked_param_type = "Exercise", param_description = "its kind and its cases")] exercise: JsValue,
+    #[wasm_bindgen(
+        unchecked_param_type = "Exercise",
+        param_description = "its kind and its cases"
+    )]
+    exercise: JsValue,
 ) -> Result<JsValue, Thrown> {
     record_call("solve".to_owned())?;
     let text = JSON::stringify(&exercise).ok().and_then(|text| text.as_string());
     let text = text.ok_or_else(|| Thrown::argument("an exercise was expected: { kind, cases }"))?;
     let answers = switchyard_solve::solve(&text);
     // The answers are already JSON, and the first line belongs to this exercise.
-    JSON::parse(answers.text.lines().next().unwrap_or("[]")).map_err(|_| Thrown::argument("the answers are no JSON"))
+    JSON::parse(answers.text.lines().next().unwrap_or("[]"))
+        .map_err(|_| Thrown::argument("the answers are no JSON"))
 }
 
 /// Triggers a panic, to test a page's error handling. Throws a `BrokenError`, as do later calls to the simulation.

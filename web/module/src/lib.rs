@@ -39,7 +39,8 @@ pub fn version() -> String {
 mod tests {
     #[test]
     fn the_package_has_the_version_of_the_program() {
-        let package: serde_json::Value = serde_json::from_str(include_str!("../package.json")).unwrap();
+        let package: serde_json::Value =
+            serde_json::from_str(include_str!("../package.json")).unwrap();
         assert_eq!(package["version"], env!("CARGO_PKG_VERSION"));
     }
 }

@@ -59,7 +59,10 @@ impl Session {
             param_description = "a built-in scenario's name, YAML or JSON, an object, or a link"
         )]
         scenario: JsValue,
-        #[wasm_bindgen(unchecked_optional_param_type = "Options", param_description = "what of it is replaced")]
+        #[wasm_bindgen(
+            unchecked_optional_param_type = "Options",
+            param_description = "what of it is replaced"
+        )]
         given: JsValue,
     ) -> Result<Self, Thrown> {
         record_call("new Session".to_owned())?;
@@ -143,8 +146,12 @@ impl Session {
     /// Returns true if the time was reached, and false if a limit was hit first.
     pub fn seek(
         &mut self,
-        #[wasm_bindgen(unchecked_param_type = "Time", param_description = "the moment")] to: JsValue,
-        #[wasm_bindgen(unchecked_optional_param_type = "Limits", param_description = "how far to go at most")]
+        #[wasm_bindgen(unchecked_param_type = "Time", param_description = "the moment")]
+        to: JsValue,
+        #[wasm_bindgen(
+            unchecked_optional_param_type = "Limits",
+            param_description = "how far to go at most"
+        )]
         limits: JsValue,
     ) -> Result<bool, Thrown> {
         let to = time(&to)?;
@@ -159,7 +166,10 @@ impl Session {
     #[wasm_bindgen(unchecked_return_type = "Outcome")]
     pub fn run(
         &mut self,
-        #[wasm_bindgen(unchecked_optional_param_type = "Limits", param_description = "how far to go at most")]
+        #[wasm_bindgen(
+            unchecked_optional_param_type = "Limits",
+            param_description = "how far to go at most"
+        )]
         limits: JsValue,
     ) -> Result<JsValue, Thrown> {
         let limits = options::<Limits>(&limits)?;
@@ -177,7 +187,8 @@ impl Session {
     #[wasm_bindgen(unchecked_return_type = "TraceEvent[]")]
     pub fn act(
         &mut self,
-        #[wasm_bindgen(unchecked_param_type = "string | Input", param_description = "what to do")] what: JsValue,
+        #[wasm_bindgen(unchecked_param_type = "string | Input", param_description = "what to do")]
+        what: JsValue,
     ) -> Result<Array, Thrown> {
         let input = input(&what)?;
         record_call(format!("act {input:?} at {}", self.inner.now()))?;
@@ -237,17 +248,20 @@ impl Session {
     #[wasm_bindgen(unchecked_return_type = "Chain | undefined")]
     pub fn why(
         &self,
-        #[wasm_bindgen(unchecked_param_type = "Seq", param_description = "the event's number")] event: f64,
+        #[wasm_bindgen(unchecked_param_type = "Seq", param_description = "the event's number")]
+        event: f64,
     ) -> Result<JsValue, Thrown> {
         record_call(format!("why {event}"))?;
-        causality::chain(&self.inner, Seq(event as u64)).map_or(Ok(JsValue::UNDEFINED), |chain| to_js(&chain))
+        causality::chain(&self.inner, Seq(event as u64))
+            .map_or(Ok(JsValue::UNDEFINED), |chain| to_js(&chain))
     }
 
     /// Returns how the kube-scheduler's rules reached the placement that `event` reports, or `undefined` for other events.
     #[wasm_bindgen(unchecked_return_type = "FunnelView | undefined")]
     pub fn funnel(
         &self,
-        #[wasm_bindgen(unchecked_param_type = "Seq", param_description = "the event's number")] event: f64,
+        #[wasm_bindgen(unchecked_param_type = "Seq", param_description = "the event's number")]
+        event: f64,
     ) -> Result<JsValue, Thrown> {
         record_call(format!("funnel {event}"))?;
         self.inner.funnel(Seq(event as u64)).map_or(Ok(JsValue::UNDEFINED), |funnel| to_js(&funnel))
@@ -307,7 +321,10 @@ impl Session {
 
     /// Switches to `branch`, at the current time or, if earlier, at the end of its simulated part. Returns false if there is no such branch.
     #[wasm_bindgen(js_name = switchTo)]
-    pub fn switch_to(&mut self, #[wasm_bindgen(param_description = "its number")] branch: u32) -> Result<bool, Thrown> {
+    pub fn switch_to(
+        &mut self,
+        #[wasm_bindgen(param_description = "its number")] branch: u32,
+    ) -> Result<bool, Thrown> {
         record_call(format!("switchTo {branch}"))?;
         self.inner.switch(BranchId(branch));
         Ok(self.branch() == branch)

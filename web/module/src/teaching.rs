@@ -74,8 +74,13 @@ pub fn homework(
     given: JsValue,
 ) -> Result<JsValue, Thrown> {
     record_call("homework".to_owned())?;
-    let homework = Homework::new(&options::<HomeworkOptions>(&given)?).map_err(|error| Thrown::argument(&error))?;
-    to_js(&HomeworkPages { sheets: homework.sheets(), answers: homework.answers(), notes: homework.notes().to_vec() })
+    let homework = Homework::new(&options::<HomeworkOptions>(&given)?)
+        .map_err(|error| Thrown::argument(&error))?;
+    to_js(&HomeworkPages {
+        sheets: homework.sheets(),
+        answers: homework.answers(),
+        notes: homework.notes().to_vec(),
+    })
 }
 
 /// Checks all completion codes in a text by replaying them.

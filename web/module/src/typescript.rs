@@ -12,13 +12,16 @@ use switchyard::consensus::LOG_SHOWN;
 use switchyard::export::ndjson::Line;
 use switchyard::scenario::{Input, RunConfig, Step};
 use switchyard::trace::CANDIDATES;
-use switchyard::view::{FunnelView, LATENCY_BUCKETS, SERIES_BUCKETS, SHOWN, Span, TaskDetail, View};
+use switchyard::view::{
+    FunnelView, LATENCY_BUCKETS, SERIES_BUCKETS, SHOWN, Span, TaskDetail, View,
+};
 
 /// Handwritten declarations that cannot be derived from the core's types.
 const HEAD: &str = include_str!("typescript/head.d.ts");
 
 /// Types whose output form differs from their input form, each with the name of the output form.
-const OUTPUT_NAMES: [(&str, &str); 3] = [("Time", "Seconds"), ("Duration", "Seconds"), ("Bounds", "ClaimBounds")];
+const OUTPUT_NAMES: [(&str, &str); 3] =
+    [("Time", "Seconds"), ("Duration", "Seconds"), ("Bounds", "ClaimBounds")];
 
 /// Types that are written by hand, in [`HEAD`].
 const BY_HAND: [&str; 3] = ["Seconds", "Time", "Duration"];
@@ -69,7 +72,10 @@ impl Declarations {
             );
         }
         for name in by_name.keys() {
-            assert!(!name.ends_with(|c: char| c.is_ascii_digit()), "two types have the name of {name}: rename one");
+            assert!(
+                !name.ends_with(|c: char| c.is_ascii_digit()),
+                "two types have the name of {name}: rename one"
+            );
         }
         by_name.retain(|name, _| !BY_HAND.contains(&&**name));
         let kinds: Vec<_> = switchyard_solve::kinds().map(|kind| format!("{kind:?}")).collect();
@@ -80,11 +86,15 @@ impl Declarations {
 
 /// Returns a schema's TypeScript name: `queue_policy` becomes `QueuePolicy`.
 fn type_name(name: &str, is_output: bool) -> String {
-    if let Some((_, other)) = OUTPUT_NAMES.iter().find(|(candidate, _)| is_output && *candidate == name) {
+    if let Some((_, other)) =
+        OUTPUT_NAMES.iter().find(|(candidate, _)| is_output && *candidate == name)
+    {
         return (*other).to_owned();
     }
     let words = name.split('_').map(|word| word.chars().enumerate());
-    words.flat_map(|word| word.map(|(index, c)| if index == 0 { c.to_ascii_uppercase() } else { c })).collect()
+    words
+        .flat_map(|word| word.map(|(index, c)| if index == 0 { c.to_ascii_uppercase() } else { c }))
+        .collect()
 }
 
 fn declaration(name: &str, schema: &Value, is_output: bool) -> String {
@@ -92,23 +102,29 @@ fn declaration(name: &str, schema: &Value, is_output: bool) -> String {
     let name = type_name(name, is_output);
     let doc = doc(schema, "");
     match schema.as_object() {
-        Some(object) if is_interface(object) => format!("{doc}export interface {name} {}\n", writer.fields(object, "")),
+        Some(object) if is_interface(object) => {
+            format!("{doc}export interface {name} {}\n", writer.fields(object, ""))
+        }
         _ => format!("{doc}export type {name} ={};\n", writer.variants(schema)),
     }
 }
 
 fn is_interface(schema: &Map<String, Value>) -> bool {
-    schema.contains_key("properties") && !["oneOf", "anyOf", "allOf"].iter().any(|key| schema.contains_key(*key))
+    schema.contains_key("properties")
+        && !["oneOf", "anyOf", "allOf"].iter().any(|key| schema.contains_key(*key))
 }
 
 /// Formats the schema's description as a JSDoc comment, or returns an empty string if it has none.
 fn doc(schema: &Value, indent: &str) -> String {
-    let Some(text) = schema.get("description").and_then(Value::as_str) else { return String::new() };
+    let Some(text) = schema.get("description").and_then(Value::as_str) else {
+        return String::new();
+    };
     let text = strip_doc_links(text);
     if text.contains('\n') || text.len() + indent.len() > WIDTH {
         let paragraphs = text.split("\n\n").map(|paragraph| paragraph.replace('\n', " "));
         let lines = paragraphs.flat_map(|paragraph| wrap(&paragraph, WIDTH - indent.len()));
-        let lines: String = lines.map(|line| format!("{indent} * {line}").trim_end().to_owned() + "\n").collect();
+        let lines: String =
+            lines.map(|line| format!("{indent} * {line}").trim_end().to_owned() + "\n").collect();
         format!("{indent}/**\n{lines}{indent} */\n")
     } else {
         format!("{indent}/** {text} */\n")
@@ -160,7 +176,9 @@ impl Writer {
         }) {
             Some(alternatives) => alternatives
                 .iter()
-                .map(|alternative| format!("\n{}  | {}", doc(alternative, "  "), self.ty(alternative, "  ")))
+                .map(|alternative| {
+                    format!("\n{}  | {}", doc(alternative, "  "), self.ty(alternative, "  "))
+                })
                 .collect(),
             None => format!(" {}", self.ty(schema, "")),
         }
@@ -180,12 +198,16 @@ impl Writer {
         } else if let Some(kind) = object.get("type") {
             let kinds = kind.as_array().cloned().unwrap_or_else(|| vec![kind.clone()]);
             parts.push(union(
-                kinds.iter().map(|kind| self.json_type(kind.as_str().unwrap_or_default(), object, indent)),
+                kinds
+                    .iter()
+                    .map(|kind| self.json_type(kind.as_str().unwrap_or_default(), object, indent)),
             ));
         }
         for key in ["oneOf", "anyOf"] {
             if let Some(alternatives) = object.get(key).and_then(Value::as_array) {
-                parts.push(union(alternatives.iter().map(|alternative| self.ty(alternative, indent))));
+                parts.push(union(
+                    alternatives.iter().map(|alternative| self.ty(alternative, indent)),
+                ));
             }
         }
         if let Some(subschemas) = object.get("allOf").and_then(Value::as_array) {
@@ -217,8 +239,12 @@ impl Writer {
             let items: Vec<_> = items.iter().map(|item| self.ty(item, indent)).collect();
             return format!("[{}]", items.join(", "));
         }
-        let item = schema.get("items").map_or_else(|| "unknown".to_owned(), |item| self.ty(item, indent));
-        let length = schema.get("maxItems").filter(|max| schema.get("minItems") == Some(max)).and_then(Value::as_u64);
+        let item =
+            schema.get("items").map_or_else(|| "unknown".to_owned(), |item| self.ty(item, indent));
+        let length = schema
+            .get("maxItems")
+            .filter(|max| schema.get("minItems") == Some(max))
+            .and_then(Value::as_u64);
         match length {
             Some(length) => format!("[{}]", vec![item; length as usize].join(", ")),
             None => format!("{}[]", parenthesise(&item)),
@@ -227,23 +253,31 @@ impl Writer {
 
     /// Formats an object's fields, on one line if they fit and have no comments.
     fn fields(&self, schema: &Map<String, Value>, indent: &str) -> String {
-        let properties = schema.get("properties").and_then(Value::as_object).expect("the caller has looked");
+        let properties =
+            schema.get("properties").and_then(Value::as_object).expect("the caller has looked");
         if properties.is_empty() {
             return "Record<string, never>".to_owned();
         }
         let required = schema.get("required").and_then(Value::as_array);
         let field_indent = format!("{indent}  ");
         let field = |(name, schema): (&String, &Value)| {
-            let is_required = required.is_some_and(|required| required.iter().any(|candidate| candidate == name));
-            format!("{}{}: {}", key(name), if is_required { "" } else { "?" }, self.ty(schema, &field_indent))
+            let is_required =
+                required.is_some_and(|required| required.iter().any(|candidate| candidate == name));
+            format!(
+                "{}{}: {}",
+                key(name),
+                if is_required { "" } else { "?" },
+                self.ty(schema, &field_indent)
+            )
         };
         let is_undocumented = properties.values().all(|schema| schema.get("description").is_none());
         let line = format!("{{ {} }}", properties.iter().map(field).collect::<Vec<_>>().join("; "));
         if is_undocumented && !indent.is_empty() && line.len() <= WIDTH && !line.contains('\n') {
             return line;
         }
-        let fields =
-            properties.iter().map(|pair| format!("{}{field_indent}{};\n", doc(pair.1, &field_indent), field(pair)));
+        let fields = properties
+            .iter()
+            .map(|pair| format!("{}{field_indent}{};\n", doc(pair.1, &field_indent), field(pair)));
         format!("{{\n{}{indent}}}", fields.collect::<String>())
     }
 }
@@ -294,7 +328,8 @@ fn typescript_declarations_are_up_to_date() {
         std::fs::write(file, &generated).expect("it can be written");
     }
     let stored = std::fs::read_to_string(file).expect("it is there");
-    let differs = generated.lines().zip(stored.lines()).find(|(generated, stored)| generated != stored);
+    let differs =
+        generated.lines().zip(stored.lines()).find(|(generated, stored)| generated != stored);
     assert!(
         generated == stored,
         "types.d.ts is out of date; the first line that differs: {differs:?}; BLESS=1 writes it anew"

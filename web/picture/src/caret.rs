@@ -9,8 +9,10 @@ enum Open<'a> {
 
 /// Returns the path of the field at `caret` without list indices, such as `nodes.cpu`, or an empty string outside all fields. `caret` counts UTF-16 code units, as browsers do.
 pub fn field_at(text: &str, caret: usize) -> String {
-    let byte_offset =
-        text.char_indices().flat_map(|(offset, ch)| std::iter::repeat_n(offset, ch.len_utf16())).nth(caret);
+    let byte_offset = text
+        .char_indices()
+        .flat_map(|(offset, ch)| std::iter::repeat_n(offset, ch.len_utf16()))
+        .nth(caret);
     let caret = byte_offset.unwrap_or(text.len());
     let mut open = Vec::new();
     let mut depth = 0;
@@ -32,10 +34,15 @@ pub fn field_at(text: &str, caret: usize) -> String {
             b'#' if offset == line_start || bytes[offset - 1] == b' ' => terminator = Some(b'\n'),
             b':' if before_blank => {
                 let start = scalar_start.take().unwrap_or(offset);
-                while depth == 0 && matches!(open.last(), Some(Open::Key(_, column)) if *column >= start - line_start) {
+                while depth == 0
+                    && matches!(open.last(), Some(Open::Key(_, column)) if *column >= start - line_start)
+                {
                     open.pop();
                 }
-                open.push(Open::Key(text[start..offset].trim_matches(['"', '\'', ' ']), start - line_start));
+                open.push(Open::Key(
+                    text[start..offset].trim_matches(['"', '\'', ' ']),
+                    start - line_start,
+                ));
                 if offset >= caret {
                     break;
                 }
@@ -63,7 +70,8 @@ pub fn field_at(text: &str, caret: usize) -> String {
             _ => {}
         }
     }
-    let keys = open.iter().filter_map(|open| if let Open::Key(key, _) = open { Some(*key) } else { None });
+    let keys =
+        open.iter().filter_map(|open| if let Open::Key(key, _) = open { Some(*key) } else { None });
     keys.collect::<Vec<_>>().join(".")
 }
 
@@ -83,7 +91,10 @@ mod tests {
             ("nodes: [{count: 2, labels: {zone: a}, cp|u: 4}]", "nodes.cpu"),
             ("no|des: [{count: 2}]", "nodes"),
             ("nodes: [{count: 2|}, {cpu: 1}]", "nodes.count"),
-            ("policies: {queue: {round_robin:\n  {quantum: 1|s}}}", "policies.queue.round_robin.quantum"),
+            (
+                "policies: {queue: {round_robin:\n  {quantum: 1|s}}}",
+                "policies.queue.round_robin.quantum",
+            ),
             ("title: \"a: [b\" # c: {\nsummary: 排队, [x\nun|til: 1s", "until"),
             ("workload: [{arrivals: {poisson: {ra|", "workload.arrivals.poisson"),
             ("]}, a: |", "a"),

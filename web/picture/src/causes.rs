@@ -19,9 +19,20 @@ pub fn explain_violation(trace: &Trace, violation_seq: Seq) -> Option<Vec<Seq>> 
     };
     // The most informative kinds come first, because the list is truncated.
     let predicates: [&dyn Fn(&EventKind) -> bool; 9] = [
-        &|kind| matches!(kind, EventKind::DiskLies { writes: 1.. } | EventKind::Disk(DiskEvent::EntryCorrupted { .. })),
+        &|kind| {
+            matches!(
+                kind,
+                EventKind::DiskLies { writes: 1.. }
+                    | EventKind::Disk(DiskEvent::EntryCorrupted { .. })
+            )
+        },
         &|kind| matches!(kind, EventKind::ClockChanged { .. }),
-        &|kind| matches!(kind, EventKind::Disk(DiskEvent::LogTruncated { .. } | DiskEvent::EntryMisread { .. })),
+        &|kind| {
+            matches!(
+                kind,
+                EventKind::Disk(DiskEvent::LogTruncated { .. } | DiskEvent::EntryMisread { .. })
+            )
+        },
         &commits,
         &|kind| matches!(kind.milestone(), Some(Milestone::Became(Role::Leader, _))),
         &|kind| matches!(kind, EventKind::ReplicaCrashed { .. }),
@@ -32,8 +43,12 @@ pub fn explain_violation(trace: &Trace, violation_seq: Seq) -> Option<Vec<Seq>> 
     let find_last = |predicate: &&dyn Fn(&EventKind) -> bool| {
         trace.until(violation_seq).rev().find(|event| predicate(&event.kind)).map(|it| it.seq)
     };
-    let mut steps: Vec<_> =
-        predicates.iter().filter_map(find_last).take(STEPS_MAX - 1).chain([violation_seq]).collect();
+    let mut steps: Vec<_> = predicates
+        .iter()
+        .filter_map(find_last)
+        .take(STEPS_MAX - 1)
+        .chain([violation_seq])
+        .collect();
     switchyard::order::sort_by_key(&mut steps, |seq| (seq.0, 0));
     Some(steps)
 }
@@ -59,7 +74,8 @@ mod tests {
         let frame = final_frame(builtin::scenario("lying-disk").unwrap());
         let trace = frame.trace();
         let steps = explain_violation(&trace, frame.view.broken_at.unwrap()).unwrap();
-        let sentences = steps.iter().map(|seq| wording::sentence(&frame, Lang::En, trace.get(*seq).unwrap()));
+        let sentences =
+            steps.iter().map(|seq| wording::sentence(&frame, Lang::En, trace.get(*seq).unwrap()));
         let prefixes = [
             "the disk of n2 reports",
             "n1 commits up to index 175",
@@ -69,23 +85,32 @@ mod tests {
             "safety",
         ];
         assert_eq!(steps.len(), prefixes.len());
-        sentences.zip(prefixes).for_each(|(sentence, start)| assert!(sentence.starts_with(start), "{sentence}"));
+        sentences
+            .zip(prefixes)
+            .for_each(|(sentence, start)| assert!(sentence.starts_with(start), "{sentence}"));
         assert_eq!(explain_violation(&trace, steps[0]), None);
     }
 
     #[test]
     fn every_violation_names_a_fault_without_which_it_does_not_happen() {
         let mut explained = Vec::new();
-        let builtins = builtin::SCENARIOS.iter().map(|(key, _)| (*key, builtin::scenario(key).unwrap()));
-        let unchecked = builtin::scenario("corrupt-disk").unwrap().with(&[("disks.checksums", "none")]).unwrap();
-        for (key, scenario) in builtins.chain([("corrupt-disk", unchecked)]).filter(|(_, it)| it.control.is_some()) {
+        let builtins =
+            builtin::SCENARIOS.iter().map(|(key, _)| (*key, builtin::scenario(key).unwrap()));
+        let unchecked = builtin::scenario("corrupt-disk")
+            .unwrap()
+            .with(&[("disks.checksums", "none")])
+            .unwrap();
+        for (key, scenario) in
+            builtins.chain([("corrupt-disk", unchecked)]).filter(|(_, it)| it.control.is_some())
+        {
             let frame = final_frame(scenario.clone());
             let (Some(violation), trace) = (frame.view.broken_at, frame.trace()) else { continue };
             let steps = explain_violation(&trace, violation).unwrap();
             let is_named = |at: Time| steps.iter().any(|seq| trace.get(*seq).unwrap().at == at);
             let is_needed = |index: usize| {
                 let mut reduced = scenario.clone();
-                is_named(reduced.script.remove(index).at) && final_frame(reduced).view.broken.is_none()
+                is_named(reduced.script.remove(index).at)
+                    && final_frame(reduced).view.broken.is_none()
             };
             assert!((0..scenario.script.len()).any(is_needed), "{key}");
             explained.push(key);

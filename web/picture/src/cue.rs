@@ -79,8 +79,12 @@ impl Cues {
     /// Processes the new events of `trace`. Starts over if `edition` has changed.
     pub fn update(&mut self, edition: u64, trace: &Trace) {
         if edition != self.edition {
-            *self =
-                Self { edition, is_leader_unknown: true, asks_each_choice: self.asks_each_choice, ..Self::default() };
+            *self = Self {
+                edition,
+                is_leader_unknown: true,
+                asks_each_choice: self.asks_each_choice,
+                ..Self::default()
+            };
         }
         for event in trace.since(self.next) {
             self.on_event(event);
@@ -176,7 +180,12 @@ impl Cues {
                 CueTopic::Event(seq)
             }
             (EventKind::NetworkHealed, _) => CueTopic::Event(seq),
-            (kind, _) if matches!(mark_of(kind), Some(MarkKind::Crash | MarkKind::Down | MarkKind::Change)) => {
+            (kind, _)
+                if matches!(
+                    mark_of(kind),
+                    Some(MarkKind::Crash | MarkKind::Down | MarkKind::Change)
+                ) =>
+            {
                 CueTopic::Event(seq)
             }
             _ => return,
@@ -189,5 +198,9 @@ impl Cues {
 pub fn playback_start(from: Time, to: Time, second: Duration) -> Time {
     const WATCHED_SECONDS_MAX: u64 = 8;
     const LEAD_IN_SECONDS: u64 = 3;
-    if to.since(from).0 <= WATCHED_SECONDS_MAX * second.0 { from } else { Time(to.0 - LEAD_IN_SECONDS * second.0) }
+    if to.since(from).0 <= WATCHED_SECONDS_MAX * second.0 {
+        from
+    } else {
+        Time(to.0 - LEAD_IN_SECONDS * second.0)
+    }
 }

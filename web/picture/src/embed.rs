@@ -55,30 +55,49 @@ impl EmbedOptions {
     /// Returns an error that describes the first invalid parameter.
     pub fn read(value: impl Fn(&str) -> Option<String>) -> Result<Self, String> {
         let value = |key: &str| match value(key) {
-            Some(text) if text.len() > VALUE_BYTES_MAX => Err(format!("{key} has more than {VALUE_BYTES_MAX} bytes")),
+            Some(text) if text.len() > VALUE_BYTES_MAX => {
+                Err(format!("{key} has more than {VALUE_BYTES_MAX} bytes"))
+            }
             other => Ok(other),
         };
         let flag = |key: &str, default: bool| match value(key)?.as_deref() {
             None => Ok(default),
             Some("" | "true" | "1" | "yes") => Ok(true),
             Some("false" | "0" | "no" | "none") => Ok(false),
-            Some(other) => Err(format!("{key} is {:?}: expected true or false", hint::short(other))),
+            Some(other) => {
+                Err(format!("{key} is {:?}: expected true or false", hint::short(other)))
+            }
         };
         let one_of = |key: &str, allowed: &[&str]| match value(key)? {
             None => Ok(None),
             Some(text) => match allowed.iter().position(|candidate| *candidate == text) {
                 Some(index) => Ok(Some(index)),
-                None => Err(format!("{key} is {:?}: expected one of {}", hint::short(&text), allowed.join(", "))),
+                None => Err(format!(
+                    "{key} is {:?}: expected one of {}",
+                    hint::short(&text),
+                    allowed.join(", ")
+                )),
             },
         };
         let knob = value("controls")?.as_deref() != Some("transport");
-        let mut embed =
-            EmbedLayout { stage: false, controls: !knob || flag("controls", true)?, knob, ..EmbedLayout::STAGE };
-        for view in value("views")?.as_deref().unwrap_or("stage").split([',', ' ']).filter(|view| !view.is_empty()) {
+        let mut embed = EmbedLayout {
+            stage: false,
+            controls: !knob || flag("controls", true)?,
+            knob,
+            ..EmbedLayout::STAGE
+        };
+        for view in value("views")?
+            .as_deref()
+            .unwrap_or("stage")
+            .split([',', ' '])
+            .filter(|view| !view.is_empty())
+        {
             let tab = Tab::from_key(view);
             match tab {
                 Some(tab) if embed.panel.is_none() => embed.panel = Some(tab),
-                Some(_) => return Err(format!("views has more than one panel: {}", hint::short(view))),
+                Some(_) => {
+                    return Err(format!("views has more than one panel: {}", hint::short(view)));
+                }
                 None if view == "stage" => embed.stage = true,
                 None if view == "subject" || view == "main" => {
                     embed.stage = true;
@@ -87,7 +106,10 @@ impl EmbedOptions {
                 }
                 None => {
                     let tabs = Tab::ALL.map(Tab::key).join(", ");
-                    return Err(format!("views names {:?}: expected subject, main, stage, {tabs}", hint::short(view)));
+                    return Err(format!(
+                        "views names {:?}: expected subject, main, stage, {tabs}",
+                        hint::short(view)
+                    ));
                 }
             }
         }
@@ -101,8 +123,10 @@ impl EmbedOptions {
                 Some(Time(at.0))
             }
         };
-        let theme = one_of("theme", &["light", "dark"])?.map(|index| [Theme::Light, Theme::Dark][index]);
-        let lang = one_of("language", &["en", "zh", "zh-CN"])?.map(|index| [Lang::En, Lang::Zh, Lang::Zh][index]);
+        let theme =
+            one_of("theme", &["light", "dark"])?.map(|index| [Theme::Light, Theme::Dark][index]);
+        let lang = one_of("language", &["en", "zh", "zh-CN"])?
+            .map(|index| [Lang::En, Lang::Zh, Lang::Zh][index]);
         Ok(Self {
             embed,
             scenario: value("scenario")?.unwrap_or_default(),
@@ -122,8 +146,13 @@ impl EmbedOptions {
             EmbedLayout { starts_with_picture: true, .. } => "subject",
             _ => "stage",
         };
-        let views: Vec<_> =
-            self.embed.stage.then_some(stage).into_iter().chain(self.embed.panel.map(Tab::key)).collect();
+        let views: Vec<_> = self
+            .embed
+            .stage
+            .then_some(stage)
+            .into_iter()
+            .chain(self.embed.panel.map(Tab::key))
+            .collect();
         let views = views.join(",");
         let params = [
             ("scenario", Some(self.scenario.clone()).filter(|scenario| !scenario.is_empty())),
@@ -146,7 +175,12 @@ impl EmbedOptions {
     }
 
     /// Returns the figure's preferred height at `width`, in CSS pixels. On a phone the exercise is below the figure, and `exercise_height` is its measured height, if it has been rendered.
-    pub fn height(&self, width: f64, exercise_height: Option<u32>, picture: Option<Picture>) -> u32 {
+    pub fn height(
+        &self,
+        width: f64,
+        exercise_height: Option<u32>,
+        picture: Option<Picture>,
+    ) -> u32 {
         match self.exercise {
             None => self.embed.height(width, picture),
             Some(_) if width < EXERCISE_SCREEN_MIN_WIDTH => {
@@ -154,7 +188,8 @@ impl EmbedOptions {
             }
             Some(_) => {
                 EXERCISE_SCREEN_HEIGHT
-                    + EmbedLayout { stage: false, controls: false, ..self.embed }.height(width, picture)
+                    + EmbedLayout { stage: false, controls: false, ..self.embed }
+                        .height(width, picture)
                     - FOOTER_HEIGHT
             }
         }
@@ -175,9 +210,9 @@ impl EmbedOptions {
             (opened.player, opened.view_request)
         } else {
             let assignment = self.exercise.as_deref().map(Assignment::parse).transpose()?;
-            let (config, at) = match assignment
-                .map(|assignment| assignment.for_student(self.student.as_deref().unwrap_or_default()))
-            {
+            let (config, at) = match assignment.map(|assignment| {
+                assignment.for_student(self.student.as_deref().unwrap_or_default())
+            }) {
                 Some(assignment) => (assignment.config(), assignment.file().at),
                 None => (self.config()?, Time::ZERO),
             };
@@ -195,8 +230,9 @@ impl EmbedOptions {
     /// Returns whether the figure needs the script interpreter.
     pub fn has_script(&self) -> bool {
         let exercise = self.exercise.as_deref().and_then(|text| Assignment::parse(text).ok());
-        exercise.is_some_and(|assignment| assignment.coding().is_some() || assignment.exercise().scenario.has_script())
-            || RunLink::decode(&self.scenario).is_ok_and(|run_link| run_link.link.has_script())
+        exercise.is_some_and(|assignment| {
+            assignment.coding().is_some() || assignment.exercise().scenario.has_script()
+        }) || RunLink::decode(&self.scenario).is_ok_and(|run_link| run_link.link.has_script())
             || self.config().is_ok_and(|config| config.scenario.has_script())
     }
 
@@ -206,9 +242,9 @@ impl EmbedOptions {
         if key.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-') {
             let keys: Vec<_> = builtin::TITLES.iter().map(|(key, _)| *key).collect();
             let suggestion = hint::hint(key, &keys);
-            return builtin::scenario(key)
-                .map(RunConfig::from)
-                .ok_or_else(|| format!("there is no built-in scenario {:?}{suggestion}", hint::short(key)));
+            return builtin::scenario(key).map(RunConfig::from).ok_or_else(|| {
+                format!("there is no built-in scenario {:?}{suggestion}", hint::short(key))
+            });
         }
         RunConfig::parse(text).map_err(|error| error.to_string())
     }
@@ -220,7 +256,9 @@ mod tests {
     use crate::still::Kind;
 
     fn read(pairs: &[(&str, &str)]) -> Result<EmbedOptions, String> {
-        EmbedOptions::read(|key| pairs.iter().find(|pair| pair.0 == key).map(|pair| pair.1.to_owned()))
+        EmbedOptions::read(|key| {
+            pairs.iter().find(|pair| pair.0 == key).map(|pair| pair.1.to_owned())
+        })
     }
 
     #[test]
@@ -268,14 +306,22 @@ mod tests {
 
     #[test]
     fn invalid_options_have_helpful_errors() {
-        let error_for = |pairs: &[(&str, &str)]| read(pairs).and_then(|options| options.open().map(drop)).unwrap_err();
+        let error_for = |pairs: &[(&str, &str)]| {
+            read(pairs).and_then(|options| options.open().map(drop)).unwrap_err()
+        };
         assert_eq!(
             error_for(&[("views", "stage,stag")]),
             "views names \"stag\": expected subject, main, stage, resilience, services, graph, log, terms, lanes, queues, gantt, metrics, events"
         );
         assert_eq!(error_for(&[("views", "gantt,log")]), "views has more than one panel: log");
-        assert_eq!(error_for(&[("theme", "pink")]), "theme is \"pink\": expected one of light, dark");
-        assert_eq!(error_for(&[("controls", "maybe")]), "controls is \"maybe\": expected true or false");
+        assert_eq!(
+            error_for(&[("theme", "pink")]),
+            "theme is \"pink\": expected one of light, dark"
+        );
+        assert_eq!(
+            error_for(&[("controls", "maybe")]),
+            "controls is \"maybe\": expected true or false"
+        );
         assert!(error_for(&[("scenario", "leader-crush")]).contains("leader-crash"));
         assert!(error_for(&[("scenario", "version: 1\nnodes: 3\n")]).contains("line 2"));
         assert!(error_for(&[("scenario", "v2.9.abc")]).contains("cut"));

@@ -17,7 +17,9 @@ use switchyard::scenario::{Note, Step};
 use switchyard::session::{BranchId, BranchPoint, BranchView, Contrast, Deed, Session};
 use switchyard::subject::PictureKind;
 use switchyard::trace::Trace;
-use switchyard::view::{ClassView, ContainerView, ControlView, Health, ServiceView, View, WorkerView};
+use switchyard::view::{
+    ClassView, ContainerView, ControlView, Health, ServiceView, View, WorkerView,
+};
 
 /// The stage (the animated diagram of the cluster) that a frame belongs to, when several are shown side by side.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -155,7 +157,9 @@ impl Frame {
 
     /// Returns the trace of the frame's branch, as far as it has been simulated.
     pub fn trace(&self) -> Ref<'_, Trace> {
-        Ref::map(self.session.borrow(), |session| session.trace_of(self.branch).unwrap_or_else(|| session.trace()))
+        Ref::map(self.session.borrow(), |session| {
+            session.trace_of(self.branch).unwrap_or_else(|| session.trace())
+        })
     }
 
     /// Returns the worker with this `id`.
@@ -170,7 +174,9 @@ impl Frame {
 
     /// Returns the leader with the highest term among the control nodes that have not crashed.
     pub fn leader(&self) -> Option<&ControlView> {
-        let is_leader = |node: &&ControlView| node.replica.role == Role::Leader && node.health != Health::Crashed;
+        let is_leader = |node: &&ControlView| {
+            node.replica.role == Role::Leader && node.health != Health::Crashed
+        };
         self.view.control.iter().filter(is_leader).max_by_key(|node| node.replica.current_term)
     }
 
@@ -187,7 +193,10 @@ impl Frame {
     /// Returns the name of a task.
     pub fn task_name(&self, id: TaskId) -> String {
         let arrives_later = u64::from(id.0) >= self.view.tally.arrived;
-        arrives_later.then(|| self.future_task_name(id)).flatten().unwrap_or_else(|| self.session().task_name(id))
+        arrives_later
+            .then(|| self.future_task_name(id))
+            .flatten()
+            .unwrap_or_else(|| self.session().task_name(id))
     }
 
     /// Returns the name that the scenario gives to a task whose simulated arrival is after the playhead.
@@ -196,9 +205,11 @@ impl Frame {
         let session = self.session();
         let class = &self.view.classes.get(class.index())?.name;
         let sources = session.scenario().workload.iter();
-        let listed = sources
-            .flat_map(|source| source.tasks.iter().map(|task| (task.class.as_ref().unwrap_or(&source.class), task)));
-        let mut matching = listed.filter(|(task_class, task)| *task_class == class && task.arrival == at);
+        let listed = sources.flat_map(|source| {
+            source.tasks.iter().map(|task| (task.class.as_ref().unwrap_or(&source.class), task))
+        });
+        let mut matching =
+            listed.filter(|(task_class, task)| *task_class == class && task.arrival == at);
         matching.nth(earlier_count)?.1.name.clone()
     }
 
@@ -225,7 +236,8 @@ impl Frame {
     /// Returns the name of a task class, translated into `lang`.
     pub fn class_name(&self, lang: Lang, id: ClassId) -> String {
         let session = self.session();
-        let translated_name = |class: &ClassView| class_name(lang, &session.scenario().title, &class.name).to_owned();
+        let translated_name =
+            |class: &ClassView| class_name(lang, &session.scenario().title, &class.name).to_owned();
         self.view.classes.get(id.index()).map_or_else(|| id.to_string(), translated_name)
     }
 

@@ -56,8 +56,14 @@ pub fn index_of(scenario: &Scenario) -> Option<usize> {
 
 /// Returns the index of the built-in scenario that follows `index` in the scenario menu.
 pub fn next_builtin(index: usize) -> Option<usize> {
-    let in_group = |group| builtins().enumerate().filter(move |(_, (key, _))| scenario_group(key) == group);
-    GROUPS.into_iter().flat_map(in_group).map(|(index, _)| index).skip_while(|other| *other != index).nth(1)
+    let in_group =
+        |group| builtins().enumerate().filter(move |(_, (key, _))| scenario_group(key) == group);
+    GROUPS
+        .into_iter()
+        .flat_map(in_group)
+        .map(|(index, _)| index)
+        .skip_while(|other| *other != index)
+        .nth(1)
 }
 
 /// Returns the number of workers in `scenario`, or `None` if it does not fit in a `u16`.
@@ -69,7 +75,8 @@ pub fn workers_of(scenario: &Scenario) -> Option<u16> {
 pub fn default_worker_count(scenario: &Scenario) -> Option<u16> {
     let workers = workers_of(scenario)?;
     let default = builtin(0)?;
-    (default.title == scenario.title && (default == *scenario || cost::scaled(&default, workers) == *scenario))
+    (default.title == scenario.title
+        && (default == *scenario || cost::scaled(&default, workers) == *scenario))
         .then_some(workers)
 }
 
@@ -91,7 +98,8 @@ pub type OpenResult = Result<Contents, OpenError>;
 /// # Errors
 /// Returns an error that describes the first problem in the file.
 pub fn open(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> OpenResult {
-    let is_table = || import::Incoming::new(bytes).is_ok_and(|file| file.log(None, name) == Some(Format::Csv));
+    let is_table =
+        || import::Incoming::new(bytes).is_ok_and(|file| file.log(None, name) == Some(Format::Csv));
     Ok(if columns.is_some() || is_table() {
         import::open_mapped(name, bytes, columns.unwrap_or(&ColumnMap::default()))?
     } else {
@@ -110,7 +118,8 @@ pub fn open_light(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> Opti
             Some(parsed.map(|config| Contents { config, ignored: Vec::new() }))
         }
         Format::Csv if bytes.len() <= TABLE_MAX => {
-            let imported = import::open_mapped(name, bytes, columns.unwrap_or(&ColumnMap::default()));
+            let imported =
+                import::open_mapped(name, bytes, columns.unwrap_or(&ColumnMap::default()));
             Some(imported.map_err(OpenError::from))
         }
         _ => None,

@@ -25,7 +25,9 @@ pub fn format_duration(span: Duration) -> String {
         1..1_000 => format!("{micros} µs"),
         1_000..SECOND => format!("{} ms", three_digits(micros, 1_000)),
         SECOND..60_000_000 => format!("{} s", three_digits(micros, SECOND)),
-        60_000_000..3_600_000_000 => format!("{} min {} s", micros / 60_000_000, micros / SECOND % 60),
+        60_000_000..3_600_000_000 => {
+            format!("{} min {} s", micros / 60_000_000, micros / SECOND % 60)
+        }
         _ => format!("{} h {} min", micros / 3_600_000_000, micros / 60_000_000 % 60),
     }
 }
@@ -74,13 +76,19 @@ pub fn format_decimal(value: f64, digits: u32) -> String {
 /// Formats `value` with at most `digits` decimal places, without trailing zeros.
 pub fn format_trimmed(value: f64, digits: u32) -> String {
     let text = format_decimal(value, digits);
-    if text.contains('.') { text.trim_end_matches('0').trim_end_matches('.').to_owned() } else { text }
+    if text.contains('.') {
+        text.trim_end_matches('0').trim_end_matches('.').to_owned()
+    } else {
+        text
+    }
 }
 
 /// Formats the number that a policy script returned as a score or queue key, with up to 3 decimal places, or 6 if its magnitude is below 1.
 pub fn format_script_score(score: i64) -> String {
     match switchyard::script::number(score) {
-        number if number.abs() < 1e12 => format_trimmed(number, if number.abs() < 1.0 { 6 } else { 3 }),
+        number if number.abs() < 1e12 => {
+            format_trimmed(number, if number.abs() < 1.0 { 6 } else { 3 })
+        }
         number => if number < 0.0 { "−∞" } else { "∞" }.to_owned(),
     }
 }
@@ -105,9 +113,12 @@ mod tests {
 
     #[test]
     fn times_read_as_on_a_stopwatch() {
-        for (micros, expected) in
-            [(0, "0:00.000"), (12_413_900, "0:12.413"), (61_000_000, "1:01.000"), (3_723_400_000, "1:02:03.400")]
-        {
+        for (micros, expected) in [
+            (0, "0:00.000"),
+            (12_413_900, "0:12.413"),
+            (61_000_000, "1:01.000"),
+            (3_723_400_000, "1:02:03.400"),
+        ] {
             assert_eq!(format_time(Time(micros)), expected);
         }
     }
@@ -129,7 +140,9 @@ mod tests {
 
     #[test]
     fn rates_have_a_unit_that_suits_them() {
-        for (per_second, expected) in [(0.0, "0.0 /s"), (3.84, "3.8 /s"), (0.5, "30.0 /min"), (0.0026, "9.4 /h")] {
+        for (per_second, expected) in
+            [(0.0, "0.0 /s"), (3.84, "3.8 /s"), (0.5, "30.0 /min"), (0.0026, "9.4 /h")]
+        {
             assert_eq!(format_rate(per_second), expected);
         }
     }

@@ -33,31 +33,49 @@ pub fn text_width(style: TextStyle, text: &str) -> f64 {
 }
 
 /// Draws `text` within `max_width`. Text that is too wide is first made smaller, then loses its trailing parenthetical, and is truncated only as a last resort.
-pub fn label(svg: &mut SvgBuilder, (x, y): (f64, f64), style: TextStyle, max_width: f64, text: &str) {
+pub fn label(
+    svg: &mut SvgBuilder,
+    (x, y): (f64, f64),
+    style: TextStyle,
+    max_width: f64,
+    text: &str,
+) {
     match fit_label(style, max_width, text) {
         Some((text, size)) => svg.text(x, y, TextStyle { size, ..style }, text),
-        None => svg.text(x, y, style, &Font { size: style.size, bold: style.bold }.truncate(text, max_width)),
+        None => svg.text(
+            x,
+            y,
+            style,
+            &Font { size: style.size, bold: style.bold }.truncate(text, max_width),
+        ),
     }
 }
 
 /// Returns the text and font size that [`label`] would use, or `None` if it would have to truncate.
 pub fn fit_label(style: TextStyle, max_width: f64, text: &str) -> Option<(&str, f64)> {
-    let sizes =
-        [style.size, style.size - 1.0, style.size - 2.0].into_iter().filter(|size| *size >= style.size.min(SIZE_MIN));
-    let mut candidates =
-        [text, strip_parenthetical(text)].into_iter().flat_map(|text| sizes.clone().map(move |size| (text, size)));
-    candidates.find(|(text, size)| text_width(TextStyle { size: *size, ..style }, text) <= max_width)
+    let sizes = [style.size, style.size - 1.0, style.size - 2.0]
+        .into_iter()
+        .filter(|size| *size >= style.size.min(SIZE_MIN));
+    let mut candidates = [text, strip_parenthetical(text)]
+        .into_iter()
+        .flat_map(|text| sizes.clone().map(move |size| (text, size)));
+    candidates
+        .find(|(text, size)| text_width(TextStyle { size: *size, ..style }, text) <= max_width)
 }
 
 /// Returns `name` without its trailing parenthetical.
 pub fn strip_parenthetical(name: &str) -> &str {
-    let start = name.strip_suffix([')', '）']).and_then(|rest| rest.rfind(['(', '（'])).filter(|start| *start > 0);
+    let start = name
+        .strip_suffix([')', '）'])
+        .and_then(|rest| rest.rfind(['(', '（']))
+        .filter(|start| *start > 0);
     start.map_or(name, |start| name[..start].trim_end())
 }
 
 /// Draws the first of `texts` that fits, if any, centred in `area`.
 pub fn centred_label(svg: &mut SvgBuilder, area: Area, style: TextStyle, texts: &[&str]) {
-    let fits = |text: &&&str| text_width(style, text) + 4.0 <= area.width && style.size <= area.height;
+    let fits =
+        |text: &&&str| text_width(style, text) + 4.0 <= area.width && style.size <= area.height;
     if let Some(text) = texts.iter().find(fits) {
         let (x, y) = area.middle();
         svg.text(x, y + 0.35 * style.size, style.middle(), text);
@@ -86,7 +104,12 @@ pub fn pill(svg: &mut SvgBuilder, middle: (f64, f64), colour: Colour, text: &str
 }
 
 /// Draws a picture's main metric in large type, with its name above and a note below. The height is 76 pixels, or 54 without a note.
-pub fn headline_metric(svg: &mut SvgBuilder, area: Area, colour: Colour, [name, value, note]: [&str; 3]) {
+pub fn headline_metric(
+    svg: &mut SvgBuilder,
+    area: Area,
+    colour: Colour,
+    [name, value, note]: [&str; 3],
+) {
     label(svg, (area.x, area.y + 13.0), heading_style(), area.width, name);
     let size = (34.0 * area.width / (Font::bold(34.0).width(value) + 1.0)).clamp(14.0, 34.0);
     label(svg, (area.x, area.y + 49.0), TextStyle::new(size, colour).bold(), area.width, value);

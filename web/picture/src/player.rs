@@ -90,7 +90,9 @@ impl Player {
     /// # Errors
     /// Returns an error that describes the first problem if the scenario is invalid.
     pub fn new(scenario: impl Into<RunConfig>) -> Result<Self, String> {
-        Session::from_config(scenario.into()).map(Self::from_session).map_err(|problem| problem.to_string())
+        Session::from_config(scenario.into())
+            .map(Self::from_session)
+            .map_err(|problem| problem.to_string())
     }
 
     /// Creates a player that is playing `session`.
@@ -181,7 +183,8 @@ impl Player {
 
     /// Returns whether a seek is still in progress or any lane has not reached the main run's time.
     pub fn is_lagging(&self) -> bool {
-        self.seek_target.is_some() || self.all_lanes().any(|lanes| !lanes.are_at(self.session.borrow().now()))
+        self.seek_target.is_some()
+            || self.all_lanes().any(|lanes| !lanes.are_at(self.session.borrow().now()))
     }
 
     fn all_lanes(&self) -> impl Iterator<Item = &Lanes> {
@@ -194,8 +197,10 @@ impl Player {
             return false;
         }
         let now = self.session.borrow().now();
-        let mut lane_sets =
-            self.race_lanes.iter_mut().chain(self.protocols.as_mut().map(|protocols| &mut protocols.lanes));
+        let mut lane_sets = self
+            .race_lanes
+            .iter_mut()
+            .chain(self.protocols.as_mut().map(|protocols| &mut protocols.lanes));
         lane_sets.all(|lanes| lanes.are_at(now) || lanes.seek(now, &mut is_out_of_time))
     }
 
@@ -223,7 +228,11 @@ impl Player {
                 Advanced::Paused
             };
             if let Advanced::Stopped(hit) = advanced {
-                let condition = self.watch.predicates().nth(hit.sentence).map(|condition| condition.text().to_owned());
+                let condition = self
+                    .watch
+                    .predicates()
+                    .nth(hit.sentence)
+                    .map(|condition| condition.text().to_owned());
                 self.stop_hit = condition.map(|condition| (condition, hit.event));
                 self.playing = false;
             }
@@ -262,7 +271,8 @@ impl Player {
     /// Returns whether the run and all its lanes have finished. If a script error ended the run, the lanes are ignored, because they cannot advance past it.
     fn is_over(&self) -> bool {
         let session = self.session.borrow();
-        session.is_over() && (self.all_lanes().all(Lanes::are_over) || session.world().script_fault().is_some())
+        session.is_over()
+            && (self.all_lanes().all(Lanes::are_over) || session.world().script_fault().is_some())
     }
 
     /// Returns whether playback is running.
@@ -362,9 +372,9 @@ impl Player {
             Some((branch, edition, session.compared_view()?))
         });
         let contrast = Rc::new(
-            compared_state
-                .as_ref()
-                .map_or_else(Default::default, |(_, _, compared_view)| contrast(&view, compared_view)),
+            compared_state.as_ref().map_or_else(Default::default, |(_, _, compared_view)| {
+                contrast(&view, compared_view)
+            }),
         );
         let known_until = session.known_until();
         let final_frame = self.lookahead.as_ref().and_then(Lookahead::frame);
@@ -372,9 +382,9 @@ impl Player {
         let baseline = self.baseline.as_ref().filter(|_| is_comparable).and_then(Lookahead::frame);
         let timeline_end = match view.until {
             Time::NEVER if view.over => known_until.max(Time(1)),
-            Time::NEVER => {
-                final_frame.as_ref().map_or_else(|| ticks::timeline_end(known_until), |end| end.view.now.max(Time(1)))
-            }
+            Time::NEVER => final_frame
+                .as_ref()
+                .map_or_else(|| ticks::timeline_end(known_until), |end| end.view.now.max(Time(1))),
             until if self.timeline_grows => until.min(ticks::timeline_end(known_until)),
             until => until,
         };
@@ -391,7 +401,11 @@ impl Player {
             timeline_end,
             edition: session.revision(),
             undo_redo: [session.undoable().cloned(), session.redoable().cloned()],
-            stop_conditions: self.watch.predicates().map(|predicate| predicate.text().to_owned()).collect(),
+            stop_conditions: self
+                .watch
+                .predicates()
+                .map(|predicate| predicate.text().to_owned())
+                .collect(),
             compared: None,
             contrast,
             branch: session.branch(),
@@ -415,22 +429,25 @@ impl Player {
             inputs: session.differing_inputs().cloned().unwrap_or_default(),
             branch_point: session.branch_point().cloned(),
         });
-        let protocol_frames = self.protocols.as_ref().map_or_else(Vec::new, |protocols| protocols.frames(&data));
+        let protocol_frames =
+            self.protocols.as_ref().map_or_else(Vec::new, |protocols| protocols.frames(&data));
         Frame(Rc::new(FrameData { compared, protocol_frames, ..data }))
     }
 }
 
 /// Returns the initial speed for `scenario`. Long runs start fast, and runs that only show a protocol's messages start slowly.
 fn speed_for(scenario: &Scenario) -> Speed {
-    let is_protocol_demo =
-        scenario.compare.is_some() || scenario.control.as_ref().is_some_and(|it| it.mistake().is_some());
+    let is_protocol_demo = scenario.compare.is_some()
+        || scenario.control.as_ref().is_some_and(|it| it.mistake().is_some());
     if is_protocol_demo && scenario.workload.is_empty() {
         return Speed::for_playback_time(Duration::SECOND, 10_000_000);
     }
     if scenario.workload.is_empty() && scenario.services.is_empty() && scenario.is_replicated() {
         // A message that takes 10 ms needs a second on screen to be read, and half a second to be followed.
         match PictureKind::from_scenario(scenario) {
-            PictureKind::Paxos => return Speed::for_playback_time(Duration::from_millis(10), 1_000_000),
+            PictureKind::Paxos => {
+                return Speed::for_playback_time(Duration::from_millis(10), 1_000_000);
+            }
             PictureKind::Logs if !scenario.logs.is_empty() => {
                 return Speed::for_playback_time(Duration::from_millis(10), 500_000);
             }

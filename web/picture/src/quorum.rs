@@ -11,14 +11,21 @@ pub fn is_awake(node: &ControlView) -> bool {
 
 /// Returns whether `node` can exchange messages with a majority of the voters, counting itself.
 pub fn reaches_majority(view: &View, node: &ControlView) -> bool {
-    let is_cut =
-        |from: &ControlView, to: &ControlView| view.cuts.contains(&(Site::Control(from.id), Site::Control(to.id)));
-    let reachable =
-        || view.control.iter().filter(|other| is_awake(other) && !is_cut(node, other) && !is_cut(other, node));
-    let has_majority =
-        |voters: ReplicaSet| reachable().filter(|other| voters.contains(other.id)).count() > voters.len() / 2;
+    let is_cut = |from: &ControlView, to: &ControlView| {
+        view.cuts.contains(&(Site::Control(from.id), Site::Control(to.id)))
+    };
+    let reachable = || {
+        view.control
+            .iter()
+            .filter(|other| is_awake(other) && !is_cut(node, other) && !is_cut(other, node))
+    };
+    let has_majority = |voters: ReplicaSet| {
+        reachable().filter(|other| voters.contains(other.id)).count() > voters.len() / 2
+    };
     let members = &node.replica.membership;
-    is_awake(node) && has_majority(members.voters) && (!members.is_joint() || has_majority(members.outgoing))
+    is_awake(node)
+        && has_majority(members.voters)
+        && (!members.is_joint() || has_majority(members.outgoing))
 }
 
 /// Returns whether the protocol chooses its leader by a lease, which does not need a majority.

@@ -37,7 +37,8 @@ impl LaneChoice {
     pub fn declared_in(scenario: &Scenario) -> Vec<Self> {
         let lane = |text: &String| {
             let setting = race::setting(text).ok()?;
-            let sets: Vec<_> = setting.sets.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
+            let sets: Vec<_> =
+                setting.sets.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
             Some(Self::new(scenario.with(&sets).ok()?.policies, setting.sets))
         };
         scenario.lanes.iter().filter_map(lane).collect()
@@ -45,7 +46,9 @@ impl LaneChoice {
 
     /// Creates a lane with `policies`, keeping only the `overrides` that are within `OTHER_PARTS`.
     pub fn new(policies: Policies, mut overrides: Vec<(String, String)>) -> Self {
-        overrides.retain(|(path, _)| path.split('.').next().is_some_and(|part| OTHER_PARTS.contains(&part)));
+        overrides.retain(|(path, _)| {
+            path.split('.').next().is_some_and(|part| OTHER_PARTS.contains(&part))
+        });
         Self { policies, overrides }
     }
 
@@ -56,7 +59,8 @@ impl LaneChoice {
 
     /// Returns the changes that this lane makes to a scenario, named by the letter for `index`.
     pub fn setting(&self, index: usize) -> Setting {
-        let policies = serde_json::to_string(&self.policies).ok().map(|json| ("policies".to_owned(), json));
+        let policies =
+            serde_json::to_string(&self.policies).ok().map(|json| ("policies".to_owned(), json));
         Setting {
             name: lane_letter(index).to_string(),
             sets: policies.into_iter().chain(self.overrides.iter().cloned()).collect(),
@@ -125,9 +129,17 @@ impl Lanes {
             let notes = lane.config.notes().into();
             let session = Session::from_config_with_event_limit(lane.config, EVENTS_MAX)
                 .map_err(|problem| Refused { lane: name, problem })?;
-            Ok(Lane { session: Rc::new(RefCell::new(session)), next: Seq(0), divergence: Divergence::default(), notes })
+            Ok(Lane {
+                session: Rc::new(RefCell::new(session)),
+                next: Seq(0),
+                divergence: Divergence::default(),
+                notes,
+            })
         };
-        let lanes = race::lane_configs(config, settings)?.into_iter().map(lane).collect::<Result<_, _>>()?;
+        let lanes = race::lane_configs(config, settings)?
+            .into_iter()
+            .map(lane)
+            .collect::<Result<_, _>>()?;
         let mut lanes = Self { lanes, shown: Rc::new([]) };
         lanes.update_shown();
         Ok(lanes)
@@ -157,12 +169,18 @@ impl Lanes {
     /// Makes these lanes show the last states of `previous` until they have caught up, if the number of lanes is the same.
     #[must_use]
     pub fn inherit_shown(self, previous: &Self) -> Self {
-        if previous.lanes.len() == self.lanes.len() { Self { shown: previous.shown(), ..self } } else { self }
+        if previous.lanes.len() == self.lanes.len() {
+            Self { shown: previous.shown(), ..self }
+        } else {
+            self
+        }
     }
 
     /// Returns whether every lane is at `now`, or was stopped earlier by a script error.
     pub fn are_at(&self, now: Time) -> bool {
-        let is_at = |run: &Session| run.now() == now || run.now() < now && run.world().script_fault().is_some();
+        let is_at = |run: &Session| {
+            run.now() == now || run.now() < now && run.world().script_fault().is_some()
+        };
         self.lanes.iter().all(|lane| is_at(&lane.session.borrow()))
     }
 
@@ -218,21 +236,27 @@ mod tests {
                 Vec::new(),
             )
         };
-        Lanes::new(&scenario.clone().into(), &queues.iter().map(choice).collect::<Vec<_>>()).unwrap()
+        Lanes::new(&scenario.clone().into(), &queues.iter().map(choice).collect::<Vec<_>>())
+            .unwrap()
     }
 
     #[test]
     fn lanes_seek_forward_and_back_together() {
         let mut lanes = convoy(&["fcfs", "sjf"]);
         assert!(lanes.are_at(Time::ZERO));
-        let done = |lanes: &Lanes| lanes.shown().iter().map(|lane| lane.view.tally.completed).collect::<Vec<_>>();
+        let done = |lanes: &Lanes| {
+            lanes.shown().iter().map(|lane| lane.view.tally.completed).collect::<Vec<_>>()
+        };
         for (at, expected) in [(10_000_000, [0, 2]), (26_000_000, [1, 2]), (5_000_000, [0, 1])] {
             assert!(lanes.seek(Time(at), &mut || false));
             assert!(lanes.are_at(Time(at)));
             assert_eq!(done(&lanes), expected);
         }
-        let divergence_times: Vec<_> =
-            lanes.shown().iter().map(|lane| lane.first_difference.map(|difference| difference.at)).collect();
+        let divergence_times: Vec<_> = lanes
+            .shown()
+            .iter()
+            .map(|lane| lane.first_difference.map(|difference| difference.at))
+            .collect();
         assert_eq!(divergence_times, [None, Some(Time::ZERO)]);
     }
 
@@ -241,8 +265,8 @@ mod tests {
         switchyard_script::install();
         let scenario = builtin::scenario("convoy-fcfs").unwrap();
         let endless = switchyard::script::Script::new("fn key(task, now) { loop {} }");
-        let choices =
-            [&scenario, &scenario.scripted(switchyard::script::Role::Queue, endless)].map(LaneChoice::from_scenario);
+        let choices = [&scenario, &scenario.scripted(switchyard::script::Role::Queue, endless)]
+            .map(LaneChoice::from_scenario);
         let mut lanes = Lanes::new(&scenario.clone().into(), &choices).unwrap();
         assert!(lanes.seek(Time(26_000_000), &mut || false));
         assert!(lanes.are_at(Time(26_000_000)));
@@ -255,8 +279,9 @@ mod tests {
         lanes.seek(Time(4_000_000), &mut || false);
         let scenario = library::builtin(0).unwrap();
         let base_choice = LaneChoice::from_scenario(&scenario);
-        let mut lanes =
-            Lanes::new(&scenario.clone().into(), &[base_choice.clone(), base_choice]).unwrap().inherit_shown(&lanes);
+        let mut lanes = Lanes::new(&scenario.clone().into(), &[base_choice.clone(), base_choice])
+            .unwrap()
+            .inherit_shown(&lanes);
         assert!(!lanes.seek(Time(200_000_000), &mut || true));
         assert!(!lanes.are_at(Time(200_000_000)));
         assert_eq!(lanes.shown()[0].view.now, Time(4_000_000));

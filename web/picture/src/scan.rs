@@ -54,7 +54,10 @@ impl EventScan {
     }
 
     /// Returns the matches with indexes in `range`, oldest first.
-    pub fn range(&self, range: std::ops::Range<usize>) -> impl DoubleEndedIterator<Item = Seq> + '_ {
+    pub fn range(
+        &self,
+        range: std::ops::Range<usize>,
+    ) -> impl DoubleEndedIterator<Item = Seq> + '_ {
         let end = range.end.min(self.found.len());
         self.found.range(range.start.min(end)..end).copied()
     }

@@ -63,9 +63,14 @@ pub fn scripted_role(scenario: &Scenario) -> Option<Role> {
 
 /// Infers the role of a script from the function that its `source` defines.
 pub fn role_in(source: &str) -> Option<Role> {
-    let nonblank_tokens: Vec<_> =
-        tokens::lines(source).into_iter().flatten().filter(|it| !it.text.trim().is_empty()).collect();
-    let defines = |name: &str| nonblank_tokens.windows(2).any(|pair| pair[0].text == "fn" && pair[1].text == name);
+    let nonblank_tokens: Vec<_> = tokens::lines(source)
+        .into_iter()
+        .flatten()
+        .filter(|it| !it.text.trim().is_empty())
+        .collect();
+    let defines = |name: &str| {
+        nonblank_tokens.windows(2).any(|pair| pair[0].text == "fn" && pair[1].text == name)
+    };
     Role::ALL.into_iter().find(|role| defines(role.functions()[0].0))
 }
 
@@ -91,9 +96,13 @@ pub fn compile(role: Role, source: &str, old: Option<&Script>) -> Result<Script,
     let defaults = script::sliders(role, &Script::new(old.source())).unwrap_or_default();
     // If the user edited a default, they want to see its effect, so it overrides the slider's position.
     let is_unchanged = |slider: &&Slider| defaults.contains(slider);
-    let moved = script::sliders(role, old).unwrap_or_default().into_iter().filter(|it| !defaults.contains(it));
-    let carried_over =
-        moved.filter(|moved| sliders.iter().filter(is_unchanged).any(|slider| slider.name == moved.name));
+    let moved = script::sliders(role, old)
+        .unwrap_or_default()
+        .into_iter()
+        .filter(|it| !defaults.contains(it));
+    let carried_over = moved.filter(|moved| {
+        sliders.iter().filter(is_unchanged).any(|slider| slider.name == moved.name)
+    });
     Ok(carried_over.fold(compiled, |script, slider| script.with(&slider.name, slider.value)))
 }
 
@@ -107,13 +116,19 @@ pub fn trial_fault(config: &RunConfig) -> Option<Fault> {
 /// Formats a script error as a sentence with its line number.
 pub fn fault_sentence(lang: Lang, fault: &Fault) -> String {
     let message = lang.translate_error(&fault.sentence());
-    if fault.line == 0 { message } else { lang.fill(Text::ScriptAtLine, &[&fault.line.to_string(), &message]) }
+    if fault.line == 0 {
+        message
+    } else {
+        lang.fill(Text::ScriptAtLine, &[&fault.line.to_string(), &message])
+    }
 }
 
 /// Returns an explanation if a script error has permanently stopped the run.
 pub fn halt_sentence(lang: Lang, session: &Session) -> Option<String> {
     let halt = session.world().script_fault()?;
-    Some(lang.fill(Text::ScriptHalted, &[&format_time(halt.at), &fault_sentence(lang, &halt.fault)]))
+    Some(
+        lang.fill(Text::ScriptHalted, &[&format_time(halt.at), &fault_sentence(lang, &halt.fault)]),
+    )
 }
 
 #[cfg(test)]
@@ -127,11 +142,15 @@ mod tests {
             let (scenario, _) = sample_scenario(role);
             assert!(scenario.suits(role), "{role:?}");
             for example in role.examples() {
-                let scripted = scenario.scripted(role, compile(role, example.source, None).unwrap());
+                let scripted =
+                    scenario.scripted(role, compile(role, example.source, None).unwrap());
                 assert!(Session::new(scripted.clone()).is_ok(), "{}", example.key);
                 assert_eq!(trial_fault(&scripted.clone().into()), None, "{}", example.key);
-                let roles =
-                    [role_in(example.source), scripted_role(&scripted), role_of(PictureKind::from_scenario(&scripted))];
+                let roles = [
+                    role_in(example.source),
+                    scripted_role(&scripted),
+                    role_of(PictureKind::from_scenario(&scripted)),
+                ];
                 assert_eq!(roles, [Some(role); 3], "{}", example.key);
             }
         }
@@ -141,11 +160,16 @@ mod tests {
     #[test]
     fn a_slider_keeps_its_position_until_its_declaration_changes() {
         switchyard_script::install();
-        let source = |constant: &str| format!("const {constant};\nfn key(task, now) {{ task.work }}");
+        let source =
+            |constant: &str| format!("const {constant};\nfn key(task, now) {{ task.work }}");
         let old = Script::new(&source("patience = param(10, 0, 60)")).with("patience", 30.0);
         let values = |constant: &str| {
             let script = compile(Role::Queue, &source(constant), Some(&old)).unwrap();
-            script::sliders(Role::Queue, &script).unwrap().iter().map(|it| it.value).collect::<Vec<_>>()
+            script::sliders(Role::Queue, &script)
+                .unwrap()
+                .iter()
+                .map(|it| it.value)
+                .collect::<Vec<_>>()
         };
         assert_eq!(values("patience  = param(10, 0, 60)"), [30.0]);
         assert_eq!(values("patience = param(5, 0, 60)"), [5.0]);
@@ -156,7 +180,9 @@ mod tests {
     fn a_trial_finds_the_line_of_an_endless_loop() {
         switchyard_script::install();
         let endless = Script::new("fn key(task, now) {\n    loop {}\n}");
-        let fault = trial_fault(&sample_scenario(Role::Queue).0.scripted(Role::Queue, endless).into()).unwrap();
+        let fault =
+            trial_fault(&sample_scenario(Role::Queue).0.scripted(Role::Queue, endless).into())
+                .unwrap();
         assert!(fault_sentence(Lang::En, &fault).starts_with("Line 2: "), "{fault:?}");
         assert!(fault_sentence(Lang::Zh, &fault).starts_with("第 2 行："), "{fault:?}");
     }

@@ -71,11 +71,14 @@ pub fn read(fragment: &str) -> Result<OpenedLink, String> {
     let mut player = Player::open(run_link)?;
     player.set_playing(false);
     let choice = |policies| LaneChoice::new(policies, overrides.next().unwrap_or_default());
-    let lanes: Option<Vec<_>> = (!lanes.is_empty()).then(|| lanes.into_iter().map(choice).collect());
+    let lanes: Option<Vec<_>> =
+        (!lanes.is_empty()).then(|| lanes.into_iter().map(choice).collect());
     if let Some(lanes) = &lanes {
         player.begin_race(lanes).map_err(|refused| refused.to_string())?;
     }
-    for condition in params.iter().filter(|(key, _)| key.starts_with(STOP)).map(|(_, condition)| condition) {
+    for condition in
+        params.iter().filter(|(key, _)| key.starts_with(STOP)).map(|(_, condition)| condition)
+    {
         // Ignore conditions that this version does not understand.
         let _ = player.stop_when(condition);
     }

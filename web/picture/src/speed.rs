@@ -80,7 +80,8 @@ impl Speed {
 
     /// Returns the fastest speed at which playing `length` takes at least `micros` microseconds, or else the slowest speed.
     pub fn for_playback_time(length: Duration, micros: u64) -> Self {
-        let is_slow_enough = |&index: &usize| length.0 * SPEEDS[index].1 / SPEEDS[index].0 >= micros;
+        let is_slow_enough =
+            |&index: &usize| length.0 * SPEEDS[index].1 / SPEEDS[index].0 >= micros;
         Self((0..SPEEDS.len()).rev().find(is_slow_enough).unwrap_or(0))
     }
 
@@ -143,14 +144,20 @@ mod tests {
         assert_eq!(Speed::at(3).label(), "1/100×");
         assert_eq!(Speed::default().label(), "1×");
         assert_eq!(Speed::at(999).label(), "200000×");
-        assert_eq!([Speed::from_label("1/100×"), Speed::from_label("3×")], [Some(Speed::at(3)), None]);
+        assert_eq!(
+            [Speed::from_label("1/100×"), Speed::from_label("3×")],
+            [Some(Speed::at(3)), None]
+        );
     }
 
     #[test]
     fn long_runs_begin_fast() {
         assert_eq!(Speed::for_run_length(Duration::from_secs(60)), Speed::default());
         assert_eq!(Speed::for_run_length(Duration::from_secs(86_400)).label(), "500×");
-        assert_eq!(Speed::for_playback_time(Duration::from_millis(150), 2_000_000).label(), "1/20×");
+        assert_eq!(
+            Speed::for_playback_time(Duration::from_millis(150), 2_000_000).label(),
+            "1/20×"
+        );
         assert_eq!(Speed::for_playback_time(Duration(1), 2_000_000).label(), "1/1000×");
     }
 }

@@ -55,8 +55,15 @@ pub enum Kind {
 
 impl Kind {
     /// All kinds.
-    pub const ALL: [Self; 7] =
-        [Self::Stage, Self::Lanes, Self::Gantt, Self::Log, Self::Charts, Self::Storyboard, Self::Subject];
+    pub const ALL: [Self; 7] = [
+        Self::Stage,
+        Self::Lanes,
+        Self::Gantt,
+        Self::Log,
+        Self::Charts,
+        Self::Storyboard,
+        Self::Subject,
+    ];
 
     /// Returns the name used on the command line and in files.
     pub fn key(self) -> &'static str {
@@ -149,34 +156,60 @@ pub fn draw(player: &mut Player, at: Time, request: &Request) -> String {
         }
         _ => Vec::new(),
     };
-    let title =
-        format!("{} · {} · {}", title(&frame, lang), lang.translate(request.kind.label()), format_time(frame.view.now));
-    let sentence = picture.map_or_else(|| sentence(&frame, lang), |picture| (picture.caption)(&frame, lang).text);
+    let title = format!(
+        "{} · {} · {}",
+        title(&frame, lang),
+        lang.translate(request.kind.label()),
+        format_time(frame.view.now)
+    );
+    let sentence = picture
+        .map_or_else(|| sentence(&frame, lang), |picture| (picture.caption)(&frame, lang).text);
     let alt_text = transcript::transcript(player, &frame, request, &events, sentence.clone());
     player.seek(at);
     let mut bottom = match request.kind {
-        Kind::Stage if !frame.protocol_frames.is_empty() => protocols::protocols(&mut svg, &frame, lang, width),
+        Kind::Stage if !frame.protocol_frames.is_empty() => {
+            protocols::protocols(&mut svg, &frame, lang, width)
+        }
         Kind::Stage => stage::stage(&mut svg, &frame, lang, width, true),
-        Kind::Subject => picture.map_or(0.0, |picture| draw_picture(&mut svg, picture, &frame, request, width)),
+        Kind::Subject => {
+            picture.map_or(0.0, |picture| draw_picture(&mut svg, picture, &frame, request, width))
+        }
         Kind::Lanes => lanes::lanes(&mut svg, &frame, lang, width),
         Kind::Gantt => gantt::gantt(&mut svg, &frame, lang, width),
         Kind::Log => log::log(&mut svg, &frame, lang, width),
         Kind::Charts => charts::charts(&mut svg, &frame, lang, width),
         Kind::Storyboard => storyboard::storyboard(&mut svg, player, lang, width, &events),
     };
-    for line in broken_rules(&frame, lang).iter().flat_map(|text| wrap(text, 13.0, width - 48.0, 3)) {
+    for line in broken_rules(&frame, lang).iter().flat_map(|text| wrap(text, 13.0, width - 48.0, 3))
+    {
         bottom += 20.0;
         svg.text(24.0, bottom, TextStyle::new(13.0, Colour::Bad), &line);
     }
-    let link = request.link.as_deref().filter(|link| link.starts_with("https://") || link.starts_with("http://"));
-    let content_bottom =
-        if request.caption { caption(&mut svg, lang, &title, &sentence, link, bottom + 12.0, width) } else { bottom };
-    let background = if matches!(request.kind, Kind::Stage | Kind::Subject) { Colour::Stage } else { Colour::Panel };
+    let link = request
+        .link
+        .as_deref()
+        .filter(|link| link.starts_with("https://") || link.starts_with("http://"));
+    let content_bottom = if request.caption {
+        caption(&mut svg, lang, &title, &sentence, link, bottom + 12.0, width)
+    } else {
+        bottom
+    };
+    let background = if matches!(request.kind, Kind::Stage | Kind::Subject) {
+        Colour::Stage
+    } else {
+        Colour::Panel
+    };
     svg.finish([width, (content_bottom + 16.0).ceil()], background, lang.tag(), &title, &alt_text)
 }
 
 /// Draws `picture` within margins and returns the y of its bottom edge.
-fn draw_picture(svg: &mut SvgBuilder, picture: Picture, frame: &Frame, request: &Request, width: f64) -> f64 {
+fn draw_picture(
+    svg: &mut SvgBuilder,
+    picture: Picture,
+    frame: &Frame,
+    request: &Request,
+    width: f64,
+) -> f64 {
     const MARGIN: f64 = 20.0;
     let canvas_height = if request.main_only { MAIN_HEIGHT } else { (width * 0.42).max(460.0) };
     let canvas = Canvas::new(frame, request.lang, [width - 2.0 * MARGIN, canvas_height]);
@@ -211,7 +244,11 @@ pub fn title(frame: &Frame, lang: Lang) -> String {
 
 /// Describes the protocol rules that the scenario breaks on purpose. Every figure lists them, with or without a caption.
 fn broken_rules(frame: &Frame, lang: Lang) -> Vec<String> {
-    let lanes = if frame.protocol_frames.is_empty() { std::slice::from_ref(frame) } else { &frame.protocol_frames };
+    let lanes = if frame.protocol_frames.is_empty() {
+        std::slice::from_ref(frame)
+    } else {
+        &frame.protocol_frames
+    };
     let describe = |(lane, name): (&Frame, String)| {
         Some(format!(
             "{name} · {} {}",
@@ -263,10 +300,18 @@ fn caption(
     if let Some(link) = link {
         // The fragment encodes the whole run, so leave it out of the visible text.
         let display_url = link.split(['#', '?']).next().unwrap_or_default();
-        let display_url = display_url.split_once("://").map_or(display_url, |(_, rest)| rest).trim_end_matches('/');
+        let display_url = display_url
+            .split_once("://")
+            .map_or(display_url, |(_, rest)| rest)
+            .trim_end_matches('/');
         let text = lang.fill(Text::FigureOpenIn, &[display_url]);
         svg.linked(link, |svg| {
-            svg.text(MARGIN, y, TextStyle::new(12.0, Colour::Accent), &truncate(&text, 12.0, max_width))
+            svg.text(
+                MARGIN,
+                y,
+                TextStyle::new(12.0, Colour::Accent),
+                &truncate(&text, 12.0, max_width),
+            )
         });
         y += 18.0;
     }
@@ -305,7 +350,8 @@ workload: [{class: "<script>&\"'", tasks: [{name: "]]><i>&\"'", arrival: 1s, wor
         let mut player = Player::new(Scenario::parse(text).unwrap()).unwrap();
         for kind in Kind::ALL {
             let link = Some("https://example.org/?a=1&b=\"><script>#x'".to_owned());
-            let svg = draw(&mut player, Time(3_000_000), &Request { kind, link, ..Request::default() });
+            let svg =
+                draw(&mut player, Time(3_000_000), &Request { kind, link, ..Request::default() });
             for bad in ["<script", "<b ", "<i>", "]]>", "&\"", "&'"] {
                 assert!(!svg.contains(bad), "{kind:?}: {bad}");
             }

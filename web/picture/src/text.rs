@@ -54,8 +54,12 @@ mod tests {
 
     /// Returns the placeholders in `text`, sorted and deduplicated.
     fn placeholders(text: &str) -> Vec<String> {
-        let mut found: Vec<_> =
-            text.split('{').skip(1).filter_map(|part| part.split_once('}')).map(|(name, _)| name.to_owned()).collect();
+        let mut found: Vec<_> = text
+            .split('{')
+            .skip(1)
+            .filter_map(|part| part.split_once('}'))
+            .map(|(name, _)| name.to_owned())
+            .collect();
         found.sort();
         found.dedup();
         found

@@ -39,7 +39,9 @@ pub fn time_step(span: Duration, max_steps: u64) -> Duration {
 pub fn time_ticks(from: Time, to: Time, max_steps: u64) -> Vec<(Time, String)> {
     let step = time_step(to.since(from), max_steps);
     let first = from.0.div_ceil(step.0);
-    (first..=to.0 / step.0).map(|n| (Time(n * step.0), time_label(Time(n * step.0), step))).collect()
+    (first..=to.0 / step.0)
+        .map(|n| (Time(n * step.0), time_label(Time(n * step.0), step)))
+        .collect()
 }
 
 /// Returns the end of a timeline that must include `latest`. The end is rounded up, so that the timeline grows in occasional steps instead of continuously.
@@ -72,8 +74,9 @@ fn time_label(at: Time, step: Duration) -> String {
 fn round_up(value: u64) -> u64 {
     let mut power_of_ten = 1;
     loop {
-        if let Some(round) =
-            [power_of_ten, 2 * power_of_ten, 5 * power_of_ten].into_iter().find(|round| *round >= value)
+        if let Some(round) = [power_of_ten, 2 * power_of_ten, 5 * power_of_ten]
+            .into_iter()
+            .find(|round| *round >= value)
         {
             return round;
         }
@@ -87,29 +90,39 @@ mod tests {
 
     #[test]
     fn steps_are_round_and_few() {
-        for (span, step) in [(900, 200), (1_000_000, 200_000), (20_000_000, 5_000_000), (100_000_000, 20_000_000)] {
+        for (span, step) in
+            [(900, 200), (1_000_000, 200_000), (20_000_000, 5_000_000), (100_000_000, 20_000_000)]
+        {
             assert_eq!(time_step(Duration(span), 5), Duration(step), "{span}");
         }
-        assert_eq!(time_step(Duration::from_secs(86_400 * 60), 6), Duration::from_secs(86_400 * 10));
+        assert_eq!(
+            time_step(Duration::from_secs(86_400 * 60), 6),
+            Duration::from_secs(86_400 * 10)
+        );
     }
 
     #[test]
     fn labels_fit_the_step() {
-        let labels = |from, to| time_ticks(Time(from), Time(to), 4).into_iter().map(|tick| tick.1).collect::<Vec<_>>();
+        let labels = |from, to| {
+            time_ticks(Time(from), Time(to), 4).into_iter().map(|tick| tick.1).collect::<Vec<_>>()
+        };
         assert_eq!(labels(0, 2_000_000), ["0", "0.5", "1", "1.5", "2"]);
         assert_eq!(labels(59 * SECOND, 80 * SECOND), ["1:00", "1:10", "1:20"]);
     }
 
     #[test]
     fn a_timeline_grows_in_rare_steps() {
-        let steps: std::collections::BTreeSet<_> = (0..600).map(|s| timeline_end(Time(s * SECOND))).collect();
+        let steps: std::collections::BTreeSet<_> =
+            (0..600).map(|s| timeline_end(Time(s * SECOND))).collect();
         assert!(steps.len() < 14, "{steps:?}");
         assert!((0..6_000).all(|s| timeline_end(Time(s * SECOND)) >= Time(s * SECOND)));
     }
 
     #[test]
     fn value_axes_end_on_round_numbers() {
-        for (max_value, expected) in [(0.0, 0.001), (0.93, 1.0), (3.0, 5.0), (12.0, 20.0), (100.0, 100.0)] {
+        for (max_value, expected) in
+            [(0.0, 0.001), (0.93, 1.0), (3.0, 5.0), (12.0, 20.0), (100.0, 100.0)]
+        {
             assert_eq!(axis_max(max_value), expected, "{max_value}");
         }
     }

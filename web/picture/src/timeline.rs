@@ -129,7 +129,8 @@ impl Timeline {
     pub fn density_heights(&self, end: Time, columns: usize) -> Vec<f64> {
         let mut sums = vec![0_u64; columns];
         for (index, count) in self.counts.iter().enumerate() {
-            let middle = (index as u64 * self.bucket_width + self.bucket_width / 2).min(end.0.saturating_sub(1));
+            let middle = (index as u64 * self.bucket_width + self.bucket_width / 2)
+                .min(end.0.saturating_sub(1));
             let column = u128::from(middle) * columns as u128 / u128::from(end.0.max(1));
             if let Some(sum) = sums.get_mut(column as usize) {
                 *sum += u64::from(*count);
@@ -211,7 +212,13 @@ mod tests {
         for (seq, at) in times.iter().enumerate() {
             let kind = EventKind::NodeCrashed { node: NodeId(0), lost: 0 };
             trace.emit(
-                Event { seq: Seq(seq as u64), at: Time(*at), site: Site::Control(ReplicaId(0)), cause: None, kind },
+                Event {
+                    seq: Seq(seq as u64),
+                    at: Time(*at),
+                    site: Site::Control(ReplicaId(0)),
+                    cause: None,
+                    kind,
+                },
                 &[],
             );
         }

@@ -26,8 +26,14 @@ pub struct EmbedLayout {
 
 impl EmbedLayout {
     /// The whole cluster with playback controls. This is the layout for a URL without a `views` parameter.
-    pub const STAGE: Self =
-        Self { stage: true, starts_with_picture: false, main_only: false, panel: None, controls: true, knob: true };
+    pub const STAGE: Self = Self {
+        stage: true,
+        starts_with_picture: false,
+        main_only: false,
+        panel: None,
+        controls: true,
+        knob: true,
+    };
 
     /// Returns the value of the `data-embed` attribute: the names of the visible parts, separated by spaces.
     pub fn embed_attribute(self) -> String {
@@ -37,7 +43,12 @@ impl EmbedLayout {
             ("panel", self.panel.is_some()),
             ("controls", self.controls),
         ];
-        parts.iter().filter(|(_, is_shown)| *is_shown).map(|(part, _)| *part).collect::<Vec<_>>().join(" ")
+        parts
+            .iter()
+            .filter(|(_, is_shown)| *is_shown)
+            .map(|(part, _)| *part)
+            .collect::<Vec<_>>()
+            .join(" ")
     }
 
     /// Returns the kind of static figure that corresponds to this layout.
@@ -50,7 +61,9 @@ impl EmbedLayout {
     /// Returns the layout that shows the same content as a static figure of this `kind`.
     pub fn from_figure_kind(kind: Kind) -> Self {
         let panel_only = |panel: Tab| Self { stage: false, panel: Some(panel), ..Self::STAGE };
-        let panel = Tab::ALL.into_iter().find(|panel| kind != Kind::Stage && panel_only(*panel).figure_kind() == kind);
+        let panel = Tab::ALL
+            .into_iter()
+            .find(|panel| kind != Kind::Stage && panel_only(*panel).figure_kind() == kind);
         panel.map_or(Self { starts_with_picture: kind == Kind::Subject, ..Self::STAGE }, panel_only)
     }
 

@@ -31,7 +31,8 @@ use switchyard::policy::Family;
 use switchyard::predict::Predict;
 use switchyard::queue::Queue;
 use switchyard::trace::{
-    DropReason, Event, EventKind, MessageKind, PolicyFamily, RejectReason, RepairMessage, RequeueReason, Site,
+    DropReason, Event, EventKind, MessageKind, PolicyFamily, RejectReason, RepairMessage,
+    RequeueReason, Site,
 };
 use vocabulary::Vocabulary;
 
@@ -41,62 +42,85 @@ pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
     let node_name = |id: NodeId| frame.node_name(id);
     let fill = |text: Text, values: &[&str]| lang.fill(text, values);
     match event.kind {
-        EventKind::TaskArrived { task, work, .. } => fill(Text::EvArrived, &[&task_name(task), &format_duration(work)]),
+        EventKind::TaskArrived { task, work, .. } => {
+            fill(Text::EvArrived, &[&task_name(task), &format_duration(work)])
+        }
         EventKind::TaskSubmitted { task } => fill(Text::EvSubmitted, &[&task_name(task)]),
         EventKind::TaskAssigned { task, node, attempt, .. } => {
             fill(Text::EvAssigned, &[&task_name(task), &node_name(node), &attempt.to_string()])
         }
-        EventKind::TaskHeldBack { task, unfinished: 1 } => fill(Text::EvHeldBackOne, &[&task_name(task)]),
+        EventKind::TaskHeldBack { task, unfinished: 1 } => {
+            fill(Text::EvHeldBackOne, &[&task_name(task)])
+        }
         EventKind::TaskHeldBack { task, unfinished } => {
             fill(Text::EvHeldBack, &[&task_name(task), &unfinished.to_string()])
         }
         EventKind::TaskReleased { task } => fill(Text::EvReleased, &[&task_name(task)]),
-        EventKind::TaskQueued { task, length } => fill(Text::EvQueued, &[&task_name(task), &length.to_string()]),
-        EventKind::TaskStarted { task, node, remaining, .. } => {
-            fill(Text::EvStarted, &[&task_name(task), &node_name(node), &format_duration(remaining)])
+        EventKind::TaskQueued { task, length } => {
+            fill(Text::EvQueued, &[&task_name(task), &length.to_string()])
         }
+        EventKind::TaskStarted { task, node, remaining, .. } => fill(
+            Text::EvStarted,
+            &[&task_name(task), &node_name(node), &format_duration(remaining)],
+        ),
         EventKind::TaskPreempted { task, node, remaining, by: Some(by), .. } => fill(
             Text::EvPreemptedBy,
             &[&task_name(task), &node_name(node), &task_name(by), &format_duration(remaining)],
         ),
-        EventKind::TaskPreempted { task, node, remaining, by: None, .. } => {
-            fill(Text::EvPreempted, &[&task_name(task), &node_name(node), &format_duration(remaining)])
-        }
+        EventKind::TaskPreempted { task, node, remaining, by: None, .. } => fill(
+            Text::EvPreempted,
+            &[&task_name(task), &node_name(node), &format_duration(remaining)],
+        ),
         EventKind::TaskBlocked { task, node, remaining, until, .. } => fill(
             Text::EvBlocked,
             &[&task_name(task), &node_name(node), &format_time(until), &format_duration(remaining)],
         ),
         EventKind::TaskUnblocked { task } => fill(Text::EvUnblocked, &[&task_name(task)]),
-        EventKind::Resilience(ref incident) => incident::sentence(frame, lang, event.site, **incident),
-        EventKind::Disk(disk_event) => disk::sentence(frame, lang, &site_name(frame, lang, event.site), disk_event),
+        EventKind::Resilience(ref incident) => {
+            incident::sentence(frame, lang, event.site, **incident)
+        }
+        EventKind::Disk(disk_event) => {
+            disk::sentence(frame, lang, &site_name(frame, lang, event.site), disk_event)
+        }
         EventKind::QueueBoosted => fill(Text::EvBoosted, &[&site_name(frame, lang, event.site)]),
-        EventKind::TaskFinished { task, node, .. } => fill(Text::EvFinished, &[&task_name(task), &node_name(node)]),
+        EventKind::TaskFinished { task, node, .. } => {
+            fill(Text::EvFinished, &[&task_name(task), &node_name(node)])
+        }
         EventKind::TaskCompleted { task, turnaround, late, .. } => {
             let text = if late { Text::EvCompletedLate } else { Text::EvCompleted };
             fill(text, &[&task_name(task), &format_duration(turnaround)])
         }
-        EventKind::TaskRequeued { task, attempt, reason } => {
-            fill(Text::EvRequeued, &[&task_name(task), &attempt.to_string(), lang.translate(requeue_text(reason))])
-        }
+        EventKind::TaskRequeued { task, attempt, reason } => fill(
+            Text::EvRequeued,
+            &[&task_name(task), &attempt.to_string(), lang.translate(requeue_text(reason))],
+        ),
         EventKind::TaskRejected { task, reason } => {
             fill(Text::EvRejected, &[&task_name(task), lang.translate(reject_text(reason))])
         }
         EventKind::Fenced { node, attempt, current, what: message, .. } => fill(
             Text::EvFenced,
-            &[message_name(lang, message), &node_name(node), &attempt.to_string(), &current.to_string()],
+            &[
+                message_name(lang, message),
+                &node_name(node),
+                &attempt.to_string(),
+                &current.to_string(),
+            ],
         ),
         EventKind::MessageSent { to, what: message, task: related_task, .. } => {
             let message = message_name(lang, message);
             let from = site_name(frame, lang, event.site);
             let to = site_name(frame, lang, to);
             match related_task {
-                Some(related_task) => fill(Text::EvSentFor, &[message, &from, &to, &task_name(related_task)]),
+                Some(related_task) => {
+                    fill(Text::EvSentFor, &[message, &from, &to, &task_name(related_task)])
+                }
                 None => fill(Text::EvSent, &[message, &from, &to]),
             }
         }
-        EventKind::MessageDelivered { what: message, .. } => {
-            fill(Text::EvDelivered, &[message_name(lang, message), &site_name(frame, lang, event.site)])
-        }
+        EventKind::MessageDelivered { what: message, .. } => fill(
+            Text::EvDelivered,
+            &[message_name(lang, message), &site_name(frame, lang, event.site)],
+        ),
         EventKind::MessageDropped { what: message, reason, .. } => {
             let reason = match reason {
                 DropReason::Lost => Text::DropLost,
@@ -108,13 +132,18 @@ pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
             };
             fill(Text::EvDropped, &[message_name(lang, message), lang.translate(reason)])
         }
-        EventKind::PolicyChanged { family, index } => fill(Text::EvPolicy, &[policy_name_at(lang, family, index)]),
-        EventKind::NetworkCut { ways: 1 } => lang.translate(Text::EvNetworkCutOne).to_owned(),
-        EventKind::NetworkCut { ways: link_count } => fill(Text::EvNetworkCut, &[&link_count.to_string()]),
-        EventKind::NetworkHealed => lang.translate(Text::EvNetworkHealed).to_owned(),
-        EventKind::LinkImpaired { to } => {
-            fill(Text::EvImpaired, &[&site_name(frame, lang, event.site), &site_name(frame, lang, to)])
+        EventKind::PolicyChanged { family, index } => {
+            fill(Text::EvPolicy, &[policy_name_at(lang, family, index)])
         }
+        EventKind::NetworkCut { ways: 1 } => lang.translate(Text::EvNetworkCutOne).to_owned(),
+        EventKind::NetworkCut { ways: link_count } => {
+            fill(Text::EvNetworkCut, &[&link_count.to_string()])
+        }
+        EventKind::NetworkHealed => lang.translate(Text::EvNetworkHealed).to_owned(),
+        EventKind::LinkImpaired { to } => fill(
+            Text::EvImpaired,
+            &[&site_name(frame, lang, event.site), &site_name(frame, lang, to)],
+        ),
         EventKind::OrderRefused { task, node, term, current, what: message, .. } => {
             order_refused(frame, lang, node, message, &task_name(task), [term, current])
         }
@@ -137,7 +166,10 @@ fn order_refused(
 ) -> String {
     let vocabulary = Vocabulary::from_view(&frame.view, lang);
     let [old, new] = periods.map(|period| vocabulary.term_label(Term(period.into())));
-    vocabulary.fill(Text::EvOrderRefused, &[&frame.node_name(node), message_name(lang, message), subject, &old, &new])
+    vocabulary.fill(
+        Text::EvOrderRefused,
+        &[&frame.node_name(node), message_name(lang, message), subject, &old, &new],
+    )
 }
 
 /// Implements [`sentence`] for events about a control node or the network between control nodes.
@@ -150,14 +182,17 @@ fn replica_sentence(frame: &Frame, lang: Lang, id: ReplicaId, kind: &EventKind) 
         EventKind::TookOffice { term, open: 0 } => {
             vocabulary.fill(Text::EvTookOffice, &[&name, &vocabulary.term_label(Term(term))])
         }
-        EventKind::TookOffice { term, open } => {
-            vocabulary.fill(Text::EvTookOfficeOpen, &[&name, &vocabulary.term_label(Term(term)), &open.to_string()])
-        }
+        EventKind::TookOffice { term, open } => vocabulary.fill(
+            Text::EvTookOfficeOpen,
+            &[&name, &vocabulary.term_label(Term(term)), &open.to_string()],
+        ),
         EventKind::LeftOffice { term } => {
             vocabulary.fill(Text::EvLeftOffice, &[&name, &vocabulary.term_label(Term(term))])
         }
         EventKind::ReplicaCrashed { lost: 0 } => lang.fill(Text::EvReplicaCrashed, &[&name]),
-        EventKind::ReplicaCrashed { lost } => lang.fill(Text::EvReplicaCrashedLost, &[&name, &lost.to_string()]),
+        EventKind::ReplicaCrashed { lost } => {
+            lang.fill(Text::EvReplicaCrashedLost, &[&name, &lost.to_string()])
+        }
         EventKind::ReplicaRestarted => lang.fill(Text::EvReplicaRestarted, &[&name]),
         EventKind::ReplicaPaused => lang.fill(Text::EvPaused, &[&name]),
         EventKind::ReplicaResumed => lang.fill(Text::EvResumed, &[&name]),
@@ -168,21 +203,41 @@ fn replica_sentence(frame: &Frame, lang: Lang, id: ReplicaId, kind: &EventKind) 
         EventKind::DiskChanged { full: true } => lang.fill(Text::EvDiskFull, &[&name]),
         EventKind::DiskChanged { full: false } => lang.fill(Text::EvDiskFree, &[&name]),
         EventKind::DiskLies { writes: 0 } => lang.fill(Text::EvDiskHonest, &[&name]),
-        EventKind::DiskLies { writes } => lang.fill(Text::EvDiskLies, &[&name, &writes.to_string()]),
-        EventKind::DiskForgot { writes } => lang.fill(Text::EvDiskForgot, &[&name, &writes.to_string()]),
-        EventKind::DiskSlowed { sync } => lang.fill(Text::EvDiskSlowed, &[&name, &format_duration(sync)]),
-        EventKind::ReplicaSlowed { delay } if delay.is_zero() => lang.fill(Text::EvReplicaFast, &[&name]),
-        EventKind::ReplicaSlowed { delay } => lang.fill(Text::EvReplicaSlowed, &[&name, &format_duration(delay)]),
-        EventKind::SessionOpened { session } => lang.fill(Text::EvSessionOpened, &[&name, &session.to_string()]),
+        EventKind::DiskLies { writes } => {
+            lang.fill(Text::EvDiskLies, &[&name, &writes.to_string()])
+        }
+        EventKind::DiskForgot { writes } => {
+            lang.fill(Text::EvDiskForgot, &[&name, &writes.to_string()])
+        }
+        EventKind::DiskSlowed { sync } => {
+            lang.fill(Text::EvDiskSlowed, &[&name, &format_duration(sync)])
+        }
+        EventKind::ReplicaSlowed { delay } if delay.is_zero() => {
+            lang.fill(Text::EvReplicaFast, &[&name])
+        }
+        EventKind::ReplicaSlowed { delay } => {
+            lang.fill(Text::EvReplicaSlowed, &[&name, &format_duration(delay)])
+        }
+        EventKind::SessionOpened { session } => {
+            lang.fill(Text::EvSessionOpened, &[&name, &session.to_string()])
+        }
         EventKind::SubmitRepeated { task, session, serial, index } => lang.fill(
             Text::EvSubmitRepeated,
-            &[&name, &frame.task_name(task), &session.to_string(), &serial.to_string(), &index.to_string()],
+            &[
+                &name,
+                &frame.task_name(task),
+                &session.to_string(),
+                &serial.to_string(),
+                &index.to_string(),
+            ],
         ),
         EventKind::ReplicaAdded => lang.fill(Text::EvReplicaAdded, &[&name]),
         EventKind::ReadAnswered { index, recorded } if index < recorded => {
             lang.fill(Text::EvReadStale, &[&name, &index.to_string(), &recorded.to_string()])
         }
-        EventKind::ReadAnswered { index, .. } => lang.fill(Text::EvRead, &[&name, &index.to_string()]),
+        EventKind::ReadAnswered { index, .. } => {
+            lang.fill(Text::EvRead, &[&name, &index.to_string()])
+        }
         EventKind::ReadRefused { .. } => lang.fill(Text::EvReadRefused, &[&name]),
         EventKind::Broken { violation } => {
             let property = lang.translate(invariant_text(violation.invariant));
@@ -210,9 +265,10 @@ fn node_sentence(frame: &Frame, lang: Lang, kind: &EventKind) -> String {
         }
         EventKind::NodeAdded { node } => describe(Text::EvAdded, node),
         EventKind::NodeRemoved { node } => describe(Text::EvRemoved, node),
-        EventKind::NodeDown { node, silence, timeout } => {
-            lang.fill(Text::EvDown, &[&frame.node_name(node), &format_duration(silence), &format_duration(timeout)])
-        }
+        EventKind::NodeDown { node, silence, timeout } => lang.fill(
+            Text::EvDown,
+            &[&frame.node_name(node), &format_duration(silence), &format_duration(timeout)],
+        ),
         EventKind::NodeUp { node } => describe(Text::EvUp, node),
         _ => String::new(),
     }
@@ -270,15 +326,19 @@ pub fn narrate(frame: &Frame, lang: Lang) -> Narration {
             _ => lang.count(view.workers.len() as u64, Text::NarrateStartOne, Text::NarrateStart),
         });
     }
-    if let Some(text) = view.metrics.resilience.as_ref().and_then(|_| incident::clients_caption(frame, lang)) {
+    if let Some(text) =
+        view.metrics.resilience.as_ref().and_then(|_| incident::clients_caption(frame, lang))
+    {
         return status_text(text);
     }
     if !view.services.is_empty() && view.classes.is_empty() {
         let tally = &view.container_tally;
-        let [ready, desired] = [tally.ready + tally.completed, tally.desired].map(|count| count.to_string());
+        let [ready, desired] =
+            [tally.ready + tally.completed, tally.desired].map(|count| count.to_string());
         return status_text(lang.fill(Text::NarrateContainers, &[&ready, &desired]));
     }
-    let [running, waiting, done] = [tally.running, tally.waiting, tally.completed].map(|count| count.to_string());
+    let [running, waiting, done] =
+        [tally.running, tally.waiting, tally.completed].map(|count| count.to_string());
     status_text(lang.fill(Text::NarrateCalm, &[&running, &waiting, &done]))
 }
 
@@ -289,7 +349,10 @@ pub fn task_summary(frame: &Frame, lang: Lang) -> String {
         return String::new();
     }
     let counts = [tally.arrived, tally.completed, tally.running, tally.waiting + tally.submitting];
-    lang.fill(Text::CaptionCounts, &counts.map(|count| count.to_string()).each_ref().map(String::as_str))
+    lang.fill(
+        Text::CaptionCounts,
+        &counts.map(|count| count.to_string()).each_ref().map(String::as_str),
+    )
 }
 
 /// Formats a replica count, such as "1 replica" or "8 replicas".
@@ -311,9 +374,12 @@ pub fn headline(frame: &Frame, lang: Lang, event: &Event) -> String {
 pub fn news_sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
     let EventKind::NodeDown { node, .. } = event.kind else { return sentence(frame, lang, event) };
     let trace = frame.trace();
-    let after = trace.since(event.seq).take_while(|later| later.at == event.at && later.seq < frame.view.next);
-    let requeued =
-        after.filter(|later| matches!(later.kind, EventKind::TaskRequeued { reason: RequeueReason::NodeLost, .. }));
+    let after = trace
+        .since(event.seq)
+        .take_while(|later| later.at == event.at && later.seq < frame.view.next);
+    let requeued = after.filter(|later| {
+        matches!(later.kind, EventKind::TaskRequeued { reason: RequeueReason::NodeLost, .. })
+    });
     match requeued.count() {
         0 => sentence(frame, lang, event),
         1 => lang.fill(Text::NarrateRequeuedOne, &[&frame.node_name(node)]),
@@ -326,9 +392,9 @@ pub fn site_name(frame: &Frame, lang: Lang, site: Site) -> String {
     match site {
         Site::Client(class) => lang.fill(Text::SiteClient, &[&frame.class_name(lang, class)]),
         Site::Gateway => lang.translate(Text::SiteGateway).to_owned(),
-        Site::Control(id) => {
-            frame.replica(id).map_or_else(|| lang.translate(Text::SiteControl).to_owned(), |node| node.name.clone())
-        }
+        Site::Control(id) => frame
+            .replica(id)
+            .map_or_else(|| lang.translate(Text::SiteControl).to_owned(), |node| node.name.clone()),
         Site::Worker(node) => frame.node_name(node),
     }
 }
@@ -337,10 +403,18 @@ pub fn site_name(frame: &Frame, lang: Lang, site: Site) -> String {
 pub fn policy_name_at(lang: Lang, family: PolicyFamily, index: u8) -> &'static str {
     let index = usize::from(index);
     match family {
-        PolicyFamily::Queue => Queue::entry_at(index).map_or("", |entry| policy_name::<Queue>(lang, entry)),
-        PolicyFamily::Place => Place::entry_at(index).map_or("", |entry| policy_name::<Place>(lang, entry)),
-        PolicyFamily::Balance => Balance::entry_at(index).map_or("", |entry| policy_name::<Balance>(lang, entry)),
-        PolicyFamily::Predict => Predict::TABLE.get(index).map_or("", |entry| policy_name::<Predict>(lang, entry)),
+        PolicyFamily::Queue => {
+            Queue::entry_at(index).map_or("", |entry| policy_name::<Queue>(lang, entry))
+        }
+        PolicyFamily::Place => {
+            Place::entry_at(index).map_or("", |entry| policy_name::<Place>(lang, entry))
+        }
+        PolicyFamily::Balance => {
+            Balance::entry_at(index).map_or("", |entry| policy_name::<Balance>(lang, entry))
+        }
+        PolicyFamily::Predict => {
+            Predict::TABLE.get(index).map_or("", |entry| policy_name::<Predict>(lang, entry))
+        }
     }
 }
 

@@ -9,18 +9,28 @@ pub fn navigation(root: &str, language: Language, current: Option<SiteSection>) 
         let aria_current = if Some(section) == current { "page" } else { "false" };
         Node::text(
             "a",
-            &[("href", &[root, &section.address(language)].concat()), ("aria-current", aria_current)],
+            &[
+                ("href", &[root, &section.address(language)].concat()),
+                ("aria-current", aria_current),
+            ],
             section.name(language),
         )
     };
     let links = || Node::new("div", &[], SiteSection::ALL.map(link).into());
     let site = language.pick("Site", "网站导航");
-    let menu_label = Node::text("span", &[], current.map_or(site, |section| section.name(language)));
-    let menu =
-        Node::new("details", &[], vec![Node::new("summary", &[("data-testid", "places")], vec![menu_label]), links()]);
+    let menu_label =
+        Node::text("span", &[], current.map_or(site, |section| section.name(language)));
+    let menu = Node::new(
+        "details",
+        &[],
+        vec![Node::new("summary", &[("data-testid", "places")], vec![menu_label]), links()],
+    );
     let home = [root, language.pick("", "zh/")].concat();
-    let logo =
-        Node::new("a", &[("class", "logo"), ("href", &home)], vec![logo(), Node::text("span", &[], "Switchyard")]);
+    let logo = Node::new(
+        "a",
+        &[("class", "logo"), ("href", &home)],
+        vec![logo(), Node::text("span", &[], "Switchyard")],
+    );
     Node::new("nav", &[("class", "places"), ("aria-label", site)], vec![logo, links(), menu])
 }
 
@@ -28,13 +38,21 @@ pub fn navigation(root: &str, language: Language, current: Option<SiteSection>) 
 pub fn search(language: Language) -> Node {
     let magnifier = Node::text("path", &[("d", "M10.2 10.2a4.5 4.5 0 1 1 .1-.1l4.2 4.4")], "");
     let label = Node::text("span", &[], language.pick("Search", "搜索"));
-    let attributes = [("type", "button"), ("class", "find"), ("data-testid", "search"), ("aria-haspopup", "dialog")];
+    let attributes = [
+        ("type", "button"),
+        ("class", "find"),
+        ("data-testid", "search"),
+        ("aria-haspopup", "dialog"),
+    ];
     Node::new("button", &attributes, vec![icon("0 0 16 16", vec![magnifier]), label])
 }
 
 fn logo() -> Node {
     let rails = Node::text("path", &[("d", "M3 5h18M3 19h18M6 19 18 5")], "");
-    icon("0 0 24 24", vec![rails, Node::text("circle", &[("cx", "12"), ("cy", "12"), ("r", "2.6")], "")])
+    icon(
+        "0 0 24 24",
+        vec![rails, Node::text("circle", &[("cx", "12"), ("cy", "12"), ("r", "2.6")], "")],
+    )
 }
 
 fn icon(view_box: &str, shapes: Vec<Node>) -> Node {

@@ -13,12 +13,21 @@ pub struct Node {
 }
 
 impl Node {
-    pub(crate) fn new(tag: &'static str, attributes: &[(&'static str, &str)], children: Vec<Self>) -> Self {
-        let attributes = attributes.iter().map(|(name, value)| (*name, (*value).to_owned())).collect();
+    pub(crate) fn new(
+        tag: &'static str,
+        attributes: &[(&'static str, &str)],
+        children: Vec<Self>,
+    ) -> Self {
+        let attributes =
+            attributes.iter().map(|(name, value)| (*name, (*value).to_owned())).collect();
         Self { tag, attributes, children, text: "" }
     }
 
-    pub(crate) fn text(tag: &'static str, attributes: &[(&'static str, &str)], text: &'static str) -> Self {
+    pub(crate) fn text(
+        tag: &'static str,
+        attributes: &[(&'static str, &str)],
+        text: &'static str,
+    ) -> Self {
         Self { text, ..Self::new(tag, attributes, Vec::new()) }
     }
 
@@ -38,7 +47,9 @@ impl Node {
 impl fmt::Display for Node {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(out, "<{}", self.tag)?;
-        self.attributes.iter().try_for_each(|(name, value)| write!(out, " {name}=\"{}\"", escaped(value)))?;
+        self.attributes
+            .iter()
+            .try_for_each(|(name, value)| write!(out, " {name}=\"{}\"", escaped(value)))?;
         out.write_str(">")?;
         self.children.iter().try_for_each(|child| child.fmt(out))?;
         write!(out, "{}</{}>", escaped(self.text), self.tag)

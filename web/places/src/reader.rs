@@ -11,8 +11,14 @@ const SCENARIO: [&str; 3] = ["nodes", "workload", "control"];
 /// The top-level keys of Kubernetes objects and of Compose files.
 const DEPLOYMENT: [&str; 2] = ["apiVersion", "services"];
 /// Markers, without whitespace, of the files that Jepsen, Elle, porcupine, ShiViz, OpenTelemetry, Jaeger and `switchyard test` write.
-const RECORDED: [&str; 6] =
-    ["{\"switchyard_recording\":", ":invoke", "\"type\":\"invoke\"", "(?<clock>", "\"resourceSpans\":", "\"traceID\":"];
+const RECORDED: [&str; 6] = [
+    "{\"switchyard_recording\":",
+    ":invoke",
+    "\"type\":\"invoke\"",
+    "(?<clock>",
+    "\"resourceSpans\":",
+    "\"traceID\":",
+];
 /// Markers, without whitespace, of the output of `kubectl -o json` and WfCommons.
 const WORKLOAD: [&str; 2] = ["\"apiVersion\":", "\"workflow\":"];
 
@@ -23,10 +29,16 @@ impl SiteSection {
             return Some(Self::Playground);
         }
         // Dropping NUL and non-ASCII bytes removes a byte order mark and makes UTF-16 read like ASCII.
-        let text: String = head.iter().filter(|byte| (1..128).contains(*byte)).map(|byte| char::from(*byte)).collect();
-        let lines = || text.lines().filter(|line| !line.trim().is_empty() && !line.starts_with('#'));
-        let has_key =
-            |keys: &[&str]| lines().any(|line| line.split_once(':').is_some_and(|(key, _)| keys.contains(&key)));
+        let text: String = head
+            .iter()
+            .filter(|byte| (1..128).contains(*byte))
+            .map(|byte| char::from(*byte))
+            .collect();
+        let lines =
+            || text.lines().filter(|line| !line.trim().is_empty() && !line.starts_with('#'));
+        let has_key = |keys: &[&str]| {
+            lines().any(|line| line.split_once(':').is_some_and(|(key, _)| keys.contains(&key)))
+        };
         let compact: String = lines().flat_map(str::split_whitespace).collect();
         let has = |markers: &[&str]| markers.iter().any(|marker| compact.contains(marker));
         let first = lines().next()?.to_ascii_lowercase();
@@ -53,9 +65,11 @@ fn has_vector_clock(line: &str) -> bool {
 
 /// Returns the application for a table with this header row.
 fn section_for_table(header: &str) -> Option<SiteSection> {
-    let has =
-        |names: &[&str]| header.split([',', ';', '\t']).any(|cell| names.contains(&cell.trim_matches([' ', '"'])));
-    if has(&["client", "process", "thread", "session"]) && has(&["operation", "op", "f", "action"]) {
+    let has = |names: &[&str]| {
+        header.split([',', ';', '\t']).any(|cell| names.contains(&cell.trim_matches([' ', '"'])))
+    };
+    if has(&["client", "process", "thread", "session"]) && has(&["operation", "op", "f", "action"])
+    {
         return Some(SiteSection::Laboratory);
     }
     has(&["arrival", "burst", "work"]).then_some(SiteSection::Playground)
@@ -101,9 +115,12 @@ mod tests {
 
     #[test]
     fn scenarios_and_unknown_files_are_not_handed_over() {
-        for text in
-            ["version: 1\nsummary: the :invoke of a digraph\nnodes: []\nservices: []", "{\"nodes\": [", "", "a,b"]
-        {
+        for text in [
+            "version: 1\nsummary: the :invoke of a digraph\nnodes: []\nservices: []",
+            "{\"nodes\": [",
+            "",
+            "a,b",
+        ] {
             assert_eq!(reader(text), None, "{text}");
         }
     }

@@ -44,13 +44,17 @@ pub struct Book {
 pub const BOOKS: [Book; 4] = [learn::BOOK, reference::BOOK, manual::BOOK, guide::BOOK];
 
 /// The template strings shared by all books.
-const SHARED_TRANSLATIONS: [Translation; 2] = [("skip", "Skip to the text", "跳到正文"), ("done", "solved", "已完成")];
+const SHARED_TRANSLATIONS: [Translation; 2] =
+    [("skip", "Skip to the text", "跳到正文"), ("done", "solved", "已完成")];
 
 impl Book {
     /// Returns the template string `name` in `lang`, or an empty string if there is none.
     pub fn translate(&self, lang: Lang, name: &str) -> &'static str {
-        let translation =
-            self.translations.iter().chain(&SHARED_TRANSLATIONS).find(|(candidate, ..)| *candidate == name);
+        let translation = self
+            .translations
+            .iter()
+            .chain(&SHARED_TRANSLATIONS)
+            .find(|(candidate, ..)| *candidate == name);
         translation.map_or("", |(_, english, chinese)| lang.pick(english, chinese))
     }
 
@@ -87,7 +91,11 @@ pub fn folder_of(lang: Lang) -> &'static str {
 /// Returns an error, naming the chapter, if a source cannot be read, a scenario cannot be run or a page cannot be written.
 pub fn build(out: &Path) -> Result<()> {
     let assets = write_assets(&recreate_folder(&out.join("book"))?)?;
-    write_redirect(&recreate_folder(&out.join(SiteSection::Scenarios.folder()))?, SiteSection::Scenarios, &assets)?;
+    write_redirect(
+        &recreate_folder(&out.join(SiteSection::Scenarios.folder()))?,
+        SiteSection::Scenarios,
+        &assets,
+    )?;
     guide::copy_tools(out)?;
     for book in &BOOKS {
         let out = recreate_folder(&out.join(book.section.folder()))?;
@@ -128,10 +136,14 @@ fn write_both_languages(
         prune(&out)?;
         finish(book, &out, &rendered, assets, lang)
     };
-    let write = |(lang, folder)| write(lang, folder).with_context(|| format!("{}/{folder}", book.section.folder()));
+    let write = |(lang, folder)| {
+        write(lang, folder).with_context(|| format!("{}/{folder}", book.section.folder()))
+    };
     thread::scope(|scope| {
         let handles = LANGUAGES.map(|language| scope.spawn(move || write(language)));
-        handles.into_iter().try_for_each(|handle| handle.join().expect("pages are written without a panic"))
+        handles
+            .into_iter()
+            .try_for_each(|handle| handle.join().expect("pages are written without a panic"))
     })
 }
 
@@ -139,14 +151,17 @@ fn write_both_languages(
 fn write_redirect(out: &Path, section: SiteSection, assets: &[(&str, String)]) -> Result<()> {
     let root = "../".repeat(section.folder().split('/').count());
     let page = link_assets(&read_static("book/choose.html")?, assets).replace("[[root]]", &root);
-    let page = page.replace("[[english]]", section.name(Lang::En)).replace("[[chinese]]", section.name(Lang::Zh));
+    let page = page
+        .replace("[[english]]", section.name(Lang::En))
+        .replace("[[chinese]]", section.name(Lang::Zh));
     Ok(fs::write(out.join("index.html"), page)?)
 }
 
 /// Creates an empty `folder`, deleting any existing one.
 fn recreate_folder(folder: &Path) -> Result<PathBuf> {
     if folder.exists() {
-        fs::remove_dir_all(folder).with_context(|| format!("cannot replace {}", folder.display()))?;
+        fs::remove_dir_all(folder)
+            .with_context(|| format!("cannot replace {}", folder.display()))?;
     }
     fs::create_dir_all(folder).with_context(|| format!("cannot write {}", folder.display()))?;
     Ok(folder.to_owned())
@@ -155,9 +170,19 @@ fn recreate_folder(folder: &Path) -> Result<PathBuf> {
 /// Writes the style sheet and scripts shared by all pages. Returns each one's name in the template and its content-hashed file name.
 fn write_assets(out: &Path) -> Result<Vec<(&'static str, String)>> {
     let files = [
-        ("book.css", style("book/book.css")? + &read_static("book/lesson.css")? + &read_static("book/laboratory.css")?),
+        (
+            "book.css",
+            style("book/book.css")?
+                + &read_static("book/lesson.css")?
+                + &read_static("book/laboratory.css")?,
+        ),
         ("early.js", read_static("book/early.js")?),
-        ("book.js", read_static("book/book.js")? + &read_static("book/knob.js")? + &read_static("book/laboratory.js")?),
+        (
+            "book.js",
+            read_static("book/book.js")?
+                + &read_static("book/knob.js")?
+                + &read_static("book/laboratory.js")?,
+        ),
         ("choose.js", read_static("book/choose.js")?),
     ];
     write_all_hashed(out, &files)
@@ -168,7 +193,10 @@ fn write_assets(out: &Path) -> Result<Vec<(&'static str, String)>> {
 /// # Errors
 /// Returns an error if one of the files cannot be read.
 pub fn style(extra_file: &str) -> Result<String> {
-    ["styles/tokens.css", "header/header.css", "styles/pages.css", extra_file].map(read_static).into_iter().collect()
+    ["styles/tokens.css", "header/header.css", "styles/pages.css", extra_file]
+        .map(read_static)
+        .into_iter()
+        .collect()
 }
 
 /// Reads a file from the `static` folder.
@@ -183,7 +211,10 @@ pub fn read_static(file: &str) -> Result<String> {
 ///
 /// # Errors
 /// Returns an error if a file cannot be written.
-pub fn write_all_hashed(out: &Path, files: &[(&'static str, String)]) -> Result<Vec<(&'static str, String)>> {
+pub fn write_all_hashed(
+    out: &Path,
+    files: &[(&'static str, String)],
+) -> Result<Vec<(&'static str, String)>> {
     files.iter().map(|(name, content)| Ok((*name, write_hashed(out, name, content)?))).collect()
 }
 
@@ -208,7 +239,13 @@ pub fn link_assets(page: &str, assets: &[(&str, String)]) -> String {
 const FIGURE_SCRIPT_TAG: &str = "<script src=\"[[root]]figure.js\" type=\"module\"></script>\n";
 
 /// Expands the chapters and renders them with mdBook. Returns the expanded chapters.
-fn render(book: &Book, out: &Path, chapters: Chapters, runs: &RunCache, lang: Lang) -> Result<Chapters> {
+fn render(
+    book: &Book,
+    out: &Path,
+    chapters: Chapters,
+    runs: &RunCache,
+    lang: Lang,
+) -> Result<Chapters> {
     let mut config = Config::default();
     config.book.title = Some(format!("Switchyard · {}", book.section.name(lang)));
     config.book.description = Some(book.translate(lang, "tagline").to_owned());
@@ -225,7 +262,8 @@ fn render(book: &Book, out: &Path, chapters: Chapters, runs: &RunCache, lang: La
     config.set("output.html.playground.runnable", false)?;
     config.set("output.html.print.enable", book.is_printable)?;
     // Start from an empty summary, because the caller supplies the chapters.
-    let mut mdbook = MDBook::load_with_config_and_summary(static_folder(), config, Default::default())?;
+    let mut mdbook =
+        MDBook::load_with_config_and_summary(static_folder(), config, Default::default())?;
     mdbook.book = chapters;
     let mut outcome = Ok(());
     mdbook.book.for_each_chapter_mut(|chapter| {
@@ -243,14 +281,21 @@ fn render(book: &Book, out: &Path, chapters: Chapters, runs: &RunCache, lang: La
 
 /// Returns a chapter's file name without its extension.
 fn stem(chapter: &Chapter) -> String {
-    chapter.path.as_ref().and_then(|path| path.file_stem()).unwrap_or_default().to_string_lossy().into_owned()
+    chapter
+        .path
+        .as_ref()
+        .and_then(|path| path.file_stem())
+        .unwrap_or_default()
+        .to_string_lossy()
+        .into_owned()
 }
 
 /// Deletes everything from mdBook's output except the pages.
 fn prune(out: &Path) -> Result<()> {
     for entry in fs::read_dir(out)? {
         let path = entry?.path();
-        let is_page = path.extension().is_some_and(|extension| extension == "html") && !path.ends_with("toc.html");
+        let is_page = path.extension().is_some_and(|extension| extension == "html")
+            && !path.ends_with("toc.html");
         if path.is_dir() {
             fs::remove_dir_all(&path)?
         } else if !is_page {
@@ -261,23 +306,36 @@ fn prune(out: &Path) -> Result<()> {
 }
 
 /// Fills the template placeholders of every page (translations, asset names and the table of contents) and writes the search data.
-fn finish(book: &Book, out: &Path, rendered: &Chapters, assets: &[(&str, String)], lang: Lang) -> Result<()> {
+fn finish(
+    book: &Book,
+    out: &Path,
+    rendered: &Chapters,
+    assets: &[(&str, String)],
+    lang: Lang,
+) -> Result<()> {
     // The script that makes figures interactive is built separately.
     let has_figure_script = static_folder().join("scripts/figure.js").is_file();
-    let old_anchors = (book.section == SiteSection::Lessons).then(|| read_static(learn::anchors::LIST)).transpose()?;
+    let old_anchors = (book.section == SiteSection::Lessons)
+        .then(|| read_static(learn::anchors::LIST))
+        .transpose()?;
     let mut search_sections = Vec::new();
-    let mut files: Vec<_> =
-        fs::read_dir(out)?.map(|entry| entry.map(|entry| entry.path())).collect::<Result<_, _>>()?;
+    let mut files: Vec<_> = fs::read_dir(out)?
+        .map(|entry| entry.map(|entry| entry.path()))
+        .collect::<Result<_, _>>()?;
     files.sort();
     for path in files {
         let file = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
         let mut page = link_assets(&fs::read_to_string(&path)?, assets);
         page = page.replace("[[toc]]", &contents::list(&rendered.items, &file));
-        page = page.replace("[[header]]", &frame::header(Some(book.section), lang, "../[[other-folder]]/[[file]]"));
+        page = page.replace(
+            "[[header]]",
+            &frame::header(Some(book.section), lang, "../[[other-folder]]/[[file]]"),
+        );
         let print = if book.is_printable { contents::PRINT_LINK } else { "" };
         page = page.replace("[[print-link]]", print);
         if let Some(list) = &old_anchors {
-            page = learn::anchors::add_old_anchors(list, &format!("{}/{file}", folder_of(lang)), page);
+            page =
+                learn::anchors::add_old_anchors(list, &format!("{}/{file}", folder_of(lang)), page);
         }
         if !has_figure_script {
             page = page.replace(FIGURE_SCRIPT_TAG, "");
@@ -287,7 +345,10 @@ fn finish(book: &Book, out: &Path, rendered: &Chapters, assets: &[(&str, String)
         }
         // Make long code lines and wide tables focusable, so that they can be scrolled by keyboard.
         page = page.replace("<pre>", "<pre tabindex=\"0\">");
-        page = page.replace("<div class=\"table-wrapper\">", "<div class=\"table-wrapper\" tabindex=\"0\">");
+        page = page.replace(
+            "<div class=\"table-wrapper\">",
+            "<div class=\"table-wrapper\" tabindex=\"0\">",
+        );
         page = if file == "print.html" {
             print::page(&page).replace(FIGURE_SCRIPT_TAG, "")
         } else {
@@ -296,14 +357,18 @@ fn finish(book: &Book, out: &Path, rendered: &Chapters, assets: &[(&str, String)
         for (name, english, chinese) in book.translations.iter().chain(&SHARED_TRANSLATIONS) {
             page = page.replace(&format!("[[{name}]]"), lang.pick(english, chinese));
         }
-        page = page.replace("[[other-lang]]", lang.other().tag()).replace("[[other-folder]]", folder_of(lang.other()));
+        page = page
+            .replace("[[other-lang]]", lang.other().tag())
+            .replace("[[other-folder]]", folder_of(lang.other()));
         page = page
             .replace("[[root]]", &book.root_path())
             .replace("[[file]]", &file)
             .replace("[[folder]]", folder_of(lang));
-        let placeholders = page.split("[[").skip(1).filter_map(|part| part.split_once("]]")).map(|(name, _)| name);
-        let unknown =
-            placeholders.into_iter().find(|name| name.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'-'));
+        let placeholders =
+            page.split("[[").skip(1).filter_map(|part| part.split_once("]]")).map(|(name, _)| name);
+        let unknown = placeholders
+            .into_iter()
+            .find(|name| name.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'-'));
         ensure!(unknown.is_none(), "{file}: the template has an unknown word: {unknown:?}");
         if file != "print.html" {
             search_sections.extend(sections(&file, &page));

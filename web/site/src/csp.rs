@@ -37,6 +37,9 @@ mod tests {
     #[test]
     fn missing_policy_or_style_attribute_is_an_error() {
         assert!(add_style_hashes("<p>no policy</p>").is_err());
-        assert!(add_style_hashes("<meta content=\"style-src 'self'\"><p style=\"color: red\">").is_err());
+        assert!(
+            add_style_hashes("<meta content=\"style-src 'self'\"><p style=\"color: red\">")
+                .is_err()
+        );
     }
 }

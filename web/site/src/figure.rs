@@ -82,21 +82,27 @@ pub fn figure(options: &Options) -> Result<()> {
     for note in &loaded.notes {
         writeln!(io::stderr(), "note: {note}")?;
     }
-    let session = Session::with_inputs(loaded.scenario, loaded.inputs).with_context(|| options.source.clone())?;
+    let session = Session::with_inputs(loaded.scenario, loaded.inputs)
+        .with_context(|| options.source.clone())?;
     let at = match options.at.or(loaded.at) {
         Some(at) => at,
         None if session.until() < Time::NEVER => session.until(),
         None => bail!("{} does not say when it ends: give a moment with --at", options.source),
     };
     let view = Kind::ALL.into_iter().find(|kind| kind.key() == options.view);
-    let theme = ColourScheme::ALL.into_iter().find(|colour_scheme| colour_scheme.class_name() == options.theme);
-    let (Some(kind), Some(colour_scheme)) = (view, theme) else { return Err(anyhow!("no such view or theme")) };
+    let theme = ColourScheme::ALL
+        .into_iter()
+        .find(|colour_scheme| colour_scheme.class_name() == options.theme);
+    let (Some(kind), Some(colour_scheme)) = (view, theme) else {
+        return Err(anyhow!("no such view or theme"));
+    };
     let mut player = Player::from_session(session);
     let link = options.page.as_deref().map(|page| {
         player.seek(at);
         let session = player.session().borrow();
         let hash = session.fingerprint().value();
-        let fragment = link::encode(session.scenario(), session.inputs(), session.now(), Some(hash));
+        let fragment =
+            link::encode(session.scenario(), session.inputs(), session.now(), Some(hash));
         format!("{}#{fragment}", page.split('#').next().unwrap_or_default())
     });
     let request = Request {
@@ -120,10 +126,17 @@ pub fn figure(options: &Options) -> Result<()> {
 }
 
 /// Returns a self-contained HTML page with the run paused at `at`.
-fn standalone_page(options: &Options, player: &mut Player, at: Time, request: &Request, svg: &str) -> Result<String> {
+fn standalone_page(
+    options: &Options,
+    player: &mut Player,
+    at: Time,
+    request: &Request,
+    svg: &str,
+) -> Result<String> {
     let file = options.site.join(offline::TEMPLATE);
-    let template = fs::read_to_string(&file)
-        .with_context(|| format!("{} cannot be read: `cargo xtask build` makes it", file.display()))?;
+    let template = fs::read_to_string(&file).with_context(|| {
+        format!("{} cannot be read: `cargo xtask build` makes it", file.display())
+    })?;
     player.seek(at);
     let title = still::title(&player.frame(), request.lang);
     let session = player.session().borrow();
@@ -144,7 +157,9 @@ fn standalone_page(options: &Options, player: &mut Player, at: Time, request: &R
         lang: Some(request.lang),
     };
     let page = options.page.as_deref().unwrap_or_default();
-    let site = page.split('#').next().and_then(|page| page.strip_suffix("play/")).unwrap_or_default();
-    let offline = OfflinePage { options: &embed_options, lang: request.lang, title: &title, svg, site };
+    let site =
+        page.split('#').next().and_then(|page| page.strip_suffix("play/")).unwrap_or_default();
+    let offline =
+        OfflinePage { options: &embed_options, lang: request.lang, title: &title, svg, site };
     offline.fill(&template).map_err(|error| anyhow!(error))
 }

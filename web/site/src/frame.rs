@@ -59,10 +59,16 @@ impl Page<'_> {
         };
         let lang = self.lang;
         let page_folder = folder(self.lang);
-        let root =
-            if page_folder.is_empty() { "./".to_owned() } else { "../".repeat(page_folder.matches('/').count()) };
+        let root = if page_folder.is_empty() {
+            "./".to_owned()
+        } else {
+            "../".repeat(page_folder.matches('/').count())
+        };
         let translation_url = format!("{root}{}", folder(lang.other()));
-        let mut page = book::link_assets(&book::read_static("landing/frame.html")?, &write_assets(&out.join("book"))?);
+        let mut page = book::link_assets(
+            &book::read_static("landing/frame.html")?,
+            &write_assets(&out.join("book"))?,
+        );
         let header = header(self.section, lang, &translation_url);
         let parts = [
             ("header", header.as_str()),
@@ -74,12 +80,17 @@ impl Page<'_> {
             ("other", &translation_url),
             ("root", &root),
         ];
-        let translations = TRANSLATIONS.map(|(name, english, chinese)| (name, lang.pick(english, chinese)));
+        let translations =
+            TRANSLATIONS.map(|(name, english, chinese)| (name, lang.pick(english, chinese)));
         for (name, text) in parts.into_iter().chain(translations) {
             page = page.replace(&format!("[[{name}]]"), text);
         }
         let unresolved = page.split("[[").nth(1).and_then(|part| part.split_once("]]"));
-        ensure!(unresolved.is_none(), "the page has an unknown name: {:?}", unresolved.map(|(name, _)| name));
+        ensure!(
+            unresolved.is_none(),
+            "the page has an unknown name: {:?}",
+            unresolved.map(|(name, _)| name)
+        );
         fs::create_dir_all(out.join(&page_folder))?;
         Ok(fs::write(out.join(page_folder).join("index.html"), csp::add_style_hashes(&page)?)?)
     }
@@ -89,7 +100,10 @@ impl Page<'_> {
 fn write_assets(out: &Path) -> Result<Vec<(&'static str, String)>> {
     fs::create_dir_all(out)?;
     let files = [
-        ("landing.css", book::style("landing/landing.css")? + &book::read_static("landing/gallery.css")?),
+        (
+            "landing.css",
+            book::style("landing/landing.css")? + &book::read_static("landing/gallery.css")?,
+        ),
         (
             "landing.js",
             ["landing/landing.js", "landing/filter.js", "book/knob.js"]

@@ -78,10 +78,15 @@ pub fn build(out: &Path) -> Result<()> {
         }
         .write(out)?;
 
-        let cards: BTreeMap<_, _> =
-            topics.iter().flat_map(|topic| &topic.cards).map(|card| (card.address(), card)).collect();
-        let search_entries: Vec<_> = cards.values().map(|card| card.search_entry(lang)).chain(tools(lang)).collect();
-        let related: BTreeMap<_, _> = cards.iter().map(|(address, card)| (address, &card.related)).collect();
+        let cards: BTreeMap<_, _> = topics
+            .iter()
+            .flat_map(|topic| &topic.cards)
+            .map(|card| (card.address(), card))
+            .collect();
+        let search_entries: Vec<_> =
+            cards.values().map(|card| card.search_entry(lang)).chain(tools(lang)).collect();
+        let related: BTreeMap<_, _> =
+            cards.iter().map(|(address, card)| (address, &card.related)).collect();
         let out = out.join(SiteSection::Scenarios.folder()).join(folder);
         fs::write(out.join("search.json"), serde_json::to_vec(&search_entries)?)?;
         fs::write(out.join("related.json"), serde_json::to_vec(&related)?)?;
@@ -105,7 +110,8 @@ fn body(topics: &[Topic], description: &str, lang: Lang) -> String {
     for Topic { id, title, cards } in topics {
         let title = escaped(title);
         links += &format!("<li><a href=\"#{id}\">{title} <small>{}</small></a></li>", cards.len());
-        sections += &format!("<section id=\"{id}\"><h2>{title}</h2>{}</section>\n", list(cards, lang));
+        sections +=
+            &format!("<section id=\"{id}\"><h2>{title}</h2>{}</section>\n", list(cards, lang));
     }
     format!(
         "<div class=\"gallery\"><h1>{}</h1><p class=\"lead\">{description}</p>\
@@ -121,7 +127,10 @@ fn body(topics: &[Topic], description: &str, lang: Lang) -> String {
 
 fn list(cards: &[Card], lang: Lang) -> String {
     let thumbnails = format!("[[root]]{}/{}/", SiteSection::Scenarios.folder(), folder_of(lang));
-    format!("<ul class=\"cards\">{}</ul>", cards.iter().map(|card| card.html(&thumbnails)).collect::<String>())
+    format!(
+        "<ul class=\"cards\">{}</ul>",
+        cards.iter().map(|card| card.html(&thumbnails)).collect::<String>()
+    )
 }
 
 fn tools(lang: Lang) -> [Value; 3] {

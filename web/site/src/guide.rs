@@ -49,13 +49,20 @@ pub fn copy_tools(out: &Path) -> Result<()> {
         fs::create_dir_all(&out)?;
         for entry in fs::read_dir(&folder).with_context(|| folder.display().to_string())? {
             let entry = entry?;
-            if entry.path().extension().is_some_and(|extension| extension == "js" || extension == "css") {
+            if entry
+                .path()
+                .extension()
+                .is_some_and(|extension| extension == "js" || extension == "css")
+            {
                 fs::copy(entry.path(), out.join(entry.file_name()))?;
             }
         }
     }
     // The command line uses the same CSS for printed homework sheets.
-    Ok(fs::write(out.join("teach/teach.css"), read_static("teach/teach.css")? + switchyard::homework::STYLE)?)
+    Ok(fs::write(
+        out.join("teach/teach.css"),
+        read_static("teach/teach.css")? + switchyard::homework::STYLE,
+    )?)
 }
 
 fn chapters(lang: Lang, _: &learn::runs::RunCache) -> Result<Chapters> {
@@ -88,9 +95,10 @@ fn expand_marker(marker: &str, lang: Lang) -> Result<String> {
         "exercises" => exercises(lang),
         "scorm" => scorm::form(lang),
         "policy of the books" => Ok(format!("```text\n{}\n```", page_csp("book/index.hbs")?)),
-        "policy of the playground" => {
-            Ok(format!("```text\n{}\n```", page_csp("index.html")?.replace(" 'nonce-{{NONCE}}'", "")))
-        }
+        "policy of the playground" => Ok(format!(
+            "```text\n{}\n```",
+            page_csp("index.html")?.replace(" 'nonce-{{NONCE}}'", "")
+        )),
         // Leave other markers (measured values and comparisons) to the expansion that all books share.
         _ => Ok(format!("{{{{{marker}}}}}")),
     }
@@ -99,7 +107,9 @@ fn expand_marker(marker: &str, lang: Lang) -> Result<String> {
 /// Returns the content security policy declared in a static page.
 fn page_csp(file: &str) -> Result<String> {
     let page = fs::read_to_string(static_folder().join(file))?;
-    let (_, rest) = page.split_once("http-equiv=\"Content-Security-Policy\"").context("the page has a policy")?;
+    let (_, rest) = page
+        .split_once("http-equiv=\"Content-Security-Policy\"")
+        .context("the page has a policy")?;
     let (_, rest) = rest.split_once("content=\"").context("a policy has content")?;
     Ok(rest.split('"').next().unwrap_or_default().to_owned())
 }
@@ -107,13 +117,22 @@ fn page_csp(file: &str) -> Result<String> {
 /// Returns a Markdown table of the playground's keyboard shortcuts, by group.
 fn shortcut_table(lang: Lang) -> String {
     let head = [lang.pick("Key", "键"), lang.pick("What it does", "作用")];
-    let groups = [(Group::Time, Text::GroupTime), (Group::Node, Text::GroupNodes), (Group::Page, Text::GroupPage)];
+    let groups = [
+        (Group::Time, Text::GroupTime),
+        (Group::Node, Text::GroupNodes),
+        (Group::Page, Text::GroupPage),
+    ];
     let mut out = format!("| {} | {} |\n| --- | --- |\n", head[0], head[1]);
     for (group, name) in groups {
         out += &format!("| **{}** | |\n", lang.translate(name));
-        for action in ACTIONS.iter().filter(|action| action.group == group && !action.keys.is_empty()) {
-            let keys: Vec<_> =
-                action.keys.iter().map(|key| format!("<kbd>{}</kbd>", escaped(&key_label(key)))).collect();
+        for action in
+            ACTIONS.iter().filter(|action| action.group == group && !action.keys.is_empty())
+        {
+            let keys: Vec<_> = action
+                .keys
+                .iter()
+                .map(|key| format!("<kbd>{}</kbd>", escaped(&key_label(key))))
+                .collect();
             out += &format!("| {} | {} |\n", keys.join(" "), lang.translate(action.label));
         }
     }
@@ -133,8 +152,11 @@ fn exercises(lang: Lang) -> Result<String> {
     for (key, _) in EXERCISES {
         let definition = exercise(key).context("every exercise of the table can be read")?;
         let contains_exercise = |text: &str| {
-            let block = text.split_once("```exercise\n").and_then(|(_, rest)| rest.split_once("\n```"));
-            block.and_then(|(block, _)| ExerciseSpec::parse(block).ok()).is_some_and(|spec| spec.exercise == *key)
+            let block =
+                text.split_once("```exercise\n").and_then(|(_, rest)| rest.split_once("\n```"));
+            block
+                .and_then(|(block, _)| ExerciseSpec::parse(block).ok())
+                .is_some_and(|spec| spec.exercise == *key)
         };
         let lesson = lessons
             .chapters()
@@ -142,7 +164,8 @@ fn exercises(lang: Lang) -> Result<String> {
             .with_context(|| format!("{key}: no lesson"))?;
         let file = lesson.path.clone().unwrap_or_default().with_extension("html");
         let code = |text: &str| format!("<code>{}</code>", escaped(text));
-        let goals: Vec<_> = definition.reach.iter().map(|condition| code(condition.text())).collect();
+        let goals: Vec<_> =
+            definition.reach.iter().map(|condition| code(condition.text())).collect();
         let allowed_inputs: Vec<_> = definition.may.iter().map(|name| code(name)).collect();
         rows += &format!(
             "<tr><th scope=\"row\">{}</th><td><a href=\"[[root]]learn/{}/{}\">{}</a></td><td>{}</td><td>{}</td></tr>",

@@ -44,7 +44,9 @@ fn body(lang: Lang, folder: &str, runs: &RunCache) -> Result<String> {
         count += 1;
         figure::html(element, &format!("landing-f{count}"), runs, lang)
     })?;
-    let mut body = replace(&body, history::ELEMENT, |element| history::html(element, "landing-history", lang))?;
+    let mut body = replace(&body, history::ELEMENT, |element| {
+        history::html(element, "landing-history", lang)
+    })?;
     let replacements = [
         ("fingerprint", fingerprint()?),
         ("lanes", LANES.end().to_string()),

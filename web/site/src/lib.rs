@@ -21,7 +21,12 @@ pub const LANGUAGES: [(Lang, &str); 2] = [(Lang::En, "en"), (Lang::Zh, "zh")];
 
 /// Returns the repository's `static` folder. Set `SWITCHYARD_SOURCES` to use that of another checkout.
 pub fn static_folder() -> PathBuf {
-    let default_folder =
-        || Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).expect("it lies in web/site").join("static");
+    let default_folder = || {
+        Path::new(env!("CARGO_MANIFEST_DIR"))
+            .ancestors()
+            .nth(2)
+            .expect("it lies in web/site")
+            .join("static")
+    };
     std::env::var_os("SWITCHYARD_SOURCES").map_or_else(default_folder, PathBuf::from)
 }

@@ -45,7 +45,9 @@ fn lessons(keys: &[String], out: &Path) -> Result<()> {
     let mut problems = Vec::new();
     for key in keys {
         problems.extend(lint::problems(key)?);
-        problems.extend(exercise::check(key).err().map(|error| format!("the exercise {key}: {error:#}")));
+        problems.extend(
+            exercise::check(key).err().map(|error| format!("the exercise {key}: {error:#}")),
+        );
     }
     problems.extend(book::preview(out, keys).err().map(|error| format!("{error:#}")));
     ensure!(problems.is_empty(), "{}", problems.join("\n"));

@@ -46,14 +46,18 @@ const ENGLISH_ONLY: &str = "<p class=\"english-only\" lang=\"zh-Hans\">本章只
     <a href=\"glossary.html\">术语表</a>。</p>";
 
 /// The folders of the example nodes, and the file extensions to copy from each.
-const NODES: [(&str, &str); 5] = [("python", "py"), ("javascript", "mjs"), ("rust", "rs"), ("go", "go"), ("go", "mod")];
+const NODES: [(&str, &str); 5] =
+    [("python", "py"), ("javascript", "mjs"), ("rust", "rs"), ("go", "go"), ("go", "mod")];
 
 /// Copies the plot and the example nodes into the site at `out`, next to the manual's language folders.
 ///
 /// # Errors
 /// Returns an error if a file cannot be read or written.
 pub fn copy_files(out: &Path) -> Result<()> {
-    fs::copy(static_folder().join("manual/real.svg"), out.join(BOOK.section.folder()).join("real.svg"))?;
+    fs::copy(
+        static_folder().join("manual/real.svg"),
+        out.join(BOOK.section.folder()).join("real.svg"),
+    )?;
     for (language, extension) in NODES {
         let out = out.join(BOOK.section.folder()).join("nodes").join(language);
         fs::create_dir_all(&out)?;
@@ -73,7 +77,9 @@ fn nodes(table: &str, lang: Lang) -> String {
         let mut cells: Vec<_> = row.split(" | ").map(str::to_owned).collect();
         for cell in cells.iter_mut().skip(1).take(2).filter(|cell| cell.starts_with('`')) {
             let name = cell.trim_matches('`');
-            *cell = format!("{cell} ([py](../nodes/python/{name}.py), [js](../nodes/javascript/{name}.mjs))");
+            *cell = format!(
+                "{cell} ([py](../nodes/python/{name}.py), [js](../nodes/javascript/{name}.mjs))"
+            );
         }
         cells.join(" | ") + "\n"
     };
@@ -92,7 +98,8 @@ fn chapters(lang: Lang, runs: &RunCache) -> Result<Chapters> {
     for line in read_static(&format!("manual/{}/SUMMARY.md", folder_of(lang)))?.lines().skip(1) {
         if let Some(part) = line.strip_prefix("# ") {
             items.push(BookItem::PartTitle(part.to_owned()));
-        } else if let Some((name, file)) = line.trim_start_matches(['-', ' ', '[']).split_once("](") {
+        } else if let Some((name, file)) = line.trim_start_matches(['-', ' ', '[']).split_once("](")
+        {
             let file = file.trim_start_matches("../en/").trim_end_matches(')');
             items.push(BookItem::Chapter(chapter(name, file, lang, runs)?));
         }
@@ -102,7 +109,8 @@ fn chapters(lang: Lang, runs: &RunCache) -> Result<Chapters> {
 
 fn chapter(name: &str, file: &str, lang: Lang, runs: &RunCache) -> Result<Chapter> {
     let text = read_static(&format!("manual/{}/{file}", folder_of(lang))).or_else(|_| {
-        read_static(&format!("manual/en/{file}")).map(|text| text.replacen('\n', &format!("\n\n{ENGLISH_ONLY}\n"), 1))
+        read_static(&format!("manual/en/{file}"))
+            .map(|text| text.replacen('\n', &format!("\n\n{ENGLISH_ONLY}\n"), 1))
     })?;
     let mut subchapters = Vec::new();
     let mut expand = |line: &str| match linked_file(line) {
@@ -114,7 +122,10 @@ fn chapter(name: &str, file: &str, lang: Lang, runs: &RunCache) -> Result<Chapte
         }),
         _ => Ok(line.to_owned()),
     };
-    let text = add_captions(&text, lang).lines().map(|line| Ok(expand(line)? + "\n")).collect::<Result<String>>()?;
+    let text = add_captions(&text, lang)
+        .lines()
+        .map(|line| Ok(expand(line)? + "\n"))
+        .collect::<Result<String>>()?;
     let sub_items = subchapters.into_iter().map(BookItem::Chapter).collect();
     Ok(Chapter { sub_items, ..Chapter::new(name, text, file, Vec::new()) })
 }

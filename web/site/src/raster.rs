@@ -9,8 +9,16 @@ const SCALE: u32 = 2;
 /// Maximum number of pixels in an image.
 const PIXELS_MAX: u64 = 200_000_000;
 /// Commonly installed sans-serif fonts, in order of preference.
-const FONT_FAMILIES: [&str; 8] =
-    ["Inter", "Noto Sans", "DejaVu Sans", "Liberation Sans", "Roboto", "Arial", "Helvetica", "Segoe UI"];
+const FONT_FAMILIES: [&str; 8] = [
+    "Inter",
+    "Noto Sans",
+    "DejaVu Sans",
+    "Liberation Sans",
+    "Roboto",
+    "Arial",
+    "Helvetica",
+    "Segoe UI",
+];
 
 /// Renders `svg` and returns the bytes of a PNG file.
 ///
@@ -20,14 +28,18 @@ pub fn png(svg: &str) -> Result<Vec<u8>> {
     let mut options = Options::default();
     let fonts = options.fontdb_mut();
     fonts.load_system_fonts();
-    let is_installed = |name: &&str| fonts.faces().any(|face| face.families.iter().any(|(family, _)| family == name));
-    let preferred = FONT_FAMILIES.iter().find(|name| is_installed(name)).map(|name| (*name).to_owned());
+    let is_installed = |name: &&str| {
+        fonts.faces().any(|face| face.families.iter().any(|(family, _)| family == name))
+    };
+    let preferred =
+        FONT_FAMILIES.iter().find(|name| is_installed(name)).map(|name| (*name).to_owned());
     let fallback = || Some(fonts.faces().next()?.families.first()?.0.clone());
     let Some(face) = preferred.or_else(fallback) else {
         bail!("there is no font on this machine: write the figure as .svg")
     };
     fonts.set_sans_serif_family(face);
-    let tree = Tree::from_str(&resolve_css_vars(svg), &options).context("the picture cannot be read back")?;
+    let tree = Tree::from_str(&resolve_css_vars(svg), &options)
+        .context("the picture cannot be read back")?;
     let size = tree.size().to_int_size();
     let width = size.width() * SCALE;
     let height = size.height() * SCALE;

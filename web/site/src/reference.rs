@@ -68,9 +68,11 @@ fn fill(chapter: &mut Chapter, lang: Lang, runs: &RunCache, lessons: &Lessons) -
     chapter.content = chapter.content.replace(ENTRIES, &page::table(&policies, lang));
     for policy in &policies {
         let family_info = page::FamilyInfo { family: &chapter.name, policies: &policies };
-        let text = page::markdown(policy, &family_info, lang, runs, lessons).with_context(|| policy.file())?;
+        let text = page::markdown(policy, &family_info, lang, runs, lessons)
+            .with_context(|| policy.file())?;
         let parent_names = vec![chapter.name.clone()];
-        let subchapter = Chapter::new(&policy.name, text, format!("{}.md", policy.stem()), parent_names);
+        let subchapter =
+            Chapter::new(&policy.name, text, format!("{}.md", policy.stem()), parent_names);
         chapter.sub_items.push(BookItem::Chapter(subchapter));
     }
     Ok(())

@@ -19,10 +19,15 @@ pub struct RunSource {
 
 /// Loads the run named by `source`: a link, a file path or the key of a built-in scenario.
 pub fn find(source: &str) -> Result<RunSource> {
-    let from_scenario = |scenario| RunSource { scenario, inputs: Vec::new(), at: None, notes: Vec::new() };
+    let from_scenario =
+        |scenario| RunSource { scenario, inputs: Vec::new(), at: None, notes: Vec::new() };
     if link::is_link(source) {
         let link = link::decode(source)?;
-        return Ok(RunSource { inputs: link.inputs().to_vec(), at: Some(link.at), ..from_scenario(link.scenario) });
+        return Ok(RunSource {
+            inputs: link.inputs().to_vec(),
+            at: Some(link.at),
+            ..from_scenario(link.scenario)
+        });
     }
     let file = Path::new(source);
     if !file.exists() {
@@ -35,11 +40,18 @@ pub fn find(source: &str) -> Result<RunSource> {
     }
     let size = fs::metadata(file).with_context(|| format!("{source} cannot be read"))?.len();
     if size > TEXT_LIMIT as u64 {
-        bail!("{source} has {} MB: expected at most {} MB", size.div_ceil(1_000_000), TEXT_LIMIT / 1_000_000);
+        bail!(
+            "{source} has {} MB: expected at most {} MB",
+            size.div_ceil(1_000_000),
+            TEXT_LIMIT / 1_000_000
+        );
     }
     let mut bytes = Vec::new();
     let opened = File::open(file).with_context(|| format!("{source} cannot be opened"))?;
-    opened.take(TEXT_LIMIT as u64).read_to_end(&mut bytes).with_context(|| format!("{source} cannot be read"))?;
+    opened
+        .take(TEXT_LIMIT as u64)
+        .read_to_end(&mut bytes)
+        .with_context(|| format!("{source} cannot be read"))?;
     let imported = import::open(source, &bytes).with_context(|| source.to_owned())?;
     Ok(RunSource { notes: imported.ignored, ..from_scenario(imported.scenario) })
 }

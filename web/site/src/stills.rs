@@ -20,16 +20,19 @@ pub fn build(folder: &Path) -> Result<()> {
     fs::create_dir_all(folder).with_context(|| format!("{} cannot be made", folder.display()))?;
     for (key, _) in builtin::SCENARIOS {
         let scenario = builtin::scenario(key).with_context(|| format!("there is no {key}"))?;
-        let mut player = Player::new(scenario).map_err(|error| anyhow::anyhow!("{key}: {error}"))?;
+        let mut player =
+            Player::new(scenario).map_err(|error| anyhow::anyhow!("{key}: {error}"))?;
         let until = player.session().borrow().until();
         let at = Time(until.0 / 2).min(LATEST);
         let has_picture = Picture::for_scenario(player.session().borrow().scenario()).is_some();
-        for (kind, suffix) in
-            [(Kind::Stage, "svg")].into_iter().chain(has_picture.then_some((Kind::Subject, "subject.svg")))
+        for (kind, suffix) in [(Kind::Stage, "svg")]
+            .into_iter()
+            .chain(has_picture.then_some((Kind::Subject, "subject.svg")))
         {
             let file = folder.join(format!("{key}.{suffix}"));
             let svg = draw(&mut player, at, &Request { kind, ..Request::default() });
-            fs::write(&file, svg).with_context(|| format!("{} cannot be written", file.display()))?;
+            fs::write(&file, svg)
+                .with_context(|| format!("{} cannot be written", file.display()))?;
         }
     }
     Ok(())

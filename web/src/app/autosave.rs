@@ -7,7 +7,8 @@ use crate::browser::save;
 use crate::state::offer::{Offer, SaveCommand};
 use crate::state::race::LaneRequest;
 use crate::state::saved::{
-    ClosedTab, Recovery, SavedRun, file, find_closed_tabs, import, is_worth_keeping, store, tab_locks,
+    ClosedTab, Recovery, SavedRun, file, find_closed_tabs, import, is_worth_keeping, store,
+    tab_locks,
 };
 use crate::state::{Banner, Command, Dialog, share};
 use gloo_timers::callback::Timeout;
@@ -133,8 +134,10 @@ impl App {
                 is_address_complete: self.last_fragment == text,
                 declined: false,
             };
-            let entry =
-                SavedRun { closed_tab: Some(closed_tab), ..SavedRun::new(&link, id.clone(), &name, store::now_ms()) };
+            let entry = SavedRun {
+                closed_tab: Some(closed_tab),
+                ..SavedRun::new(&link, id.clone(), &name, store::now_ms())
+            };
             self.autosave.last_saved.clone_from(&text);
             browser::store(RECOVERY_FLAG, "1");
             let storage_failed = Rc::clone(&self.autosave.storage_failed);
@@ -170,11 +173,14 @@ impl App {
         spawn_local(async move {
             let Ok(listing) = store::entries().await else { return };
             let open_tab_ids = tab_locks::open_tab_ids().await;
-            let (recovery, expired_ids) = find_closed_tabs(&listing.entries, &open_tab_ids, &address, store::now_ms());
+            let (recovery, expired_ids) =
+                find_closed_tabs(&listing.entries, &open_tab_ids, &address, store::now_ms());
             // If the deletion fails, it is retried on the next visit.
             let _ = store::delete(&expired_ids).await;
-            let has_autosaves =
-                listing.entries.iter().any(|entry| entry.closed_tab.is_some() && !expired_ids.contains(&entry.id));
+            let has_autosaves = listing
+                .entries
+                .iter()
+                .any(|entry| entry.closed_tab.is_some() && !expired_ids.contains(&entry.id));
             if !has_autosaves {
                 browser::remove(RECOVERY_FLAG);
             }
@@ -191,9 +197,12 @@ impl App {
     /// Dismisses the current offer. A closed tab's autosave is marked as declined so that it is not offered again.
     fn decline_offer(&mut self) {
         let Some(Offer::Continue(entry)) = self.ui_mut().offer.take() else { return };
-        let closed_tab = entry.closed_tab.clone().map(|closed_tab| ClosedTab { declined: true, ..closed_tab });
+        let closed_tab =
+            entry.closed_tab.clone().map(|closed_tab| ClosedTab { declined: true, ..closed_tab });
         // If this write fails, the run is merely offered again.
-        spawn_local(async move { drop(store::put(&[(SavedRun { closed_tab, ..*entry }, None)]).await) });
+        spawn_local(
+            async move { drop(store::put(&[(SavedRun { closed_tab, ..*entry }, None)]).await) },
+        );
     }
 
     /// Handles a command that concerns saved runs.
@@ -210,7 +219,8 @@ impl App {
                 self.autosave.name = Some(name);
             }
             SaveCommand::Saved(Err(error)) => {
-                self.ui_mut().offer = Some(Offer::File(lang.fill(Text::NotSaved, &[&error.describe(lang)])));
+                self.ui_mut().offer =
+                    Some(Offer::File(lang.fill(Text::NotSaved, &[&error.describe(lang)])));
             }
             SaveCommand::File => self.save_file(cx),
             // Do not interrupt a user who has already started working.
@@ -226,7 +236,10 @@ impl App {
                     let imported = import::import_runs(lang, vec![(name.clone(), Ok(bytes))]).await;
                     emit.emit(Command::Saved(match imported {
                         Ok(message) => SaveCommand::Notify(message),
-                        Err(error) => SaveCommand::Fail(lang.fill(Text::FileFailed, &[&name]), error.describe(lang)),
+                        Err(error) => SaveCommand::Fail(
+                            lang.fill(Text::FileFailed, &[&name]),
+                            error.describe(lang),
+                        ),
                     }));
                 });
             }
@@ -234,7 +247,9 @@ impl App {
                 self.ui_mut().dialog = Dialog::SavedRuns;
                 self.show_note(cx, message);
             }
-            SaveCommand::Fail(title, detail) => self.ui_mut().banner = Some(Banner::error(title, detail)),
+            SaveCommand::Fail(title, detail) => {
+                self.ui_mut().banner = Some(Banner::error(title, detail))
+            }
         }
     }
 
@@ -242,7 +257,9 @@ impl App {
     fn run_and_name(&self) -> (RunLink, String) {
         let link = share::link_of(&self.player.session().borrow(), &self.ui);
         let name = self.autosave.name.clone();
-        let name = name.unwrap_or_else(|| SavedRun::new(&link, String::new(), "", 0).localised_title(self.ui.lang));
+        let name = name.unwrap_or_else(|| {
+            SavedRun::new(&link, String::new(), "", 0).localised_title(self.ui.lang)
+        });
         (link, name)
     }
 
@@ -282,10 +299,14 @@ impl App {
         spawn_local(async move {
             emit.emit(Command::Saved(match store::link(&entry.id).await {
                 Ok(text) => {
-                    switchyard_interpreter::preload_if_needed(|| library::probe_for_script(&text)).await;
+                    switchyard_interpreter::preload_if_needed(|| library::probe_for_script(&text))
+                        .await;
                     SaveCommand::Open(entry, text)
                 }
-                Err(error) => SaveCommand::Fail(lang.translate(Text::LinkFailedHere).to_owned(), error.describe(lang)),
+                Err(error) => SaveCommand::Fail(
+                    lang.translate(Text::LinkFailedHere).to_owned(),
+                    error.describe(lang),
+                ),
             }));
         });
     }

@@ -19,9 +19,10 @@ pub fn describe(command: &Command) -> String {
         Command::ApplyInput(input) | Command::TryPolicy(input) => return describe_input(input),
         Command::Undo => "undo",
         Command::Redo => "redo",
-        Command::Fork | Command::RenameBranch(..) | Command::DeleteBranch(_) | Command::Compare(_) => {
-            "change the branches"
-        }
+        Command::Fork
+        | Command::RenameBranch(..)
+        | Command::DeleteBranch(_)
+        | Command::Compare(_) => "change the branches",
         Command::Jump(kind, direction) => return format!("jump {direction:?} to {}", kind.name()),
         Command::AddBreakpoint(_) | Command::RemoveBreakpoint(_) => "change the stops",
         Command::Select(Selected::Replica(node)) => return format!("look at {node}"),
@@ -34,13 +35,18 @@ pub fn describe(command: &Command) -> String {
         Command::OpenBuiltin(index) => return format!("built-in scenario {index}"),
         Command::OpenScaled(workers) => return format!("{workers} workers"),
         Command::OpenText(text) => return format!("apply {} bytes", text.len()),
-        Command::OpenSheet(name, sheet) => return format!("open {name}, {} bytes of cells", sheet.text.len()),
+        Command::OpenSheet(name, sheet) => {
+            return format!("open {name}, {} bytes of cells", sheet.text.len());
+        }
         Command::OpenFile(name, bytes) => return format!("open {name}, {} bytes", bytes.len()),
         Command::SetKnob(index) => return format!("knob {index}"),
         Command::ShowPicture(_) => "picture",
         Command::Share => "share",
         Command::ToggleDialog(_) | Command::CloseDialog => "dialog",
-        Command::Race(_) | Command::RaceExactPredictor | Command::ShowRaceTab(_) | Command::Lanes(_) => "race",
+        Command::Race(_)
+        | Command::RaceExactPredictor
+        | Command::ShowRaceTab(_)
+        | Command::Lanes(_) => "race",
         Command::Sweep(_) => "sweep",
         Command::Build(_) => "builder",
         Command::Jobs(_) => "jobs",

@@ -22,7 +22,9 @@ impl App {
                 builder.has_sheet = true;
             }),
             BuildRequest::CloseSheet => self.with_builder(|builder| builder.has_sheet = false),
-            BuildRequest::ShowYaml(shows_yaml) => self.with_builder(|builder| builder.shows_yaml = shows_yaml),
+            BuildRequest::ShowYaml(shows_yaml) => {
+                self.with_builder(|builder| builder.shows_yaml = shows_yaml)
+            }
             BuildRequest::Edit(edit) => self.edit_system(&edit),
             BuildRequest::Vary(path) => self.with_builder(|builder| {
                 builder.varied = Some(path);
@@ -64,7 +66,9 @@ impl App {
             let mut new = is_stale.then(|| old.carried_over(&session, self.frame.run_id));
             drop(session);
             let current = new.as_ref().unwrap_or(old);
-            if let Some(final_frame) = self.frame.final_frame.as_ref().filter(|_| current.outcome.is_none()) {
+            if let Some(final_frame) =
+                self.frame.final_frame.as_ref().filter(|_| current.outcome.is_none())
+            {
                 new = Some(BuilderState {
                     outcome: Some(Rc::new(Outcome::measure(&current.system, final_frame))),
                     ..current.clone()
@@ -83,11 +87,17 @@ impl App {
     }
 
     fn edit_system(&mut self, edit: &Edit) {
-        let Some(system) = self.ui.builder.as_ref().map(|builder| Rc::clone(&builder.system)) else { return };
+        let Some(system) = self.ui.builder.as_ref().map(|builder| Rc::clone(&builder.system))
+        else {
+            return;
+        };
         let config = self.player.session().borrow().to_config();
         let at = self.player.destination();
-        let is_paused = !self.player.playing() && !self.frame.at_end() || browser::prefers_reduced_motion();
-        let rerun = edit.apply(config, &system).and_then(|config| self.rerun(config, None).map_err(OpenError::from));
+        let is_paused =
+            !self.player.playing() && !self.frame.at_end() || browser::prefers_reduced_motion();
+        let rerun = edit
+            .apply(config, &system)
+            .and_then(|config| self.rerun(config, None).map_err(OpenError::from));
         if let Err(error) = rerun {
             let title = self.ui.lang.translate(Text::BuildRefused).to_owned();
             self.ui_mut().banner = Some(Banner::error(title, describe_error(self.ui.lang, &error)));
@@ -109,10 +119,17 @@ impl App {
     fn start_search(&mut self, cx: &Context<Self>) {
         self.with_builder(|builder| builder.is_search_due = false);
         let Some(builder) = &self.ui.builder else { return };
-        let Some((variable, goal)) = builder.variable().zip(builder.system.goal.clone()) else { return };
+        let Some((variable, goal)) = builder.variable().zip(builder.system.goal.clone()) else {
+            return;
+        };
         let mut config = self.player.session().borrow().to_config();
         config.scenario.expect = [(goal.metric.clone(), goal.bounds())].into();
-        let plan = FewestPlan { path: variable.path.clone(), start: variable.value, metric: goal.metric, seeds: SEEDS };
+        let plan = FewestPlan {
+            path: variable.path.clone(),
+            start: variable.value,
+            metric: goal.metric,
+            seeds: SEEDS,
+        };
         let varied = Some(variable.path.clone());
         let search = Search { findings: Rc::default(), progress: Some(0.0) };
         self.with_builder(|builder| {
@@ -150,8 +167,11 @@ impl App {
 
     /// Sets the varied parameter to the minimum that the search found. The findings are kept because they hold for every value of that parameter.
     fn apply_search_result(&mut self) {
-        let Some((search, path)) =
-            self.ui.builder.as_ref().and_then(|builder| builder.search.clone().zip(builder.varied.clone()))
+        let Some((search, path)) = self
+            .ui
+            .builder
+            .as_ref()
+            .and_then(|builder| builder.search.clone().zip(builder.varied.clone()))
         else {
             return;
         };
@@ -166,7 +186,9 @@ impl App {
 fn part_affected_by(edit: &Edit, system: &System) -> Option<Part> {
     match edit {
         Edit::AddBehind(_) | Edit::AddInFront(_) => Some(Part::Tier(system.tiers.len() - 1)),
-        Edit::Fault(_, Some(new)) => system.faults.iter().position(|fault| fault == new).map(Part::Fault),
+        Edit::Fault(_, Some(new)) => {
+            system.faults.iter().position(|fault| fault == new).map(Part::Fault)
+        }
         _ => None,
     }
 }

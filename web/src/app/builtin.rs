@@ -9,7 +9,10 @@ pub(super) fn identify_builtin(player: &Player) -> (Option<usize>, Option<u16>) 
     let Some(scenario) = session.config().as_scenario() else { return (None, None) };
     let index = library::index_of(scenario);
     // The unscaled default scenario has already been matched, so it needs no second comparison.
-    let worker_count =
-        if index == Some(0) { library::workers_of(scenario) } else { library::default_worker_count(scenario) };
+    let worker_count = if index == Some(0) {
+        library::workers_of(scenario)
+    } else {
+        library::default_worker_count(scenario)
+    };
     (index.or(worker_count.map(|_| 0)), worker_count)
 }

@@ -50,7 +50,8 @@ pub fn first_run(ui: &mut Ui) -> Player {
     let builtin_index = address::scenario().and_then(|key| index_of(&key));
     if let Some(key) = address::script_role()
         && !link::is_link(&fragment)
-        && let Some(player) = script::initial_player(ui, &key, builtin_index.and_then(library::builtin))
+        && let Some(player) =
+            script::initial_player(ui, &key, builtin_index.and_then(library::builtin))
     {
         return player;
     }
@@ -63,11 +64,13 @@ pub fn first_run(ui: &mut Ui) -> Player {
             Ok(loaded) => return apply_loaded_link(ui, loaded),
             Err(detail) => {
                 let detail = ui.lang.translate_error(&detail);
-                ui.banner = Some(Banner::error(ui.lang.translate(Text::LinkFailed).to_owned(), detail));
+                ui.banner =
+                    Some(Banner::error(ui.lang.translate(Text::LinkFailed).to_owned(), detail));
             }
         }
     }
-    let player = library::builtin(builtin_index.unwrap_or(0)).and_then(|scenario| Player::new(scenario).ok());
+    let player = library::builtin(builtin_index.unwrap_or(0))
+        .and_then(|scenario| Player::new(scenario).ok());
     let mut player = player.expect("a test begins every built-in scenario");
     if builtin_index.is_some() {
         ui.tab = panel::initial_tab(ui.tab, &player.session().borrow());
@@ -88,7 +91,10 @@ fn index_of(key: &str) -> Option<usize> {
 /// Opens the exercise with the key or link `key` and returns a player at its start. Shows a banner and returns `None` if there is no such exercise.
 fn open_exercise(ui: &mut Ui, key: &str) -> Option<Player> {
     let opened = ActiveExercise::parse(key).map_err(|detail| {
-        Banner::error(ui.lang.translate(Text::LinkFailed).to_owned(), ui.lang.translate_error(&detail))
+        Banner::error(
+            ui.lang.translate(Text::LinkFailed).to_owned(),
+            ui.lang.translate_error(&detail),
+        )
     });
     let exercise = opened.map_err(|banner| ui.banner = Some(banner)).ok()?;
     let mut player = Player::new(exercise.assignment.config()).ok()?;
@@ -109,13 +115,27 @@ fn apply_loaded_link(ui: &mut Ui, mut loaded: LoadedLink) -> Player {
     }
     let banner = loaded.banner(ui.lang);
     let (builtin_index, scaled_workers) = identify_builtin(&loaded.player);
-    let exercise =
-        ActiveExercise::from_config(loaded.player.session().borrow().config(), ui.exercise.as_deref()).map(Rc::new);
-    let editor = EditorState::for_run(loaded.player.session().borrow().scenario(), exercise.as_deref());
+    let exercise = ActiveExercise::from_config(
+        loaded.player.session().borrow().config(),
+        ui.exercise.as_deref(),
+    )
+    .map(Rc::new);
+    let editor =
+        EditorState::for_run(loaded.player.session().borrow().scenario(), exercise.as_deref());
     loaded.ui.builder.take_if(|_| exercise.is_some());
     let editor = editor.filter(|_| loaded.ui.builder.is_none());
     let Ui { lang, theme, layout, .. } = *ui;
-    *ui = Ui { builtin_index, scaled_workers, lang, theme, layout, banner, exercise, editor, ..loaded.ui };
+    *ui = Ui {
+        builtin_index,
+        scaled_workers,
+        lang,
+        theme,
+        layout,
+        banner,
+        exercise,
+        editor,
+        ..loaded.ui
+    };
     panic_report::remember_seed(loaded.player.session().borrow().scenario().seed);
     loaded.player
 }
@@ -159,7 +179,9 @@ impl App {
             Command::OpenText(text) => self.apply_scenario_text(&text),
             Command::BrowseFiles => browser::click("open-file"),
             Command::OpenFile(name, bytes) => self.open_file(cx, name, bytes),
-            Command::OpenSheet(name, sheet) => self.open_content(cx, name, sheet.text.into_bytes(), sheet.note),
+            Command::OpenSheet(name, sheet) => {
+                self.open_content(cx, name, sheet.text.into_bytes(), sheet.note)
+            }
             Command::Columns(request) => self.change_columns(cx, request),
             Command::ReadFailed(name, detail) => self.refuse_file(&name, &detail),
             Command::TryPolicy(input) => self.try_policy(cx, input),
@@ -170,10 +192,16 @@ impl App {
 
             Command::Share if self.ui.cluster.is_some() => self.ui_mut().dialog = Dialog::Cluster,
             Command::Share => self.share(),
-            Command::LinkCopied(true) => self.show_note(cx, self.ui.lang.translate(Text::Copied).to_owned()),
-            Command::LinkCopied(false) => self.show_note(cx, self.ui.lang.translate(Text::CopyFailed).to_owned()),
+            Command::LinkCopied(true) => {
+                self.show_note(cx, self.ui.lang.translate(Text::Copied).to_owned())
+            }
+            Command::LinkCopied(false) => {
+                self.show_note(cx, self.ui.lang.translate(Text::CopyFailed).to_owned())
+            }
             // The browser only rejects malformed attribute names, so this cannot fail.
-            Command::LinkToPlayground(link) => _ = link.set_attribute("href", &self.playground_url()),
+            Command::LinkToPlayground(link) => {
+                _ = link.set_attribute("href", &self.playground_url())
+            }
 
             Command::Cluster(dump) => self.change_cluster(cx, dump),
             Command::Build(request) => self.change_builder(cx, request),
@@ -182,7 +210,9 @@ impl App {
             Command::Present(request) => self.change_present(cx, request),
             Command::Race(open) => self.open_race(open),
             Command::RaceExactPredictor => self.race_exact_predictor(),
-            Command::ShowRaceTab(tab) => self.ui_mut().race.iter_mut().for_each(|race| race.tab = tab),
+            Command::ShowRaceTab(tab) => {
+                self.ui_mut().race.iter_mut().for_each(|race| race.tab = tab)
+            }
             Command::Lanes(request) => self.change_lanes(request),
             Command::Sweep(request) => self.change_sweep(cx, request),
 
@@ -191,7 +221,9 @@ impl App {
             Command::SetKnob(index) => self.turn_knob(index),
             Command::Focus(subject) => self.ui_mut().remember_focus(subject),
             Command::ShowPanel(tab) => self.ui_mut().show_panel(tab),
-            Command::PinPanel(pinned_tab) => self.set_layout(Layout { pinned_tab, ..self.ui.layout }),
+            Command::PinPanel(pinned_tab) => {
+                self.set_layout(Layout { pinned_tab, ..self.ui.layout })
+            }
             Command::WidenPanel(is_wide) => self.ui_mut().has_wide_panel = is_wide,
             Command::SetLayout(layout) => self.set_layout(layout),
             Command::ShowPane(pane) => self.ui_mut().pane = pane,
@@ -226,7 +258,9 @@ impl App {
 
     /// Starts the built-in scenario at `index` and adds a history entry, so that the back button returns to it.
     fn begin_builtin(&mut self, index: usize) {
-        let (Some((key, _)), Some(scenario)) = (library::builtins().nth(index), library::builtin(index)) else {
+        let (Some((key, _)), Some(scenario)) =
+            (library::builtins().nth(index), library::builtin(index))
+        else {
             return;
         };
         if self.begin_scenario(Ok(scenario), "") && self.ui.embed.is_none() {
@@ -238,7 +272,10 @@ impl App {
     fn begin_scaled(&mut self, workers: u16) {
         let Some(scenario) = library::builtin(0) else { return };
         let has_same_size = cost::worker_count(&scenario) == u32::from(workers);
-        self.begin_scenario(Ok(if has_same_size { scenario } else { cost::scaled(&scenario, workers) }), "");
+        self.begin_scenario(
+            Ok(if has_same_size { scenario } else { cost::scaled(&scenario, workers) }),
+            "",
+        );
     }
 
     fn begin_at(&mut self, scenario: RunConfig, at: Option<Time>) {
@@ -313,13 +350,19 @@ impl App {
     pub(super) fn show_note(&mut self, cx: &Context<Self>, note: String) {
         self.ui_mut().note = Some(note);
         let link = cx.link().clone();
-        self.note_timer =
-            Some(Timeout::new(NOTE_MS, move || link.send_message(Msg::Command(Box::new(Command::HideNote)))));
+        self.note_timer = Some(Timeout::new(NOTE_MS, move || {
+            link.send_message(Msg::Command(Box::new(Command::HideNote)))
+        }));
     }
 
     /// Starts `scenario`, or shows an error banner. Returns whether the scenario started.
-    pub(super) fn begin_scenario(&mut self, scenario: Result<impl Into<RunConfig>, OpenError>, name: &str) -> bool {
-        let result = scenario.and_then(|scenario| self.player.load(scenario).map_err(OpenError::from));
+    pub(super) fn begin_scenario(
+        &mut self,
+        scenario: Result<impl Into<RunConfig>, OpenError>,
+        name: &str,
+    ) -> bool {
+        let result =
+            scenario.and_then(|scenario| self.player.load(scenario).map_err(OpenError::from));
         match result {
             Ok(()) => {
                 self.discard_autosave();
@@ -336,9 +379,13 @@ impl App {
     /// Shows a banner that explains why a scenario cannot start. `name` is the scenario's file name, or empty.
     pub(super) fn refuse_scenario(&mut self, error: &OpenError, name: &str) {
         let lang = self.ui.lang;
-        let title = lang.fill(Text::FileFailed, &[if name.is_empty() { lang.translate(Text::Scenario) } else { name }]);
+        let title = lang.fill(
+            Text::FileFailed,
+            &[if name.is_empty() { lang.translate(Text::Scenario) } else { name }],
+        );
         let field = if error.is_field { error.path.clone() } else { String::new() };
-        self.ui_mut().banner = Some(Banner { field, ..Banner::error(title, describe_error(lang, error)) });
+        self.ui_mut().banner =
+            Some(Banner { field, ..Banner::error(title, describe_error(lang, error)) });
     }
 
     /// Resets the UI state that belongs to the previous run. The new run may be a variant of that run.
@@ -356,10 +403,13 @@ impl App {
         self.stop_reading();
         self.on_run_replaced();
         let tab = panel::initial_tab(self.ui.tab, &self.player.session().borrow());
-        let exercise =
-            ActiveExercise::from_config(self.player.session().borrow().config(), self.ui.exercise.as_deref())
-                .map(Rc::new);
-        let editor = EditorState::for_run(self.player.session().borrow().scenario(), exercise.as_deref());
+        let exercise = ActiveExercise::from_config(
+            self.player.session().borrow().config(),
+            self.ui.exercise.as_deref(),
+        )
+        .map(Rc::new);
+        let editor =
+            EditorState::for_run(self.player.session().borrow().scenario(), exercise.as_deref());
         let ui = self.ui_mut();
         ui.builder.take_if(|_| exercise.is_some());
         ui.exercise = exercise;
@@ -378,7 +428,10 @@ impl App {
         let fragment = match self.write_address() {
             Ok(fragment) => fragment,
             Err(length) => {
-                let message = self.ui.lang.fill(Text::LinkTooLong, &[&length.to_string(), &FRAGMENT_MAX.to_string()]);
+                let message = self
+                    .ui
+                    .lang
+                    .fill(Text::LinkTooLong, &[&length.to_string(), &FRAGMENT_MAX.to_string()]);
                 self.ui_mut().offer = Some(Offer::File(message));
                 return;
             }
@@ -391,14 +444,19 @@ impl App {
     /// Schedules an update of the address bar, replacing any pending update.
     pub(super) fn schedule_address(&mut self, cx: &Context<Self>) {
         let link = cx.link().clone();
-        self.address_timer = Some(Timeout::new(ADDRESS_DEBOUNCE_MS, move || link.send_message(Msg::WriteAddress)));
+        self.address_timer =
+            Some(Timeout::new(ADDRESS_DEBOUNCE_MS, move || link.send_message(Msg::WriteAddress)));
     }
 
     /// Writes the current state into the URL fragment and returns the fragment. If the run is too long for a link, clears the fragment and returns its length as the error.
     pub(super) fn write_address(&mut self) -> Result<String, usize> {
+        let fragment = self
+            .ui
+            .cluster
+            .as_ref()
+            .map_or_else(|| share::fragment_of(&self.player, &self.ui), ClusterDump::fragment);
         let fragment =
-            self.ui.cluster.as_ref().map_or_else(|| share::fragment_of(&self.player, &self.ui), ClusterDump::fragment);
-        let fragment = if fragment.len() > FRAGMENT_MAX { Err(fragment.len()) } else { Ok(fragment) };
+            if fragment.len() > FRAGMENT_MAX { Err(fragment.len()) } else { Ok(fragment) };
         // An embedded player keeps the URL that the host page's author gave it.
         if self.ui.embed.is_none() {
             address::replace_fragment(fragment.as_deref().unwrap_or_default());
@@ -413,22 +471,34 @@ impl App {
         let fragment = address::fragment();
         // A pending write would overwrite the new fragment with older state.
         self.address_timer = None;
-        let was_builtin = index_of(&std::mem::replace(&mut self.last_fragment, fragment.clone())).is_some();
+        let was_builtin =
+            index_of(&std::mem::replace(&mut self.last_fragment, fragment.clone())).is_some();
         // Going back from the first chosen scenario yields an empty fragment, which means the default scenario.
-        let builtin_index =
-            address::scenario().and_then(|key| index_of(&key)).or((fragment.is_empty() && was_builtin).then_some(0));
+        let builtin_index = address::scenario()
+            .and_then(|key| index_of(&key))
+            .or((fragment.is_empty() && was_builtin).then_some(0));
         if let Some(scenario) = builtin_index.and_then(library::builtin) {
             self.begin_scenario(Ok(scenario), "");
             return self.player.set_playing(!browser::prefers_reduced_motion());
         }
-        if fragment.is_empty() || self.ui.cluster.is_none() && fragment == share::fragment_of(&self.player, &self.ui) {
+        if fragment.is_empty()
+            || self.ui.cluster.is_none() && fragment == share::fragment_of(&self.player, &self.ui)
+        {
             return;
         }
         if let Some(jobs) = JobTable::from_fragment(&fragment) {
-            if jobs.practice.is_some() { self.apply_jobs(jobs) } else { self.change_jobs(JobsRequest::Open) }
-        } else if let Some(Ok(exercise)) = fragment.strip_prefix("exercise=").map(ActiveExercise::parse) {
+            if jobs.practice.is_some() {
+                self.apply_jobs(jobs)
+            } else {
+                self.change_jobs(JobsRequest::Open)
+            }
+        } else if let Some(Ok(exercise)) =
+            fragment.strip_prefix("exercise=").map(ActiveExercise::parse)
+        {
             self.begin_exercise(exercise);
-        } else if !(fragment.starts_with("write") && self.open_editor_link() || self.follow_link(&fragment)) {
+        } else if !(fragment.starts_with("write") && self.open_editor_link()
+            || self.follow_link(&fragment))
+        {
             self.schedule_address(cx);
         }
     }
@@ -471,7 +541,11 @@ fn select(ui: &mut Ui, subject: Selected) {
 }
 
 fn focus_event_filter(ui: &mut Ui) {
-    ui.show_panel(if ui.layout.visible_pinned_tab(ui.tab) == Some(Tab::Events) { ui.tab } else { Tab::Events });
+    ui.show_panel(if ui.layout.visible_pinned_tab(ui.tab) == Some(Tab::Events) {
+        ui.tab
+    } else {
+        Tab::Events
+    });
     // The filter field only exists after the next render.
     browser::focus_soon("event-filter".to_owned());
 }

@@ -36,7 +36,9 @@ impl App {
             command,
             Command::Cluster(_)
                 | Command::CloseDialog
-                | Command::ToggleDialog(Dialog::Menu | Dialog::Help | Dialog::Palette | Dialog::SavedRuns)
+                | Command::ToggleDialog(
+                    Dialog::Menu | Dialog::Help | Dialog::Palette | Dialog::SavedRuns
+                )
                 | Command::Share
                 | Command::LinkCopied(_)
                 | Command::SwitchLanguage

@@ -16,7 +16,10 @@ impl App {
     /// Opens the column dialog at once for a table that was rejected because of its headings. For any other table, adds a button for the dialog to the banner.
     pub(super) fn offer_columns(&mut self, mapping: Option<ColumnDialog>) {
         let ui = self.ui_mut();
-        if mapping.as_ref().is_some_and(|mapping| mapping.chooser.needs_choice() && !mapping.is_answered) {
+        if mapping
+            .as_ref()
+            .is_some_and(|mapping| mapping.chooser.needs_choice() && !mapping.is_answered)
+        {
             ui.dialog = Dialog::Columns;
             ui.banner = None;
         } else if ui.dialog == Dialog::Columns {
@@ -46,7 +49,8 @@ impl App {
         // The notice about unused columns has the button that chooses them.
         if !notes.is_empty() || matches!(title, Text::ColumnsUnused) {
             let lang = self.ui.lang;
-            self.ui_mut().banner = Some(Banner::notice(lang.translate(title).to_owned(), summarise(lang, notes)));
+            self.ui_mut().banner =
+                Some(Banner::notice(lang.translate(title).to_owned(), summarise(lang, notes)));
         }
     }
 
@@ -77,13 +81,20 @@ impl App {
                 let answered = ColumnDialog { is_answered: true, ..ColumnDialog::clone(&mapping) };
                 self.import(cx, name.clone(), Rc::clone(bytes), Some(map.clone()), Some(answered));
             }
-            Origin::Paste(row, text) => match PastedTable::with_header(text, map, TimeUnit::AsWritten) {
-                Ok(table) => self.fill_jobs(*row, table.to_text(), &table.notes, Text::TableNotes),
-                Err(error) => {
-                    let detail = describe_error(lang, &OpenError::from(error.error));
-                    self.ui_mut().banner = Some(Banner::error(lang.translate(Text::ColumnsFailed).to_owned(), detail));
+            Origin::Paste(row, text) => {
+                match PastedTable::with_header(text, map, TimeUnit::AsWritten) {
+                    Ok(table) => {
+                        self.fill_jobs(*row, table.to_text(), &table.notes, Text::TableNotes)
+                    }
+                    Err(error) => {
+                        let detail = describe_error(lang, &OpenError::from(error.error));
+                        self.ui_mut().banner = Some(Banner::error(
+                            lang.translate(Text::ColumnsFailed).to_owned(),
+                            detail,
+                        ));
+                    }
                 }
-            },
+            }
         }
         // Let the user reopen the dialog to correct a wrong choice.
         if let Some(banner) = &mut self.ui_mut().banner {

@@ -21,8 +21,10 @@ impl App {
                 ui.dialog = Dialog::Database;
             }
             Request::Refuse(name, error) => {
-                ui.banner =
-                    Some(Banner::error(ui.lang.fill(Text::FileFailed, &[&name]), error.describe(ui.lang, &name)));
+                ui.banner = Some(Banner::error(
+                    ui.lang.fill(Text::FileFailed, &[&name]),
+                    error.describe(ui.lang, &name),
+                ));
             }
             Request::Run(run_id) => self.start_stored(cx, run_id),
         }
@@ -34,14 +36,17 @@ impl App {
         let Some(run) = database.contents.runs.get(&run_id) else { return };
         let name = lang.fill(Text::DatabaseRun, &[&run_id.to_string(), &database.name]);
         let scenario = library::parse(&run.scenario);
-        let replay = scenario.as_ref().map_or(ReplayOutcome::Untried, |scenario| run.replay(scenario));
+        let replay =
+            scenario.as_ref().map_or(ReplayOutcome::Untried, |scenario| run.replay(scenario));
         if !self.begin_scenario(scenario, &name) {
             return;
         }
         let version = truncate(&run.version);
         let stored_fingerprint = truncate(&run.fingerprint);
         self.ui_mut().banner = Some(match replay {
-            ReplayOutcome::Same => return self.show_note(cx, lang.fill(Text::DatabaseSame, &[&name])),
+            ReplayOutcome::Same => {
+                return self.show_note(cx, lang.fill(Text::DatabaseSame, &[&name]));
+            }
             ReplayOutcome::Other(actual_fingerprint) => Banner::error(
                 lang.translate(Text::DatabaseOther).to_owned(),
                 lang.fill(
@@ -49,9 +54,10 @@ impl App {
                     &[&version, &stored_fingerprint, &actual_fingerprint.to_string()],
                 ),
             ),
-            ReplayOutcome::Untried => {
-                Banner::notice(lang.fill(Text::Opened, &[&name]), lang.fill(Text::DatabaseUntried, &[&version]))
-            }
+            ReplayOutcome::Untried => Banner::notice(
+                lang.fill(Text::Opened, &[&name]),
+                lang.fill(Text::DatabaseUntried, &[&version]),
+            ),
         });
     }
 }

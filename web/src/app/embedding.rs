@@ -43,15 +43,18 @@ pub fn initial_player(ui: &mut Ui) -> Option<(Player, Embedding)> {
 }
 
 fn start_player(ui: &mut Ui) -> (Player, Embedding) {
-    let options = address::embed_options().map(|options| EmbedOptions { student: Some(address::student()), ..options });
+    let options = address::embed_options()
+        .map(|options| EmbedOptions { student: Some(address::student()), ..options });
     let opened = options.and_then(|options| options.open().map(|opened| (opened, options)));
     let ((player, view), options) = match opened {
         Ok(opened) => opened,
         Err(detail) => {
             host_messages::post(&[("event", "error".into()), ("message", (&*detail).into())]);
             let detail = ui.lang.translate_error(&detail);
-            ui.banner = Some(Banner::error(ui.lang.translate(Text::EmbedFailed).to_owned(), detail));
-            let defaults = EmbedOptions::read(|_| None).expect("an address without parameters is a good one");
+            ui.banner =
+                Some(Banner::error(ui.lang.translate(Text::EmbedFailed).to_owned(), detail));
+            let defaults =
+                EmbedOptions::read(|_| None).expect("an address without parameters is a good one");
             (defaults.open().expect("a test begins every built-in scenario"), defaults)
         }
     };
@@ -74,14 +77,17 @@ fn apply_view(ui: &mut Ui, view: ViewRequest, player: &Player, options: &EmbedOp
         lang: options.lang.unwrap_or(ui.lang),
         theme: options.theme.unwrap_or(ui.theme),
         banner: ui.banner.take(),
-        exercise: options.exercise.as_deref().and_then(|text| ActiveExercise::parse(text).ok()).map(Rc::new),
+        exercise: options
+            .exercise
+            .as_deref()
+            .and_then(|text| ActiveExercise::parse(text).ok())
+            .map(Rc::new),
         ..requested_ui
     };
     // An embedded player shows only the run of a script. The editor opens only for an exercise.
-    ui.editor = ui
-        .exercise
-        .as_deref()
-        .and_then(|exercise| EditorState::for_run(player.session().borrow().scenario(), Some(exercise)));
+    ui.editor = ui.exercise.as_deref().and_then(|exercise| {
+        EditorState::for_run(player.session().borrow().scenario(), Some(exercise))
+    });
     panic_report::remember_seed(player.session().borrow().scenario().seed);
 }
 
@@ -90,7 +96,15 @@ fn editor_height(width: f64) -> u32 {
     const SIDE_BY_SIDE_HEIGHT: u32 = 760;
     const SIDE_BY_SIDE_MIN_WIDTH: f64 = 1024.0;
     const GAP: u32 = 16;
-    let parts = [".desk-head", ".desk-editor", ".desk-result", ".stage", ".desk-names", ".transport", ".embed-foot"];
+    let parts = [
+        ".desk-head",
+        ".desk-editor",
+        ".desk-result",
+        ".stage",
+        ".desk-names",
+        ".transport",
+        ".embed-foot",
+    ];
     if width >= SIDE_BY_SIDE_MIN_WIDTH {
         SIDE_BY_SIDE_HEIGHT
     } else {
@@ -114,7 +128,12 @@ pub fn listener(cx: &Context<App>) -> Option<EventListener> {
 
 impl App {
     /// Executes a command from the host page and replies to request `id`.
-    pub(super) fn execute_host_command(&mut self, cx: &Context<Self>, id: f64, command: HostCommand) {
+    pub(super) fn execute_host_command(
+        &mut self,
+        cx: &Context<Self>,
+        id: f64,
+        command: HostCommand,
+    ) {
         let mut result = Ok(());
         match command {
             HostCommand::Play => self.on_command(cx, Command::Play(true)),
@@ -132,7 +151,9 @@ impl App {
                 self.ui_mut().theme = theme;
                 self.apply_theme();
             }
-            HostCommand::Act(input) => result = self.player.act(*input).map(drop).map_err(|rejected| rejected.0),
+            HostCommand::Act(input) => {
+                result = self.player.act(*input).map(drop).map_err(|rejected| rejected.0)
+            }
         }
         let state = switchyard_picture::embed::host_messages::state_json(
             &self.player.session().borrow(),
@@ -181,11 +202,15 @@ impl App {
 
     /// Applies the policy change `input` in an exercise and starts playback. If the exercise restarts for this attempt, the speed and the other inputs made at its start are kept.
     pub(super) fn try_policy(&mut self, cx: &Context<Self>, input: Input) {
-        if let Some(exercise) =
-            self.ui.exercise.clone().filter(|exercise| exercise.starts_over_for_policy(self.frame.at_end()))
+        if let Some(exercise) = self
+            .ui
+            .exercise
+            .clone()
+            .filter(|exercise| exercise.starts_over_for_policy(self.frame.at_end()))
         {
             let at = exercise.assignment.file().at;
-            let is_kept = |step: &&Step| step.at == at && discriminant(&step.input) != discriminant(&input);
+            let is_kept =
+                |step: &&Step| step.at == at && discriminant(&step.input) != discriminant(&input);
             let retained_steps = exercise
                 .inputs
                 .iter()
@@ -208,11 +233,10 @@ impl App {
         if let Some(options) = &mut self.embedding.options {
             options.student = Some(id.to_owned());
         }
-        self.ui_mut().exercise = self
-            .ui
-            .exercise
-            .as_ref()
-            .map(|exercise| Rc::new(ActiveExercise::for_student((*exercise.assignment).clone())));
+        self.ui_mut().exercise =
+            self.ui.exercise.as_ref().map(|exercise| {
+                Rc::new(ActiveExercise::for_student((*exercise.assignment).clone()))
+            });
         self.restart();
     }
 
@@ -236,9 +260,11 @@ impl App {
         let (Some(_), Some(options)) = (self.ui.embed, &self.embedding.options) else { return };
         let height = match &self.ui.editor {
             Some(_) => editor_height(browser::width()),
-            None => {
-                options.height(browser::width(), browser::height_of(".task"), Picture::of_kind(self.frame.picture_kind))
-            }
+            None => options.height(
+                browser::width(),
+                browser::height_of(".task"),
+                Picture::of_kind(self.frame.picture_kind),
+            ),
         };
         if height != self.embedding.height {
             self.embedding.height = height;
@@ -248,11 +274,19 @@ impl App {
         if is_first_post {
             host_messages::post(&[
                 ("event", "ready".into()),
-                ("state", switchyard_picture::embed::host_messages::state_json(&session, self.player.playing()).into()),
+                (
+                    "state",
+                    switchyard_picture::embed::host_messages::state_json(
+                        &session,
+                        self.player.playing(),
+                    )
+                    .into(),
+                ),
             ]);
         }
         let (edition, next) = self.embedding.next_to_post;
-        let from = if edition == session.revision() { next } else { next.min(session.world().next_seq()) };
+        let from =
+            if edition == session.revision() { next } else { next.min(session.world().next_seq()) };
         let (lines, next) = event_lines(&session, from);
         self.embedding.next_to_post = (session.revision(), next.max(from));
         if !lines.is_empty() {
@@ -268,13 +302,19 @@ impl App {
     }
 
     fn grade_exercise(&mut self) {
-        let Some(exercise) = self.ui.exercise.clone().filter(|exercise| exercise.assignment.coding().is_none()) else {
+        let Some(exercise) =
+            self.ui.exercise.clone().filter(|exercise| exercise.assignment.coding().is_none())
+        else {
             return;
         };
         let session = self.player.session().borrow();
-        let graded = (!exercise.is_graded_for(session.inputs())).then(|| exercise.graded(session.inputs()));
+        let graded =
+            (!exercise.is_graded_for(session.inputs())).then(|| exercise.graded(session.inputs()));
         drop(session);
-        let revealed = graded.as_ref().unwrap_or(&exercise).reveal_solved(self.frame.view.now, self.frame.at_end());
+        let revealed = graded
+            .as_ref()
+            .unwrap_or(&exercise)
+            .reveal_solved(self.frame.view.now, self.frame.at_end());
         let Some(graded) = revealed.or(graded) else { return };
         if let Some(code) = graded.code() {
             graded.store_code(code);
@@ -292,15 +332,26 @@ impl App {
         let run = share::fragment_of(&self.player, &self.ui);
         // The playground recognises a built-in exercise by its scenario. Any other exercise, and the student ID, must be in the URL.
         let needs_url_parameter = |assignment: &&Assignment| {
-            assignment.is_custom() || assignment.coding().is_some() || assignment.student().is_some()
+            assignment.is_custom()
+                || assignment.coding().is_some()
+                || assignment.student().is_some()
         };
-        let Some(assignment) =
-            self.ui.exercise.as_ref().map(|exercise| &*exercise.assignment).filter(needs_url_parameter)
+        let Some(assignment) = self
+            .ui
+            .exercise
+            .as_ref()
+            .map(|exercise| &*exercise.assignment)
+            .filter(needs_url_parameter)
         else {
             return address::playground(&run);
         };
-        let exercise = if assignment.is_custom() { assignment.link() } else { assignment.exercise().key.to_owned() };
-        let student = assignment.student().map(|id| format!("&student={}", js_sys::encode_uri_component(id)));
+        let exercise = if assignment.is_custom() {
+            assignment.link()
+        } else {
+            assignment.exercise().key.to_owned()
+        };
+        let student =
+            assignment.student().map(|id| format!("&student={}", js_sys::encode_uri_component(id)));
         match address::exercise_url(&exercise) + &student.unwrap_or_default() {
             url if url.contains('#') => url,
             url => format!("{url}#{run}"),

@@ -47,11 +47,14 @@ impl App {
     ) {
         self.sheet_note = sheet_note;
         let bytes = Rc::new(bytes);
-        let mapping = ColumnChooser::of_file(&name, &bytes)
-            .map(|chooser| ColumnDialog::new(Origin::File(name.clone(), Rc::clone(&bytes)), chooser));
+        let mapping = ColumnChooser::of_file(&name, &bytes).map(|chooser| {
+            ColumnDialog::new(Origin::File(name.clone(), Rc::clone(&bytes)), chooser)
+        });
         if let Err(kind) = ForeignFile::refuse(&bytes) {
             self.refuse_file(&name, &kind.to_string());
-            return self.offer_columns(mapping.map(|mapping| ColumnDialog { is_answered: true, ..mapping }));
+            return self.offer_columns(
+                mapping.map(|mapping| ColumnDialog { is_answered: true, ..mapping }),
+            );
         }
         self.import(cx, name, bytes, None, mapping);
     }
@@ -94,11 +97,15 @@ impl App {
         }
         self.stop_reading();
         let (opened, ignored) = match opened {
-            Ok(contents) => (Ok(contents.config), self.sheet_note.iter().cloned().chain(contents.ignored).collect()),
+            Ok(contents) => (
+                Ok(contents.config),
+                self.sheet_note.iter().cloned().chain(contents.ignored).collect(),
+            ),
             Err(error) => (Err(error), Vec::new()),
         };
         if !self.begin_scenario(opened, name) {
-            if let (Some(note), Some(banner)) = (self.sheet_note.clone(), &mut self.ui_mut().banner) {
+            if let (Some(note), Some(banner)) = (self.sheet_note.clone(), &mut self.ui_mut().banner)
+            {
                 banner.detail = format!("{} ({note})", banner.detail);
             }
         } else if ignored.is_empty() {
@@ -121,7 +128,11 @@ impl App {
 pub(super) fn summarise(lang: Lang, messages: &[String]) -> String {
     const MESSAGES_MAX: usize = 6;
     let omitted_count = messages.len().saturating_sub(MESSAGES_MAX);
-    let shown =
-        messages.iter().take(MESSAGES_MAX).map(|message| lang.translate_error(message)).collect::<Vec<_>>().join("; ");
+    let shown = messages
+        .iter()
+        .take(MESSAGES_MAX)
+        .map(|message| lang.translate_error(message))
+        .collect::<Vec<_>>()
+        .join("; ");
     if omitted_count > 0 { format!("{shown}; … +{omitted_count}") } else { shown }
 }

@@ -13,7 +13,8 @@ impl App {
     pub(super) fn change_jobs(&mut self, request: JobsRequest) {
         match request {
             JobsRequest::Open => {
-                let current_jobs = JobTable::from_config(self.player.session().borrow().config(), "", None);
+                let current_jobs =
+                    JobTable::from_config(self.player.session().borrow().config(), "", None);
                 self.apply_jobs(current_jobs.unwrap_or_else(JobTable::example));
                 browser::focus_soon("stage".to_owned());
             }
@@ -27,9 +28,13 @@ impl App {
                 let emit = self.emit.clone();
                 let lang = self.ui.lang;
                 spawn_local(async move {
-                    let is_copied = if let Some(is_copied) = is_copied { is_copied.await } else { false };
-                    let note =
-                        lang.translate(if is_copied { Text::EmbedDialogCopied } else { Text::EmbedDialogNotCopied });
+                    let is_copied =
+                        if let Some(is_copied) = is_copied { is_copied.await } else { false };
+                    let note = lang.translate(if is_copied {
+                        Text::EmbedDialogCopied
+                    } else {
+                        Text::EmbedDialogNotCopied
+                    });
                     emit.emit(Command::ShowNote(note));
                 });
             }

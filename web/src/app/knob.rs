@@ -10,7 +10,8 @@ impl App {
     pub(super) fn turn_knob(&mut self, index: usize) {
         let frame = self.frame.clone();
         let comparison = self.knob_comparison.clone();
-        let initial_state = || KnobState::new(frame.session().scenario().clone(), self.ui.builtin_index, 0);
+        let initial_state =
+            || KnobState::new(frame.session().scenario().clone(), self.ui.builtin_index, 0);
         let mut knob_state = self.ui.knob.clone().unwrap_or_else(initial_state);
         let Some((knob, chosen)) = comparison.knob() else { return };
         if let [Some(outcome), Some(_)] = &comparison.outcomes {
@@ -23,7 +24,8 @@ impl App {
             if index != knob.chosen {
                 // The original summary describes the original value.
                 let text_args = [&self.ui.title(&frame), &knob.label, &knob.choices[index].label];
-                scenario.summary = self.ui.lang.fill(Text::KnobTurned, &text_args.map(String::as_str));
+                scenario.summary =
+                    self.ui.lang.fill(Text::KnobTurned, &text_args.map(String::as_str));
             }
             let [config, baseline] = [scenario, (*knob_state.base_scenario).clone()]
                 .map(|scenario| frame.session().config().with_scenario(scenario));
@@ -41,7 +43,11 @@ impl App {
     }
 
     /// Plays `config` from the start, keeping the chosen speed. If the knob was changed, `knob` holds its state and the unchanged baseline configuration to compare with.
-    pub(super) fn rerun(&mut self, config: RunConfig, knob: Option<(KnobState, RunConfig)>) -> Result<(), String> {
+    pub(super) fn rerun(
+        &mut self,
+        config: RunConfig,
+        knob: Option<(KnobState, RunConfig)>,
+    ) -> Result<(), String> {
         let speed = self.player.speed_override();
         let (knob_state, baseline) = knob.unzip();
         match baseline {

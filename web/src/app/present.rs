@@ -41,10 +41,12 @@ impl App {
                 browser::set_fullscreen(false);
             }
             (PresentRequest::ToggleDark, Some(presentation)) => {
-                self.ui_mut().presentation = Some(Presentation { dark: !presentation.dark, ..presentation })
+                self.ui_mut().presentation =
+                    Some(Presentation { dark: !presentation.dark, ..presentation })
             }
             (PresentRequest::Blank, Some(presentation)) => {
-                self.ui_mut().presentation = Some(Presentation { blank: !presentation.blank, ..presentation })
+                self.ui_mut().presentation =
+                    Some(Presentation { blank: !presentation.blank, ..presentation })
             }
             (PresentRequest::Cue(direction), Some(presentation)) => {
                 self.ui_mut().presentation = Some(Presentation { blank: false, ..presentation });
@@ -66,7 +68,10 @@ impl App {
             Direction::Back => self.player.back_to_cue(),
             Direction::Forward => {
                 let reduce_motion = browser::prefers_reduced_motion();
-                if !self.player.play_to_cue(reduce_motion, || browser::now_ms() - start_ms > SEARCH_MS) {
+                if !self
+                    .player
+                    .play_to_cue(reduce_motion, || browser::now_ms() - start_ms > SEARCH_MS)
+                {
                     self.show_note(cx, self.ui.lang.translate(Text::NothingLeft).to_owned());
                 }
             }

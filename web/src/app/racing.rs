@@ -31,7 +31,10 @@ const PRESET_LANES: &[(&str, &[&str])] = &[
     ("past-and-present", &["predict=exact", ""]),
     ("nine-in-ten", &["predict=exact", "", "predict=exponential_average"]),
     ("single-queue", &["", "queue=sjf", "queue=srtf"]),
-    ("one-queue-for-sixteen", &["", "binding=early,balance=least_connections", "binding=early,balance=random"]),
+    (
+        "one-queue-for-sixteen",
+        &["", "binding=early,balance=least_connections", "binding=early,balance=random"],
+    ),
     ("sixteen-queues", &["", "balance=least_connections", "binding=late"]),
     ("fast-and-slow-round-robin", &["", "balance=least_connections", "balance=greedy"]),
     ("fast-and-slow-greedy", &["balance=round_robin", "balance=least_connections", ""]),
@@ -43,26 +46,42 @@ const PRESET_LANES: &[(&str, &[&str])] = &[
 pub fn initial_choices(scenario: &Scenario, key: Option<&str>) -> Vec<LaneChoice> {
     let current = LaneChoice::from_scenario(scenario);
     if let Some(role) = scripted_role(scenario).filter(|_| scenario.lanes.is_empty()) {
-        let rivals =
-            rivals::rival_keys(role).iter().filter_map(|key| rivals::with_builtin(&scenario.policies, role, key));
-        return [current].into_iter().chain(rivals.map(|policies| LaneChoice::new(policies, Vec::new()))).collect();
+        let rivals = rivals::rival_keys(role)
+            .iter()
+            .filter_map(|key| rivals::with_builtin(&scenario.policies, role, key));
+        return [current]
+            .into_iter()
+            .chain(rivals.map(|policies| LaneChoice::new(policies, Vec::new())))
+            .collect();
     }
-    let presets =
-        PRESET_LANES.iter().find(|(candidate, _)| Some(*candidate) == key).map_or(&[][..], |(_, lanes)| lanes);
+    let presets = PRESET_LANES
+        .iter()
+        .find(|(candidate, _)| Some(*candidate) == key)
+        .map_or(&[][..], |(_, lanes)| lanes);
     let lane = |text: &&str| {
         let pairs = text.split(',').filter_map(|pair| pair.split_once('='));
-        let overrides: Vec<_> = pairs.map(|(path, value)| (format!("policies.{path}"), value)).collect();
-        let overrides: Vec<_> = overrides.iter().map(|(path, value)| (path.as_str(), *value)).collect();
+        let overrides: Vec<_> =
+            pairs.map(|(path, value)| (format!("policies.{path}"), value)).collect();
+        let overrides: Vec<_> =
+            overrides.iter().map(|(path, value)| (path.as_str(), *value)).collect();
         Some(LaneChoice::from_scenario(&scenario.with(&overrides).ok()?))
     };
-    let choices: Vec<_> = presets.iter().filter_map(lane).chain(LaneChoice::declared_in(scenario)).collect();
-    if choices.len() >= LANES_MIN { choices } else { vec![current.clone(), next_choice(&[current])] }
+    let choices: Vec<_> =
+        presets.iter().filter_map(lane).chain(LaneChoice::declared_in(scenario)).collect();
+    if choices.len() >= LANES_MIN {
+        choices
+    } else {
+        vec![current.clone(), next_choice(&[current])]
+    }
 }
 
 /// Returns a lane that differs from `choices`: the first lane's policies with the first discipline in `Queue::TABLE` that no lane uses.
 fn next_choice(choices: &[LaneChoice]) -> LaneChoice {
     let is_used = |key: &str| choices.iter().any(|choice| choice.policies.queue.key() == key);
-    let unused_queue = Queue::TABLE.iter().find(|entry| !is_used(entry.key)).and_then(|entry| Policy::new(entry.key));
+    let unused_queue = Queue::TABLE
+        .iter()
+        .find(|entry| !is_used(entry.key))
+        .and_then(|entry| Policy::new(entry.key));
     let first = choices[0].policies.clone();
     LaneChoice::new(
         Policies { queue: unused_queue.unwrap_or_else(|| first.queue.clone()), ..first },
@@ -80,7 +99,11 @@ impl App {
             return;
         }
         let scenario = self.player.session().borrow().scenario().clone();
-        let key = self.ui.builtin_index.and_then(|index| library::builtins().nth(index)).map(|(key, _)| key);
+        let key = self
+            .ui
+            .builtin_index
+            .and_then(|index| library::builtins().nth(index))
+            .map(|(key, _)| key);
         self.start_race(initial_choices(&scenario, key));
     }
 
@@ -89,7 +112,10 @@ impl App {
         self.open_race(false);
         let current = LaneChoice::from_scenario(self.player.session().borrow().scenario());
         let predict = Policies::default().predict;
-        self.start_race(vec![LaneChoice::new(Policies { predict, ..current.policies.clone() }, Vec::new()), current]);
+        self.start_race(vec![
+            LaneChoice::new(Policies { predict, ..current.policies.clone() }, Vec::new()),
+            current,
+        ]);
     }
 
     fn start_race(&mut self, choices: Vec<LaneChoice>) {
@@ -105,7 +131,10 @@ impl App {
     pub(super) fn carry_over_race(&mut self) {
         if self.ui.race.is_some() {
             let view = self.player.view();
-            self.open_race((!view.classes.is_empty() || view.metrics.resilience.is_some()) && !view.workers.is_empty());
+            self.open_race(
+                (!view.classes.is_empty() || view.metrics.resilience.is_some())
+                    && !view.workers.is_empty(),
+            );
         }
     }
 
@@ -113,7 +142,10 @@ impl App {
     pub(super) fn restart_race(&mut self) -> bool {
         let Some(race) = &self.ui.race else { return true };
         let Err(error) = self.player.begin_race(&race.lane_choices) else { return true };
-        let title = self.ui.lang.fill(Text::RefusedAction, &[&self.ui.lang.translate_error(&error.to_string())]);
+        let title = self
+            .ui
+            .lang
+            .fill(Text::RefusedAction, &[&self.ui.lang.translate_error(&error.to_string())]);
         self.ui_mut().banner = Some(Banner::error(title, String::new()));
         false
     }
@@ -127,7 +159,9 @@ impl App {
             LaneRequest::Add if race.lane_choices.len() < LANES_MAX => {
                 race.lane_choices.push(next_choice(&race.lane_choices))
             }
-            LaneRequest::Remove(index) if race.lane_choices.len() > LANES_MIN && index < race.lane_choices.len() => {
+            LaneRequest::Remove(index)
+                if race.lane_choices.len() > LANES_MIN && index < race.lane_choices.len() =>
+            {
                 race.lane_choices.remove(index);
             }
             LaneRequest::Bind(index, binding) => {
@@ -167,7 +201,8 @@ impl App {
         match request {
             SweepRequest::Plan(plan) => race.sweep_plan = plan,
             SweepRequest::Cancel => {
-                let partial_curves = race.sweep.curves().filter(|curves| !curves.points.is_empty()).cloned();
+                let partial_curves =
+                    race.sweep.curves().filter(|curves| !curves.points.is_empty()).cloned();
                 race.sweep = partial_curves.map_or(SweepStatus::Idle, SweepStatus::Done);
                 self.sweep_worker = None;
             }
@@ -194,7 +229,9 @@ impl App {
         let Some(race) = &mut self.ui_mut().race else { return };
         match message {
             WorkerMessage::Ready | WorkerMessage::Written(_) | WorkerMessage::Tried(..) => {}
-            WorkerMessage::Progress(progress, curves) => race.sweep = SweepStatus::Running(progress, Rc::new(curves)),
+            WorkerMessage::Progress(progress, curves) => {
+                race.sweep = SweepStatus::Running(progress, Rc::new(curves))
+            }
             WorkerMessage::Done(curves) => race.sweep = SweepStatus::Done(Rc::new(curves)),
             WorkerMessage::Failed(error) => race.sweep = SweepStatus::Failed(error),
         }
@@ -237,10 +274,12 @@ mod tests {
         switchyard_script::install();
         for role in switchyard::script::Role::ALL {
             let script = switchyard::script::Script::new(role.examples().next().unwrap().source);
-            let mut scenario = switchyard_picture::script::sample_scenario(role).0.scripted(role, script);
+            let mut scenario =
+                switchyard_picture::script::sample_scenario(role).0.scripted(role, script);
             scenario.lanes.clear();
             let choices = initial_choices(&scenario, None);
-            let scripted: Vec<_> = choices.iter().map(|choice| choice.policies.script(role).is_some()).collect();
+            let scripted: Vec<_> =
+                choices.iter().map(|choice| choice.policies.script(role).is_some()).collect();
             assert!(scripted[0], "{role:?}");
             assert!(!scripted[1..].contains(&true), "{role:?}");
             assert!(Lanes::new(&scenario.into(), &choices).is_ok(), "{role:?}");

@@ -17,8 +17,10 @@ use switchyard_picture::text::Text;
 /// Returns the player for a URL with a `write` parameter, running `requested` or else the role's sample scenario. Returns `None` if `key` is not a role or the role has no effect in the scenario.
 pub fn initial_player(ui: &mut Ui, key: &str, requested: Option<Scenario>) -> Option<Player> {
     let role = parse_role(key)?;
-    let (scenario, at) = requested.map_or_else(|| sample_scenario(role), |requested| (requested, Time::ZERO));
-    ui.editor = Some(EditorState::for_role(Some(&scenario).filter(|scenario| scenario.suits(role))?, role));
+    let (scenario, at) =
+        requested.map_or_else(|| sample_scenario(role), |requested| (requested, Time::ZERO));
+    ui.editor =
+        Some(EditorState::for_role(Some(&scenario).filter(|scenario| scenario.suits(role))?, role));
     let mut player = Player::new(scenario).ok()?;
     player.seek(at);
     player.set_playing(false);
@@ -53,16 +55,24 @@ impl App {
 
     /// Opens the editor for the URL's `write` parameter. Returns `false` if the URL names no role.
     pub(super) fn open_editor_link(&mut self) -> bool {
-        address::script_role().and_then(|key| parse_role(&key)).map(|role| self.open_sample(role)).is_some()
+        address::script_role()
+            .and_then(|key| parse_role(&key))
+            .map(|role| self.open_sample(role))
+            .is_some()
     }
 
     /// Opens a `.rhai` file in the editor of the role whose function it defines.
     pub(super) fn open_script(&mut self, name: &str, bytes: &[u8]) {
-        let source = String::from_utf8_lossy(bytes).trim_start_matches('\u{feff}').replace("\r\n", "\n");
+        let source =
+            String::from_utf8_lossy(bytes).trim_start_matches('\u{feff}').replace("\r\n", "\n");
         let lang = self.ui.lang;
         let open_role = self.ui.editor.as_ref().map(|editor| editor.role);
-        let error_banner =
-            |reason| Some(Banner::error(lang.fill(Text::FileFailed, &[name]), lang.translate(reason).to_owned()));
+        let error_banner = |reason| {
+            Some(Banner::error(
+                lang.fill(Text::FileFailed, &[name]),
+                lang.translate(reason).to_owned(),
+            ))
+        };
         let Some(role) = role_in(&source).or(open_role) else {
             return self.ui_mut().banner = error_banner(Text::ScriptNoRole);
         };
@@ -79,15 +89,16 @@ impl App {
         self.open_race(false);
         self.player.compare_branch(None);
         let scenario = self.player.session().borrow().scenario().clone();
-        let exercise_has_role = self
-            .ui
-            .exercise
-            .as_ref()
-            .map(|exercise| exercise.assignment.coding().is_some_and(|coding| coding.role() == role));
+        let exercise_has_role = self.ui.exercise.as_ref().map(|exercise| {
+            exercise.assignment.coding().is_some_and(|coding| coding.role() == role)
+        });
         if exercise_has_role == Some(true) {
             return;
         }
-        if exercise_has_role.is_some() || !scenario.suits(role) || !self.frame.protocol_frames.is_empty() {
+        if exercise_has_role.is_some()
+            || !scenario.suits(role)
+            || !self.frame.protocol_frames.is_empty()
+        {
             return self.open_sample(role);
         }
         let ui = self.ui_mut();
@@ -131,10 +142,15 @@ impl App {
             trial_fault(&scenario).map_or_else(|| self.run_again(scenario), Err)
         });
         if self.ui.exercise.is_some() || role.examples().all(|example| *example.source != *source) {
-            let key = self.ui.exercise.as_ref().map_or_else(|| role.key().to_owned(), |exercise| exercise.draft_key());
+            let key = self
+                .ui
+                .exercise
+                .as_ref()
+                .map_or_else(|| role.key().to_owned(), |exercise| exercise.draft_key());
             // The stored draft is tied to the running script, so move it to the new version.
             let scripts = [old, self.active_script().map(|(_, script)| script)];
-            let [old_base, base] = scripts.each_ref().map(|script| script.as_ref().map_or("", Script::source));
+            let [old_base, base] =
+                scripts.each_ref().map(|script| script.as_ref().map_or("", Script::source));
             Draft::rebase(&key, old_base, base, &source);
         }
         let status = outcome.map_or_else(Status::Faulty, |()| Status::Running);
@@ -144,7 +160,9 @@ impl App {
     /// Returns the current run's configuration, including manual inputs, with `script` as the policy for `role`. A code exercise uses its own configuration instead.
     fn with_script(&self, role: Role, script: Script) -> RunConfig {
         let session = self.player.session().borrow();
-        if let Some(coding) = self.ui.exercise.as_ref().and_then(|exercise| exercise.assignment.coding()) {
+        if let Some(coding) =
+            self.ui.exercise.as_ref().and_then(|exercise| exercise.assignment.coding())
+        {
             return coding.config(&script, session.scenario().seed);
         }
         let mut config = session.to_config();
@@ -178,7 +196,10 @@ impl App {
 
     /// Runs the exercise's script with `seed` and seeks to the end, which is the state that the exercise's tests measure.
     fn show_seed(&mut self, seed: u64) {
-        let (Some(exercise), Some((_, script))) = (self.ui.exercise.clone(), self.active_script()) else { return };
+        let (Some(exercise), Some((_, script))) = (self.ui.exercise.clone(), self.active_script())
+        else {
+            return;
+        };
         let Some(coding) = exercise.assignment.coding() else { return };
         let outcome = self.run_again(coding.config(&script, seed));
         self.report_error(outcome);
@@ -189,10 +210,16 @@ impl App {
 
     /// Reports a code exercise as solved. There is no completion code, because the script itself is submitted.
     fn post_solved(&self) {
-        let (Some(exercise), Some((_, script))) = (&self.ui.exercise, self.active_script()) else { return };
+        let (Some(exercise), Some((_, script))) = (&self.ui.exercise, self.active_script()) else {
+            return;
+        };
         if self.ui.embed.is_some() {
             exercise.remember_solution(script.source());
-            host_messages::post(&[("event", "solved".into()), ("code", "".into()), ("script", script.source().into())]);
+            host_messages::post(&[
+                ("event", "solved".into()),
+                ("code", "".into()),
+                ("script", script.source().into()),
+            ]);
         } else {
             exercise.store_for_lessons("");
         }

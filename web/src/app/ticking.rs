@@ -29,7 +29,8 @@ impl App {
             if caught_up || end_computed {
                 self.refresh_frame();
                 if let Some(divergence) = self.player.take_divergence() {
-                    self.ui_mut().banner = Some(crate::state::share::divergence_banner(self.ui.lang, &divergence));
+                    self.ui_mut().banner =
+                        Some(crate::state::share::divergence_banner(self.ui.lang, &divergence));
                 }
             }
             self.request_frame();
@@ -50,7 +51,9 @@ impl App {
                 self.paint_lanes(&document, false);
             }
         }
-        let panels_due = self.compute_ahead() || ms - self.panels_ms >= self.panel_pause_ms || !self.player.playing();
+        let panels_due = self.compute_ahead()
+            || ms - self.panels_ms >= self.panel_pause_ms
+            || !self.player.playing();
         if panels_due {
             self.panels_ms = ms;
             self.render_start_ms = browser::now_ms();
@@ -63,7 +66,10 @@ impl App {
         if !self.player.playing() {
             self.show_breakpoint_hit(cx);
             // If a built-in scenario was merely watched to its end, keep its name in the URL instead of writing a link.
-            if !self.frame.at_end() || switchyard::link::is_link(&self.last_fragment) || self.last_fragment.is_empty() {
+            if !self.frame.at_end()
+                || switchyard::link::is_link(&self.last_fragment)
+                || self.last_fragment.is_empty()
+            {
                 self.schedule_address(cx);
             }
         }
@@ -75,7 +81,8 @@ impl App {
     fn compute_ahead(&mut self) -> bool {
         let start_ms = browser::now_ms();
         // Use the larger budget when nothing is being drawn (paused), or when a changed knob or the builder needs the result.
-        let is_awaited = !self.player.playing() || self.ui.knob.is_some() || self.ui.builder.is_some();
+        let is_awaited =
+            !self.player.playing() || self.ui.knob.is_some() || self.ui.builder.is_some();
         let budget_ms = if is_awaited { COMPUTE_AHEAD_MS } else { SIMULATING_MS };
         self.player.work_ahead(|| browser::now_ms() - start_ms > budget_ms)
     }
@@ -104,6 +111,7 @@ impl App {
     /// Sets the interval until the next rendering of the panels from the duration of the last one.
     pub(super) fn pace_panels(&mut self) {
         let render_ms = browser::now_ms() - self.render_start_ms;
-        self.panel_pause_ms = (render_ms * PANEL_INTERVAL_FACTOR).clamp(PANEL_INTERVAL_MIN_MS, PANEL_INTERVAL_MAX_MS);
+        self.panel_pause_ms =
+            (render_ms * PANEL_INTERVAL_FACTOR).clamp(PANEL_INTERVAL_MIN_MS, PANEL_INTERVAL_MAX_MS);
     }
 }

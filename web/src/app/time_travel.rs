@@ -48,11 +48,14 @@ impl App {
 
     pub(super) fn jump(&mut self, cx: &Context<Self>, kind: EventCategory, direction: Direction) {
         let start_ms = browser::now_ms();
-        match self.player.jump(kind, direction == Direction::Forward, || browser::now_ms() - start_ms > SEARCH_MS) {
+        match self.player.jump(kind, direction == Direction::Forward, || {
+            browser::now_ms() - start_ms > SEARCH_MS
+        }) {
             Some(seq) => self.select_event(seq),
-            None => {
-                self.show_note(cx, self.ui.lang.fill(Text::JumpNone, &[self.ui.lang.translate(category_text(kind))]))
-            }
+            None => self.show_note(
+                cx,
+                self.ui.lang.fill(Text::JumpNone, &[self.ui.lang.translate(category_text(kind))]),
+            ),
         }
         self.ui_mut().jump_target = kind;
     }
@@ -67,7 +70,9 @@ impl App {
         self.visit_event(seq);
         self.ui_mut().explained_event = Some(seq);
         // The drawer and narrow layouts show one pane at a time, so switch to the inspector, which lists the causes.
-        if browser::has_drawer() || self.frame.view.broken_at == Some(seq) && self.ui.pane == Pane::Stage {
+        if browser::has_drawer()
+            || self.frame.view.broken_at == Some(seq) && self.ui.pane == Pane::Stage
+        {
             self.ui_mut().pane = Pane::Details;
         }
     }
@@ -82,7 +87,10 @@ impl App {
         }
         self.restart_race();
         let label = action_label(self.ui.lang, &action);
-        self.show_note(cx, self.ui.lang.fill(if is_redo { Text::Redone } else { Text::Undone }, &[&label]));
+        self.show_note(
+            cx,
+            self.ui.lang.fill(if is_redo { Text::Redone } else { Text::Undone }, &[&label]),
+        );
     }
 
     /// Pauses, seeks to the event `seq` and selects it.
@@ -119,7 +127,10 @@ impl App {
     /// Shows an error banner if `result` is a rejection.
     pub(super) fn report_rejection(&mut self, result: Result<(), Rejected>) {
         if let Err(rejected) = result {
-            let title = self.ui.lang.fill(Text::RefusedAction, &[&self.ui.lang.translate_error(&rejected.0)]);
+            let title = self
+                .ui
+                .lang
+                .fill(Text::RefusedAction, &[&self.ui.lang.translate_error(&rejected.0)]);
             self.ui_mut().banner = Some(Banner::error(title, String::new()));
         }
     }

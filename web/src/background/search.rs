@@ -23,7 +23,11 @@ impl SearchPool {
     ///
     /// # Errors
     /// Returns an error with the browser's message if a worker cannot be started.
-    pub fn start(config: RunConfig, plan: FewestPlan, callback: &Callback<WorkerMessage>) -> Result<Self, String> {
+    pub fn start(
+        config: RunConfig,
+        plan: FewestPlan,
+        callback: &Callback<WorkerMessage>,
+    ) -> Result<Self, String> {
         let mut pool = Self { search: FewestSearch::new(&plan), config, plan, workers: Vec::new() };
         for _ in 0..switchyard_browser::cores().min(WORKERS_MAX) {
             pool.workers.push((BackgroundWorker::new(callback)?, None));
@@ -35,8 +39,16 @@ impl SearchPool {
     ///
     /// # Errors
     /// Returns an error if the search rejects the outcome or a trial cannot be sent.
-    pub fn on_tried(&mut self, trial: FewestTrial, outcome: FewestOutcome) -> Result<Option<f64>, String> {
-        if self.workers.iter_mut().any(|(_, running)| running.take_if(|current| *current == trial).is_some()) {
+    pub fn on_tried(
+        &mut self,
+        trial: FewestTrial,
+        outcome: FewestOutcome,
+    ) -> Result<Option<f64>, String> {
+        if self
+            .workers
+            .iter_mut()
+            .any(|(_, running)| running.take_if(|current| *current == trial).is_some())
+        {
             self.search.record(trial, outcome)?;
         }
         let done = f64::from(self.search.done());
@@ -49,10 +61,16 @@ impl SearchPool {
         let mut pending = self.search.due();
         let count = pending.len();
         pending.retain(|trial| self.workers.iter().all(|(_, running)| *running != Some(*trial)));
-        for ((worker, running), trial) in self.workers.iter_mut().filter(|(_, running)| running.is_none()).zip(pending)
+        for ((worker, running), trial) in
+            self.workers.iter_mut().filter(|(_, running)| running.is_none()).zip(pending)
         {
             let config = self.config.clone();
-            worker.send_job(&Job::Trial(Box::new(config.scenario), config.additions, self.plan.clone(), trial))?;
+            worker.send_job(&Job::Trial(
+                Box::new(config.scenario),
+                config.additions,
+                self.plan.clone(),
+                trial,
+            ))?;
             *running = Some(trial);
         }
         Ok(count)

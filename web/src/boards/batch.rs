@@ -28,7 +28,8 @@ pub(crate) fn board(scene: &Scene) -> Html {
 pub(crate) fn section(scene: &Scene) -> Html {
     let Some(view) = scene.frame.view.metrics.batch.as_deref() else { return html! {} };
     let is_listed = |job: &&BatchJobView| {
-        view.jobs.len() <= JOBS_MAX || matches!(job.status, BatchStatus::Waiting | BatchStatus::Running)
+        view.jobs.len() <= JOBS_MAX
+            || matches!(job.status, BatchStatus::Waiting | BatchStatus::Running)
     };
     let metric_tile = |(id, label, value): (&'static str, Text, String)| html! { <div><dt>{ scene.translate(label) }</dt><dd data-testid={id}>{ value }</dd></div> };
     html! {
@@ -45,17 +46,23 @@ pub(crate) fn section(scene: &Scene) -> Html {
 
 fn key_metrics(scene: &Scene, view: &BatchView) -> Vec<(&'static str, Text, String)> {
     let format_ratio = |part: u32, total: usize| format!("{part} / {total}");
-    let mut metrics = vec![("batch-done", Text::BatchDone, format_ratio(view.done, view.jobs.len()))];
+    let mut metrics =
+        vec![("batch-done", Text::BatchDone, format_ratio(view.done, view.jobs.len()))];
     if !view.queues.is_empty() {
         metrics.push(("batch-preempted", Text::BatchPreempted, view.preempted.to_string()));
     }
     let session = scene.frame.session();
     let Some(spec) = &session.scenario().batch else { return metrics };
     if spec.speculate {
-        metrics.push(("batch-copies", Text::BatchCopies, format_ratio(view.copies_won, view.copies as usize)));
+        metrics.push((
+            "batch-copies",
+            Text::BatchCopies,
+            format_ratio(view.copies_won, view.copies as usize),
+        ));
     }
     if spec.jobs.iter().flat_map(|job| &job.stages).any(|stage| stage.input.is_some()) {
-        let local = view.locality.map_or("–".to_owned(), |share| format!("{} %", format_percent(share)));
+        let local =
+            view.locality.map_or("–".to_owned(), |share| format!("{} %", format_percent(share)));
         metrics.push(("batch-local", Text::BatchLocal, local));
     }
     metrics.push(("batch-wasted", Text::BatchWasted, format_seconds(view.wasted)));
@@ -65,10 +72,14 @@ fn key_metrics(scene: &Scene, view: &BatchView) -> Vec<(&'static str, Text, Stri
 fn job(scene: &Scene, job: &BatchJobView) -> Html {
     let status = match job.status {
         BatchStatus::Expected => scene.translate(Text::JobExpected).to_owned(),
-        BatchStatus::Waiting if job.held > 0 => scene.fill(Text::JobHolds, &[&job.held.to_string()]),
+        BatchStatus::Waiting if job.held > 0 => {
+            scene.fill(Text::JobHolds, &[&job.held.to_string()])
+        }
         BatchStatus::Waiting => scene.translate(Text::JobWaits).to_owned(),
         BatchStatus::Running => scene.translate(Text::JobRuns).to_owned(),
-        BatchStatus::Done => scene.fill(Text::JobDone, &[&format_seconds(job.turnaround.unwrap_or(0.0))]),
+        BatchStatus::Done => {
+            scene.fill(Text::JobDone, &[&format_seconds(job.turnaround.unwrap_or(0.0))])
+        }
         BatchStatus::Failed => scene.translate(Text::JobFailed).to_owned(),
     };
     let first_unfinished = job.stages.iter().position(|stage| stage.done < stage.tasks);
@@ -94,8 +105,13 @@ fn stage(scene: &Scene, stage: &BatchStageView, is_named: bool, held: u32) -> Ht
     let segment = |kind: &'static str, count: u32| {
         html! { if count > 0 { <i class={kind} ~style={format!("width:{}%", format_decimal(f64::from(count) * 100.0 / f64::from(tasks), 2))}></i> } }
     };
-    let mut status_parts = vec![scene.fill(Text::StageDone, &[&done.to_string(), &tasks.to_string()])];
-    for (text, count) in [(Text::StageRunning, running), (Text::StageFetching, fetching), (Text::StageCopies, copies)] {
+    let mut status_parts =
+        vec![scene.fill(Text::StageDone, &[&done.to_string(), &tasks.to_string()])];
+    for (text, count) in [
+        (Text::StageRunning, running),
+        (Text::StageFetching, fetching),
+        (Text::StageCopies, copies),
+    ] {
         status_parts.extend((count > 0).then(|| scene.fill(text, &[&count.to_string()])));
     }
     html! {

@@ -29,9 +29,9 @@ pub(crate) fn board(scene: &Scene) -> Html {
 /// Renders the key metrics and the charts. Renders nothing for a run without autoscalers or data.
 pub(crate) fn section(scene: &Scene) -> Html {
     let Some(view) = scene.frame.view.metrics.elastic.as_deref() else { return html! {} };
-    let axis_end = ticks::timeline_end(scene.frame.view.now.max(AXIS_END_MIN)).min(scene.frame.view.until);
-    let metric_tile =
-        |(label, value): (Text, String)| html! { <div><dt>{ scene.translate(label) }</dt><dd>{ value }</dd></div> };
+    let axis_end =
+        ticks::timeline_end(scene.frame.view.now.max(AXIS_END_MIN)).min(scene.frame.view.until);
+    let metric_tile = |(label, value): (Text, String)| html! { <div><dt>{ scene.translate(label) }</dt><dd>{ value }</dd></div> };
     html! {
         <div class="elastic" data-testid="elastic">
             <Stylesheet text={STYLESHEET} />
@@ -47,16 +47,27 @@ fn key_metrics(scene: &Scene, view: &ElasticView) -> Vec<(Text, String)> {
     if let [first, others @ ..] = &view.autoscalers[..] {
         let replicas: u32 = view.autoscalers.iter().map(|scaler| u32::from(scaler.replicas)).sum();
         let reversals: u32 = view.autoscalers.iter().map(|scaler| scaler.reversals).sum();
-        metrics
-            .extend([(Text::ScalingReplicas, replicas.to_string()), (Text::ScalingReversals, reversals.to_string())]);
+        metrics.extend([
+            (Text::ScalingReplicas, replicas.to_string()),
+            (Text::ScalingReversals, reversals.to_string()),
+        ]);
         if others.is_empty() {
-            metrics.push((Text::ScalingAdvice, first.cpu.map_or("–".to_owned(), |cpu| format_decimal(cpu.target, 2))));
+            metrics.push((
+                Text::ScalingAdvice,
+                first.cpu.map_or("–".to_owned(), |cpu| format_decimal(cpu.target, 2)),
+            ));
         }
     }
     let nodes = run_view.workers.iter().filter(|worker| worker.health != Health::Removed).count();
-    metrics.extend([(Text::ScalingNodes, nodes.to_string()), (Text::ScalingBill, format_decimal(view.bill.total, 2))]);
+    metrics.extend([
+        (Text::ScalingNodes, nodes.to_string()),
+        (Text::ScalingBill, format_decimal(view.bill.total, 2)),
+    ]);
     if !run_view.classes.is_empty() {
-        metrics.push((Text::ScalingP99, run_view.metrics.p99().map_or("–".to_owned(), format_seconds)));
+        metrics.push((
+            Text::ScalingP99,
+            run_view.metrics.p99().map_or("–".to_owned(), format_seconds),
+        ));
     }
     if let Some(data) = view.data {
         metrics.push((Text::ScalingMoved, format!("{} %", format_percent(data.moved_share))));
@@ -71,7 +82,10 @@ fn key_metrics(scene: &Scene, view: &ElasticView) -> Vec<(Text, String)> {
 /// Returns a chart for each feature that the run uses.
 fn charts(view: &ElasticView, axis_end: Time) -> Vec<Chart> {
     let line = |index: usize, style, name| Line::new(style, name, &view.trend.lines[index]);
-    let chart = |title, lines| Chart { buckets_max: 240.0, ..Chart::new(title, lines, view.trend.width, axis_end) };
+    let chart = |title, lines| Chart {
+        buckets_max: 240.0,
+        ..Chart::new(title, lines, view.trend.width, axis_end)
+    };
     let mut charts = Vec::new();
     if !view.autoscalers.is_empty() {
         let lines = vec![line(0, 1, Some(Text::ChartWanted)), line(1, 0, Some(Text::ChartReady))];
@@ -84,7 +98,8 @@ fn charts(view: &ElasticView, axis_end: Time) -> Vec<Chart> {
         (view.data.is_some(), Text::ChartCopies, 5),
     ] {
         if is_shown {
-            let y_max = view.trend.lines[line_index].iter().all(|value| *value == 0.0).then_some(1.0);
+            let y_max =
+                view.trend.lines[line_index].iter().all(|value| *value == 0.0).then_some(1.0);
             charts.push(Chart { y_max, ..chart(title, vec![line(line_index, 0, None)]) });
         }
     }

@@ -63,15 +63,26 @@ pub(crate) fn parts(scene: &Scene, view: &ResilienceView) -> Html {
 }
 
 /// Renders the chart that a race lane shows instead of its tasks. The request charts of `all_lanes` share one scale.
-pub fn lane_chart<'a>(scene: &Scene, lane: &Metrics, all_lanes: impl Iterator<Item = &'a Metrics>) -> Option<Html> {
-    let chart_for =
-        |metrics: &Metrics| metrics.clients().map(|clients| requests_chart(&clients.trend, axis_end(scene)));
-    let max_value =
-        all_lanes.filter_map(chart_for).flat_map(|chart| chart.lines).flat_map(|line| line.values).fold(0.0, f64::max);
-    let chart =
-        chart_for(lane).map(|chart| plot(scene, Chart { y_max: Some(ticks::axis_max(max_value)), ..chart }, None));
-    let chart = chart.or_else(|| lane.detector().map(|metrics| supervision::suspicion(scene, &metrics.trend)));
-    let chart = chart.or_else(|| lane.availability().map(|metrics| supervision::spare_options(scene, metrics)))?;
+pub fn lane_chart<'a>(
+    scene: &Scene,
+    lane: &Metrics,
+    all_lanes: impl Iterator<Item = &'a Metrics>,
+) -> Option<Html> {
+    let chart_for = |metrics: &Metrics| {
+        metrics.clients().map(|clients| requests_chart(&clients.trend, axis_end(scene)))
+    };
+    let max_value = all_lanes
+        .filter_map(chart_for)
+        .flat_map(|chart| chart.lines)
+        .flat_map(|line| line.values)
+        .fold(0.0, f64::max);
+    let chart = chart_for(lane)
+        .map(|chart| plot(scene, Chart { y_max: Some(ticks::axis_max(max_value)), ..chart }, None));
+    let chart = chart
+        .or_else(|| lane.detector().map(|metrics| supervision::suspicion(scene, &metrics.trend)));
+    let chart = chart.or_else(|| {
+        lane.availability().map(|metrics| supervision::spare_options(scene, metrics))
+    })?;
     Some(html! { <div class="racer-chart resilience">{ chart }</div> })
 }
 
@@ -81,7 +92,10 @@ fn axis_end(scene: &Scene) -> Time {
 }
 
 /// Renders metrics in large type. Each entry holds a test ID, a label and a value.
-fn large_metrics<const N: usize>(scene: &Scene, metrics: [(&'static str, Text, String); N]) -> Html {
+fn large_metrics<const N: usize>(
+    scene: &Scene,
+    metrics: [(&'static str, Text, String); N],
+) -> Html {
     let metric_tile = |(id, label, value): (&'static str, Text, String)| html! { <div><dt>{ term(scene, label) }</dt><dd data-testid={id}>{ value }</dd></div> };
     html! { <dl class="bigs">{ for metrics.map(metric_tile) }</dl> }
 }

@@ -7,7 +7,9 @@ use switchyard_browser::download;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::{Blob, BlobPropertyBag, CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement};
+use web_sys::{
+    Blob, BlobPropertyBag, CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement,
+};
 use yew::Callback;
 
 /// Maximum width or height of a bitmap in pixels, which is about the limit that browsers support.
@@ -31,7 +33,10 @@ pub fn text(text: &str, name: &str) -> Result<(), String> {
 /// # Errors
 /// Returns an error if `base64` is invalid or the browser cannot start the download.
 pub fn database(base64: &str, name: &str) -> Result<(), String> {
-    save_blob(&Uint8Array::from(&STANDARD.decode(base64).map_err(|error| error.to_string())?[..]), name)
+    save_blob(
+        &Uint8Array::from(&STANDARD.decode(base64).map_err(|error| error.to_string())?[..]),
+        name,
+    )
 }
 
 /// Downloads `content`, which is a string or a byte array. The `Blob` constructor accepts both.
@@ -44,7 +49,8 @@ fn save_blob(content: &JsValue, name: &str) -> Result<(), String> {
         _ => "text/plain;charset=utf-8",
     });
     let parts = Array::of1(content);
-    let blob = Blob::new_with_str_sequence_and_options(&parts, &options).map_err(|error| format_error(&error))?;
+    let blob = Blob::new_with_str_sequence_and_options(&parts, &options)
+        .map_err(|error| format_error(&error))?;
     download(&blob, name).map_err(|error| format_error(&error))
 }
 
@@ -66,7 +72,10 @@ async fn paint(address: &str, scale: u32, name: String) -> Result<(), JsValue> {
     let canvas: HtmlCanvasElement = document.create_element("canvas")?.unchecked_into();
     canvas.set_width((image.natural_width() * scale).min(SIDE_MAX));
     canvas.set_height((image.natural_height() * scale).min(SIDE_MAX));
-    let context = canvas.get_context("2d")?.ok_or(JsValue::NULL)?.unchecked_into::<CanvasRenderingContext2d>();
+    let context = canvas
+        .get_context("2d")?
+        .ok_or(JsValue::NULL)?
+        .unchecked_into::<CanvasRenderingContext2d>();
     let width = f64::from(canvas.width());
     let height = f64::from(canvas.height());
     context.draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height)?;
@@ -80,5 +89,7 @@ async fn paint(address: &str, scale: u32, name: String) -> Result<(), JsValue> {
 }
 
 fn format_error(error: &JsValue) -> String {
-    error.dyn_ref::<js_sys::Error>().map_or_else(|| format!("{error:?}"), |error| error.message().into())
+    error
+        .dyn_ref::<js_sys::Error>()
+        .map_or_else(|| format!("{error:?}"), |error| error.message().into())
 }

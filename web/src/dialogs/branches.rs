@@ -28,20 +28,30 @@ pub fn name(lang: Lang, branch: &BranchView) -> String {
     match (&branch.name, branch.parent) {
         (Some(name), _) => name.to_string(),
         (None, None) => lang.translate(Text::FirstBranch).to_owned(),
-        (None, Some((_, at))) => lang.fill(Text::BranchName, &[&(branch.id.0 + 1).to_string(), &format_time(at)]),
+        (None, Some((_, at))) => {
+            lang.fill(Text::BranchName, &[&(branch.id.0 + 1).to_string(), &format_time(at)])
+        }
     }
 }
 
 /// Returns the display name of the branch `id`, or an empty string if there is no such branch.
 pub fn name_of(frame: &Frame, lang: Lang, id: BranchId) -> String {
-    frame.branches.iter().find(|branch| branch.id == id).map_or_else(String::new, |branch| name(lang, branch))
+    frame
+        .branches
+        .iter()
+        .find(|branch| branch.id == id)
+        .map_or_else(String::new, |branch| name(lang, branch))
 }
 
 /// Returns a short label for `input` in the terms of scenario files, such as `crash w1`.
 pub fn input_label(input: &Input) -> String {
     let step = Step { at: Time::ZERO, input: input.clone() };
-    let Ok(serde_json::Value::Object(fields)) = serde_json::to_value(&step) else { return String::new() };
-    let Some((key, value)) = fields.into_iter().find(|(key, _)| key != "at") else { return String::new() };
+    let Ok(serde_json::Value::Object(fields)) = serde_json::to_value(&step) else {
+        return String::new();
+    };
+    let Some((key, value)) = fields.into_iter().find(|(key, _)| key != "at") else {
+        return String::new();
+    };
     let verb = key.replace('_', " ");
     match short_value(&value) {
         Some(target) => format!("{verb} {target}"),
@@ -55,13 +65,15 @@ fn short_value(value: &serde_json::Value) -> Option<String> {
         serde_json::Value::String(text) => Some(text.clone()),
         serde_json::Value::Number(number) => Some(number.to_string()),
         serde_json::Value::Object(fields) => {
-            let identifying_field =
-                ["node", "service", "class", "name", "from"].iter().find_map(|key| fields.get(*key));
+            let identifying_field = ["node", "service", "class", "name", "from"]
+                .iter()
+                .find_map(|key| fields.get(*key));
             // A policy with parameters is serialised as a map whose key is the policy's name.
             identifying_field.and_then(short_value).or_else(|| fields.keys().next().cloned())
         }
         serde_json::Value::Array(items) => {
-            Some(items.iter().filter_map(short_value).collect::<Vec<_>>().join(" | ")).filter(|text| !text.is_empty())
+            Some(items.iter().filter_map(short_value).collect::<Vec<_>>().join(" | "))
+                .filter(|text| !text.is_empty())
         }
         _ => None,
     }
@@ -82,22 +94,40 @@ pub fn action_label(lang: Lang, action: &Deed) -> String {
 
 /// Returns the time at which `other` diverges from `current`: the first input that only one of them has, or the point at which one was forked from the other.
 pub fn fork_time(current: &BranchView, other: &BranchView) -> Time {
-    let shared = current.inputs.iter().zip(&other.inputs).take_while(|(current, other)| current == other).count();
-    let first_difference =
-        current.inputs.get(shared).into_iter().chain(other.inputs.get(shared)).map(|step| step.at).min();
-    let fork_points = [(current, other), (other, current)]
+    let shared = current
+        .inputs
+        .iter()
+        .zip(&other.inputs)
+        .take_while(|(current, other)| current == other)
+        .count();
+    let first_difference = current
+        .inputs
+        .get(shared)
         .into_iter()
-        .filter_map(|(child, parent)| child.parent.filter(|(id, _)| *id == parent.id).map(|(_, at)| at));
-    first_difference.into_iter().chain(fork_points).min().unwrap_or(current.known_until.min(other.known_until))
+        .chain(other.inputs.get(shared))
+        .map(|step| step.at)
+        .min();
+    let fork_points =
+        [(current, other), (other, current)].into_iter().filter_map(|(child, parent)| {
+            child.parent.filter(|(id, _)| *id == parent.id).map(|(_, at)| at)
+        });
+    first_difference
+        .into_iter()
+        .chain(fork_points)
+        .min()
+        .unwrap_or(current.known_until.min(other.known_until))
 }
 
 /// Renders the other branches below the timeline, each starting where it diverges from the current one. Clicking a branch switches to it.
 pub fn tree(scene: &Scene) -> Html {
     let frame = &scene.frame;
-    let Some(current) = frame.branches.iter().find(|branch| branch.id == frame.branch) else { return html! {} };
+    let Some(current) = frame.branches.iter().find(|branch| branch.id == frame.branch) else {
+        return html! {};
+    };
     let others: Vec<_> = frame.branches.iter().filter(|branch| branch.id != frame.branch).collect();
     let shown = &others[others.len().saturating_sub(ROWS_MAX)..];
-    let x_at = |at: Time| (at.0 as f64 / frame.timeline_end.0.max(1) as f64 * 1_000.0).clamp(0.0, 1_000.0);
+    let x_at =
+        |at: Time| (at.0 as f64 / frame.timeline_end.0.max(1) as f64 * 1_000.0).clamp(0.0, 1_000.0);
     let height = ROW_HEIGHT * shown.len();
     html! {
         <div class="tree" ~style={format!("--rows:{}", shown.len())}>
@@ -197,15 +227,20 @@ pub fn seek_on(scene: &Scene, selector: &'static str, end_time: Time) -> Callbac
     let emit = scene.emit.clone();
     Callback::from(move |event: PointerEvent| {
         // Yew attaches the listener to the page's root, so the event's `currentTarget` is not the rail.
-        let ancestor = event.target_dyn_into::<web_sys::Element>().and_then(|target| target.closest(selector).ok());
+        let ancestor = event
+            .target_dyn_into::<web_sys::Element>()
+            .and_then(|target| target.closest(selector).ok());
         let Some(rail) = ancestor.flatten() else { return };
         let is_move = event.type_() == "pointermove";
         if (is_move && event.buttons() & 1 == 0) || event.button() > 0 {
             return;
         }
-        let mark = event.target_dyn_into::<web_sys::Element>().and_then(|target| target.closest("[data-seek]").ok()?);
+        let mark = event
+            .target_dyn_into::<web_sys::Element>()
+            .and_then(|target| target.closest("[data-seek]").ok()?);
         // Browsers redirect a touch on the rail to the nearest marker, so ignore a marker that ends above the pointer.
-        let mark = mark.filter(|mark| f64::from(event.client_y()) <= mark.get_bounding_client_rect().bottom());
+        let mark = mark
+            .filter(|mark| f64::from(event.client_y()) <= mark.get_bounding_client_rect().bottom());
         if let Some(at) = mark.and_then(|mark| mark.get_attribute("data-seek")?.parse().ok()) {
             return emit.emit(Command::Seek(Time(at)));
         }
@@ -214,7 +249,8 @@ pub fn seek_on(scene: &Scene, selector: &'static str, end_time: Time) -> Callbac
             let _ = rail.set_pointer_capture(event.pointer_id());
         }
         let rect = rail.get_bounding_client_rect();
-        let share = ((f64::from(event.client_x()) - rect.x()) / rect.width().max(1.0)).clamp(0.0, 1.0);
+        let share =
+            ((f64::from(event.client_x()) - rect.x()) / rect.width().max(1.0)).clamp(0.0, 1.0);
         emit.emit(Command::Seek(Time((share * end_time.0 as f64) as u64)));
     })
 }
@@ -245,7 +281,9 @@ pub fn chooser(scene: &Scene) -> Html {
 /// Renders the button that toggles the side-by-side comparison of two branches.
 fn compare_controls(scene: &Scene) -> Html {
     let Some(compare) = actions::action("compare") else { return html! {} };
-    let Ok(command) = ActionContext::new(&scene.frame, &scene.ui).command(compare) else { return html! {} };
+    let Ok(command) = ActionContext::new(&scene.frame, &scene.ui).command(compare) else {
+        return html! {};
+    };
     html! {
         <button class="plain square" data-testid="compare" title={format!("{} (m)", scene.translate(compare.label))} aria-label={scene.translate(Text::BranchCompare)}
             aria-pressed={scene.frame.compared.is_some().to_string()} onclick={scene.on(command)}>{ icon("pin") }</button>
@@ -261,7 +299,10 @@ mod tests {
     #[test]
     fn input_labels_use_scenario_keys() {
         assert_eq!(input_label(&Input::Crash("w1".to_owned())), "crash w1");
-        assert_eq!(input_label(&Input::SplitVote(switchyard::scenario::All::All)), "split vote all");
+        assert_eq!(
+            input_label(&Input::SplitVote(switchyard::scenario::All::All)),
+            "split vote all"
+        );
         assert_eq!(input_label(&Input::Drift { node: "n2".to_owned(), rate: 1.5 }), "drift n2");
         let groups = vec![vec!["n1".to_owned(), "n2".to_owned()], vec!["n3".to_owned()]];
         assert_eq!(input_label(&Input::Partition(groups)), "partition n1 | n2 | n3");
@@ -276,7 +317,8 @@ mod tests {
         session.seek(Time(5_000_000));
         session.fork();
         let branches = session.branches();
-        let fork_micros = |current: usize, other: usize| fork_time(&branches[current], &branches[other]).0;
+        let fork_micros =
+            |current: usize, other: usize| fork_time(&branches[current], &branches[other]).0;
         assert_eq!(
             [fork_micros(0, 1), fork_micros(1, 0), fork_micros(0, 2), fork_micros(1, 2)],
             [3_000_000, 3_000_000, 3_000_001, 5_000_000]

@@ -9,8 +9,14 @@ use web_sys::HtmlInputElement;
 use yew::{Callback, Html, SubmitEvent, component, html, use_node_ref};
 
 /// Example breakpoint conditions.
-const EXAMPLES: [&str; 6] =
-    ["two leaders", "no leader", "queue of w3 > 2", "task T7 finished", "on deadline miss", "workers down >= 2"];
+const EXAMPLES: [&str; 6] = [
+    "two leaders",
+    "no leader",
+    "queue of w3 > 2",
+    "task T7 finished",
+    "on deadline miss",
+    "workers down >= 2",
+];
 
 /// Returns the label of an event category.
 pub fn category_text(kind: EventCategory) -> Text {

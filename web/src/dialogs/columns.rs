@@ -29,17 +29,22 @@ pub fn columns(scene: &Scene) -> Html {
     // An option's value is the number of its heading, counted from 1; 0 is none.
     let mut options = vec![("0".to_owned(), scene.translate(Text::ColumnsNone).to_owned())];
     for (heading, sample) in mapping.chooser.headings() {
-        let label =
-            if sample.is_empty() { heading.clone() } else { scene.fill(Text::ColumnsSample, &[heading, sample]) };
+        let label = if sample.is_empty() {
+            heading.clone()
+        } else {
+            scene.fill(Text::ColumnsSample, &[heading, sample])
+        };
         options.push((options.len().to_string(), label));
     }
     let select = |&(column, label, id): &(&'static str, Text, &'static str)| {
         let current = mapping.chooser.heading_of(column).map_or(0, |index| index + 1).to_string();
-        let pick =
-            scene.emit.reform(move |number: usize| Command::Columns(Request::Pick(column, number.checked_sub(1))));
+        let pick = scene.emit.reform(move |number: usize| {
+            Command::Columns(Request::Pick(column, number.checked_sub(1)))
+        });
         chooser(scene, label, id, &options, &current, pick)
     };
-    let count = if matches!(mapping.origin, Origin::Paste(..)) { JOB_COLUMN_COUNT } else { COLUMNS.len() };
+    let count =
+        if matches!(mapping.origin, Origin::Paste(..)) { JOB_COLUMN_COUNT } else { COLUMNS.len() };
     let selects: Vec<Html> = COLUMNS.iter().take(count).map(select).collect();
     let is_incomplete = !mapping.chooser.is_complete();
     html! {

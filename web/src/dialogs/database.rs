@@ -29,5 +29,7 @@ pub fn reopen_button(scene: &Scene) -> Html {
 
 /// Truncates `text` to `CHARS_MAX` characters, adding an ellipsis if it was longer.
 pub(crate) fn truncate(text: &str) -> String {
-    text.char_indices().nth(CHARS_MAX).map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
+    text.char_indices()
+        .nth(CHARS_MAX)
+        .map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
 }

@@ -46,7 +46,8 @@ impl Component for Editor {
         wasm_bindgen_futures::spawn_local(switchyard_interpreter::preload());
         let session = cx.props().frame.session();
         let base = session.config().to_yaml();
-        let original = if session.inputs().is_empty() { base.clone() } else { session.to_config().to_yaml() };
+        let original =
+            if session.inputs().is_empty() { base.clone() } else { session.to_config().to_yaml() };
         let draft_key = format!("scenario.{}", switchyard::hint::short(&session.scenario().title));
         let draft = Draft::find(&draft_key, |draft| draft.base == base);
         let text = draft.map_or_else(|| original.clone(), |draft| draft.text);
@@ -79,7 +80,8 @@ impl Component for Editor {
         } else if text != self.text {
             self.is_draft_saved = Draft::save(&self.draft_key, &self.base, &text);
         }
-        let field = field_at(&text, textarea.selection_start().ok().flatten().unwrap_or_default() as usize);
+        let field =
+            field_at(&text, textarea.selection_start().ok().flatten().unwrap_or_default() as usize);
         let changed = text != self.text || field != self.field;
         self.text = text;
         self.field = field;
@@ -96,14 +98,16 @@ impl Component for Editor {
         let parsed = library::parse(&self.text);
         let notes = parsed.as_ref().map(RunConfig::notes).unwrap_or_default();
         let error = parsed.err();
-        let bad_line = error.as_ref().and_then(|error| error.place).map(|position| position.0 as usize);
+        let bad_line =
+            error.as_ref().and_then(|error| error.place).map(|position| position.0 as usize);
         let lines = self.text.split('\n').count();
         let update = cx.link().callback(|()| Msg::Edited);
         let error_field = error.as_ref().filter(|error| !error.path.is_empty());
         let error_field = error_field.map(|error| field_link(scene, &error.path, "error-field"));
-        let status = error
-            .as_ref()
-            .map_or_else(|| scene.translate(Text::Valid).to_owned(), |error| describe_error(scene.ui.lang, error));
+        let status = error.as_ref().map_or_else(
+            || scene.translate(Text::Valid).to_owned(),
+            |error| describe_error(scene.ui.lang, error),
+        );
         let apply = match error {
             None => cx.link().callback(|_| Msg::Apply),
             Some(_) => Callback::noop(),
@@ -138,7 +142,9 @@ impl Component for Editor {
     }
 
     fn rendered(&mut self, _cx: &Context<Self>, is_first_render: bool) {
-        if let Some(textarea) = self.textarea.cast::<HtmlTextAreaElement>().filter(|_| is_first_render) {
+        if let Some(textarea) =
+            self.textarea.cast::<HtmlTextAreaElement>().filter(|_| is_first_render)
+        {
             // The caret starts at the end of the text, so move it to the top.
             let _ = textarea.set_selection_range(0, 0);
             textarea.set_scroll_top(0);

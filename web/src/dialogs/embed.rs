@@ -165,12 +165,19 @@ impl Component for EmbedDialog {
         let mut dialog = Self {
             link_at_now,
             link_at_start,
-            key: session.config().as_scenario().and_then(builtin::key_of).filter(|_| session.inputs().is_empty()),
+            key: session
+                .config()
+                .as_scenario()
+                .and_then(builtin::key_of)
+                .filter(|_| session.inputs().is_empty()),
             at: now,
             title: still::title(&scene.frame, scene.ui.lang),
             starts_now: true,
             form: SnippetForm::Element,
-            embed: EmbedLayout { starts_with_picture: scene.ui.shows_picture(&scene.frame), ..EmbedLayout::STAGE },
+            embed: EmbedLayout {
+                starts_with_picture: scene.ui.shows_picture(&scene.frame),
+                ..EmbedLayout::STAGE
+            },
             autoplay: false,
             theme: None,
             lang: None,
@@ -193,7 +200,9 @@ impl Component for EmbedDialog {
         spawn_local(async move {
             // If the fetch fails, the dialog just omits the sizes.
             let text = browser::fetch_text(&format!("{}embed/sizes.json", address::site())).await;
-            if let Ok(sizes) = text.and_then(|text| from_text(&text).map_err(|error| error.to_string())) {
+            if let Ok(sizes) =
+                text.and_then(|text| from_text(&text).map_err(|error| error.to_string()))
+            {
                 link.send_message(Msg::Sizes(sizes));
             }
         });
@@ -244,13 +253,15 @@ impl Component for EmbedDialog {
             Msg::Copy => self.copy(cx),
             Msg::Copied(copied) => self.copied = Some(copied),
             Msg::SavePicture => {
-                self.problem = self.svg.as_ref().and_then(|svg| save::text(svg, PICTURE_FILE).err());
+                self.problem =
+                    self.svg.as_ref().and_then(|svg| save::text(svg, PICTURE_FILE).err());
             }
             Msg::SaveRun => self.problem = save::text(self.run_link(), RUN_FILE).err(),
             Msg::SaveAll => self.fetch(cx),
             Msg::Loaded(template) => {
                 self.is_fetching_template = false;
-                let saved = template.and_then(|template| self.save_offline_page(cx.props(), &template));
+                let saved =
+                    template.and_then(|template| self.save_offline_page(cx.props(), &template));
                 self.problem = saved.err();
             }
         }
@@ -284,11 +295,18 @@ fn listener(cx: &Context<EmbedDialog>) -> Option<EventListener> {
     let window = browser::window()?;
     let origin = window.location().origin().ok()?;
     Some(EventListener::new(&window, "message", move |event| {
-        let Some(event) = event.dyn_ref::<MessageEvent>().filter(|event| event.origin() == origin) else { return };
+        let Some(event) = event.dyn_ref::<MessageEvent>().filter(|event| event.origin() == origin)
+        else {
+            return;
+        };
         let field = |name: &str| Reflect::get(&event.data(), &name.into()).ok();
         let height = field("height").and_then(|height| height.as_f64());
-        if let Some(height) = height.filter(|_| field("switchyard").is_some_and(|version| version == 1.0)) {
-            link.send_message(Msg::PreviewHeight((height as u32).clamp(*HEIGHTS.start(), *HEIGHTS.end())));
+        if let Some(height) =
+            height.filter(|_| field("switchyard").is_some_and(|version| version == 1.0))
+        {
+            link.send_message(Msg::PreviewHeight(
+                (height as u32).clamp(*HEIGHTS.start(), *HEIGHTS.end()),
+            ));
         }
     }))
 }
@@ -297,7 +315,9 @@ impl EmbedDialog {
     /// Returns the chosen options. If the run is too long to appear in the host page, they refer to a file next to that page.
     fn options(&self) -> EmbedOptions {
         let (scenario, at) = match self.key {
-            Some(key) => (key.to_owned(), (self.starts_now && self.at > Time::ZERO).then_some(self.at)),
+            Some(key) => {
+                (key.to_owned(), (self.starts_now && self.at > Time::ZERO).then_some(self.at))
+            }
             None if self.is_sibling_file() => (format!("./{RUN_FILE}"), None),
             None => (self.run_link().to_owned(), None),
         };
@@ -308,7 +328,11 @@ impl EmbedDialog {
     /// Returns the chosen options without any reference to a separate run file.
     fn inline_options(&self) -> EmbedOptions {
         let options = self.options();
-        if self.key.is_some() { options } else { EmbedOptions { scenario: self.run_link().to_owned(), ..options } }
+        if self.key.is_some() {
+            options
+        } else {
+            EmbedOptions { scenario: self.run_link().to_owned(), ..options }
+        }
     }
 
     /// Returns the run as an encoded link that opens at the chosen time.
@@ -318,12 +342,18 @@ impl EmbedDialog {
 
     /// Returns whether the run must be a file next to the host page. Only the custom element can fetch such a file; an iframe cannot.
     fn is_sibling_file(&self) -> bool {
-        self.form == SnippetForm::Element && self.key.is_none() && self.run_link().len() > share::FRAGMENT_MAX
+        self.form == SnippetForm::Element
+            && self.key.is_none()
+            && self.run_link().len() > share::FRAGMENT_MAX
     }
 
     /// Returns the run's URL in the playground, or an empty string if the run is too long for a link.
     fn playground_url(&self) -> String {
-        if self.run_link().len() > share::FRAGMENT_MAX { String::new() } else { address::playground(self.run_link()) }
+        if self.run_link().len() > share::FRAGMENT_MAX {
+            String::new()
+        } else {
+            address::playground(self.run_link())
+        }
     }
 
     /// Returns the available locations for the still picture.
@@ -348,7 +378,9 @@ impl EmbedDialog {
             (PictureLocation::Site, Some(key), _) if self.embed.starts_with_picture => {
                 format!("{}embed/stills/{key}.subject.svg", address::site())
             }
-            (PictureLocation::Site, Some(key), _) => format!("{}embed/stills/{key}.svg", address::site()),
+            (PictureLocation::Site, Some(key), _) => {
+                format!("{}embed/stills/{key}.svg", address::site())
+            }
             (PictureLocation::Inline, _, Some(svg)) => data_url(svg),
             _ => PICTURE_FILE.to_owned(),
         }
@@ -370,7 +402,8 @@ impl EmbedDialog {
 
     /// Requests a still picture with the chosen options from the worker, which is fetched on first use.
     fn draw(&mut self, cx: &Context<Self>) {
-        let colour_scheme = if self.theme == Some(Theme::Dark) { ColourScheme::Dark } else { ColourScheme::Light };
+        let colour_scheme =
+            if self.theme == Some(Theme::Dark) { ColourScheme::Dark } else { ColourScheme::Light };
         let job = Job::Write(ExportRequest {
             run: self.run_link().to_owned(),
             what: self.embed.figure_kind().key().to_owned(),
@@ -380,7 +413,11 @@ impl EmbedDialog {
             caption: true,
             link: None,
         });
-        match BackgroundWorker::start_or_send(&mut self.background, &job, &cx.link().callback(Msg::FromWorker)) {
+        match BackgroundWorker::start_or_send(
+            &mut self.background,
+            &job,
+            &cx.link().callback(Msg::FromWorker),
+        ) {
             Ok(()) => self.pending_count += 1,
             Err(error) => self.problem = Some(error),
         }
@@ -401,7 +438,10 @@ impl EmbedDialog {
                 self.background = None;
                 self.problem = Some(error);
             }
-            WorkerMessage::Ready | WorkerMessage::Progress(..) | WorkerMessage::Tried(..) | WorkerMessage::Done(_) => {}
+            WorkerMessage::Ready
+            | WorkerMessage::Progress(..)
+            | WorkerMessage::Tried(..)
+            | WorkerMessage::Done(_) => {}
         }
     }
 
@@ -421,7 +461,8 @@ impl EmbedDialog {
 
     /// Fills `template` and downloads it as a self-contained HTML file.
     fn save_offline_page(&self, scene: &Scene, template: &str) -> Result<(), String> {
-        let svg = self.svg.as_deref().ok_or_else(|| scene.translate(Text::ExportDrawing).to_owned())?;
+        let svg =
+            self.svg.as_deref().ok_or_else(|| scene.translate(Text::ExportDrawing).to_owned())?;
         let lang = self.lang.unwrap_or(scene.ui.lang);
         let options = self.inline_options();
         let site = address::site();
@@ -429,7 +470,8 @@ impl EmbedDialog {
             return Err(format!("scenario has more than {VALUE_BYTES_MAX} bytes"));
         }
         let offline = OfflinePage { options: &options, lang, title: &self.title, svg, site: &site };
-        let timestamp = format_time(if self.starts_now { self.at } else { Time::ZERO }).replace(':', "-");
+        let timestamp =
+            format_time(if self.starts_now { self.at } else { Time::ZERO }).replace(':', "-");
         save::text(&offline.fill(template)?, &format!("switchyard-figure-{timestamp}.html"))
     }
 }

@@ -79,7 +79,11 @@ impl Component for Export {
         let mut export = Self {
             run,
             timestamp: format_time(session.now()).replace(':', "-"),
-            kind: if cx.props().ui.shows_picture(&cx.props().frame) { Kind::Subject } else { Kind::Stage },
+            kind: if cx.props().ui.shows_picture(&cx.props().frame) {
+                Kind::Subject
+            } else {
+                Kind::Stage
+            },
             colour_scheme: ColourScheme::Light,
             scale: 2,
             caption: true,
@@ -134,16 +138,21 @@ impl Component for Export {
     fn view(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let link = cx.link();
-        let kinds = Kind::ALL.map(|kind| (kind.key().to_owned(), scene.translate(kind.label()).to_owned()));
+        let kinds =
+            Kind::ALL.map(|kind| (kind.key().to_owned(), scene.translate(kind.label()).to_owned()));
         let scheme_labels = [Text::ExportThemeLight, Text::ExportThemeDark, Text::ExportThemePrint];
         let scheme_options: Vec<_> = ColourScheme::ALL
             .iter()
             .zip(scheme_labels)
-            .map(|(colour_scheme, text)| (colour_scheme.class_name().to_owned(), scene.translate(text).to_owned()))
+            .map(|(colour_scheme, text)| {
+                (colour_scheme.class_name().to_owned(), scene.translate(text).to_owned())
+            })
             .collect();
         let scales = SCALES.map(|scale| (scale.to_string(), format!("{scale}×")));
-        let on_kind = link.callback(|index: usize| Msg::Kind(Kind::ALL[index.min(Kind::ALL.len() - 1)]));
-        let on_scheme = link.callback(|index: usize| Msg::SetBackground(ColourScheme::ALL[index.min(2)]));
+        let on_kind =
+            link.callback(|index: usize| Msg::Kind(Kind::ALL[index.min(Kind::ALL.len() - 1)]));
+        let on_scheme =
+            link.callback(|index: usize| Msg::SetBackground(ColourScheme::ALL[index.min(2)]));
         let on_scale = link.callback(|index: usize| Msg::Scale(SCALES[index.min(3)]));
         let lacks_preview = self.svg.is_none();
         html! {
@@ -194,7 +203,11 @@ impl Export {
     /// Sends an export request to the worker, which is fetched on first use.
     fn send_request(&mut self, cx: &Context<Self>, output_key: &str, purpose: ExportPurpose) {
         let job = Job::Write(self.build_request(cx, output_key));
-        match BackgroundWorker::start_or_send(&mut self.background, &job, &cx.link().callback(Msg::FromWorker)) {
+        match BackgroundWorker::start_or_send(
+            &mut self.background,
+            &job,
+            &cx.link().callback(Msg::FromWorker),
+        ) {
             Ok(()) => {
                 self.pending.push_back(purpose);
                 self.problem = None;
@@ -224,7 +237,10 @@ impl Export {
                 self.background = None;
                 self.problem = Some(error);
             }
-            WorkerMessage::Ready | WorkerMessage::Progress(..) | WorkerMessage::Tried(..) | WorkerMessage::Done(_) => {}
+            WorkerMessage::Ready
+            | WorkerMessage::Progress(..)
+            | WorkerMessage::Tried(..)
+            | WorkerMessage::Done(_) => {}
         }
     }
 
@@ -243,8 +259,12 @@ impl Export {
             return html! { <p class="bad" role="alert">{ scene.fill(Text::ExportFailed, &[error]) }</p> };
         }
         match &self.svg {
-            Some(svg) => html! { <img src={save::data_url(svg)} alt={scene.translate(self.kind.label())} /> },
-            None => html! { <p class="soft" role="status">{ scene.translate(Text::ExportDrawing) }</p> },
+            Some(svg) => {
+                html! { <img src={save::data_url(svg)} alt={scene.translate(self.kind.label())} /> }
+            }
+            None => {
+                html! { <p class="soft" role="status">{ scene.translate(Text::ExportDrawing) }</p> }
+            }
         }
     }
 }

@@ -78,7 +78,9 @@ impl Component for ExerciseMaker {
     fn create(cx: &Context<Self>) -> Self {
         let stored = browser::load(STORAGE_KEY).and_then(|text| from_text::<Draft>(&text).ok());
         Self::new(
-            stored.filter(|draft| !draft.is_blank()).unwrap_or_else(|| Draft::new(capture_run(cx.props()))),
+            stored
+                .filter(|draft| !draft.is_blank())
+                .unwrap_or_else(|| Draft::new(capture_run(cx.props()))),
             cx.props(),
         )
     }
@@ -100,8 +102,12 @@ impl Component for ExerciseMaker {
                 cx.link().send_future(async move {
                     let is_copied = is_copied.await;
                     Msg::Finished(
-                        lang.translate(if is_copied { Text::EmbedDialogCopied } else { Text::EmbedDialogNotCopied })
-                            .to_owned(),
+                        lang.translate(if is_copied {
+                            Text::EmbedDialogCopied
+                        } else {
+                            Text::EmbedDialogNotCopied
+                        })
+                        .to_owned(),
                     )
                 });
             }
@@ -140,14 +146,19 @@ impl ExerciseMaker {
             .into_iter()
             .filter(|role| scenario.as_ref().is_some_and(|scenario| scenario.suits(*role)))
             .collect();
-        if let Some(index) = roles.iter().position(|role| Some(*role) == scenario.as_ref().and_then(scripted_role)) {
+        if let Some(index) =
+            roles.iter().position(|role| Some(*role) == scenario.as_ref().and_then(scripted_role))
+        {
             roles[..=index].rotate_right(1);
         }
         let names = scenario.as_ref().map(Scenario::names);
         let actions = names.as_ref().map(suggestions::actions).unwrap_or_default();
         let conditions = names.as_ref().map(suggestions::conditions).unwrap_or_default().into();
-        let end_edit = |_: &_| _ = browser::focused().map(|field| field.unchecked_into::<HtmlElement>().blur());
-        let _unload_listener = browser::window().map(|window| EventListener::new(&window, "beforeunload", end_edit));
+        let end_edit = |_: &_| {
+            _ = browser::focused().map(|field| field.unchecked_into::<HtmlElement>().blur())
+        };
+        let _unload_listener =
+            browser::window().map(|window| EventListener::new(&window, "beforeunload", end_edit));
         Self {
             built: draft.build(scene.ui.lang),
             draft,
@@ -174,14 +185,24 @@ impl ExerciseMaker {
     fn result(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let status = |default_text, code_text| {
-            scene.translate(if self.draft.code.is_some() { code_text } else { default_text }).to_owned()
+            scene
+                .translate(if self.draft.code.is_some() { code_text } else { default_text })
+                .to_owned()
         };
         let (key, finding) = match &self.built {
             Err(error) => ("lacking", error.clone()),
-            Ok((_, Solvability::SolvedWithoutInput)) => ("idle", status(Text::MakeIdle, Text::MakeCodeIdle)),
-            Ok((_, Solvability::Trivial(source))) => ("idle", scene.fill(Text::MakeCodeTrivial, &[source])),
-            Ok((_, Solvability::Solved)) => ("solved", status(Text::MakeSolved, Text::MakeCodeSolved)),
-            Ok((_, Solvability::Untried)) => ("untried", status(Text::MakeUntried, Text::MakeCodeUntried)),
+            Ok((_, Solvability::SolvedWithoutInput)) => {
+                ("idle", status(Text::MakeIdle, Text::MakeCodeIdle))
+            }
+            Ok((_, Solvability::Trivial(source))) => {
+                ("idle", scene.fill(Text::MakeCodeTrivial, &[source]))
+            }
+            Ok((_, Solvability::Solved)) => {
+                ("solved", status(Text::MakeSolved, Text::MakeCodeSolved))
+            }
+            Ok((_, Solvability::Untried)) => {
+                ("untried", status(Text::MakeUntried, Text::MakeCodeUntried))
+            }
             Ok((assignment, Solvability::Answer(index, at))) => {
                 let choice = assignment.file().choices[*index].description(scene.ui.lang.tag());
                 ("answer", scene.fill(Text::MakeAnswer, &[choice, &format_time(*at)]))
@@ -234,7 +255,8 @@ impl ExerciseMaker {
             theme: None,
             lang: None,
         };
-        let title = if self.draft.title.is_empty() { &self.draft.run.title } else { &self.draft.title };
+        let title =
+            if self.draft.title.is_empty() { &self.draft.run.title } else { &self.draft.title };
         let site = &address::site();
         Snippet {
             form: SnippetForm::Frame,

@@ -23,7 +23,13 @@ const GROUPS: [&[(&str, &str)]; 4] = [
         ("open", "browse"),
         ("saved", "saved"),
     ],
-    &[("present", "present"), ("share", "menu-share"), ("export", "export"), ("embed", "embed"), ("make", "make")],
+    &[
+        ("present", "present"),
+        ("share", "menu-share"),
+        ("export", "export"),
+        ("embed", "embed"),
+        ("make", "make"),
+    ],
     &[("undo", "undo"), ("redo", "redo"), ("palette", "open-palette"), ("help", "help")],
     &[("language", "language")],
 ];
@@ -68,7 +74,8 @@ fn entry(scene: &Scene, key: &'static str, test_id: &'static str) -> Html {
     let availability = ActionContext::new(&scene.frame, &scene.ui).command(action);
     let title = availability.as_ref().err().cloned();
     let disabled = availability.is_err();
-    let onclick = availability.map_or_else(|_| Callback::noop(), |command| close_and_send(scene, command));
+    let onclick =
+        availability.map_or_else(|_| Callback::noop(), |command| close_and_send(scene, command));
     let lang = (key == "language").then(|| scene.ui.lang.other().tag());
     let label = if key == "language" { Text::OtherLanguage } else { action.label };
     html! {

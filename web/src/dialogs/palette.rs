@@ -70,7 +70,11 @@ impl Component for Palette {
     type Properties = Scene;
 
     fn create(cx: &Context<Self>) -> Self {
-        Self { query: String::new(), entries: entries(cx.props(), "", &Array::new()), highlighted: 0 }
+        Self {
+            query: String::new(),
+            entries: entries(cx.props(), "", &Array::new()),
+            highlighted: 0,
+        }
     }
 
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
@@ -78,10 +82,17 @@ impl Component for Palette {
         match msg {
             Msg::Query(query) => {
                 let query = query.trim().to_ascii_lowercase();
-                *self = Self { entries: entries(scene, &query, &Array::new()), query: query.clone(), highlighted: 0 };
+                *self = Self {
+                    entries: entries(scene, &query, &Array::new()),
+                    query: query.clone(),
+                    highlighted: 0,
+                };
                 if let Some(found) = switchyard_browser::search(&query) {
-                    let found =
-                        async { JsFuture::from(found).await.map_or_else(|_| Array::new(), JsCast::unchecked_into) };
+                    let found = async {
+                        JsFuture::from(found)
+                            .await
+                            .map_or_else(|_| Array::new(), JsCast::unchecked_into)
+                    };
                     cx.link().send_future(async { Msg::Found(query, found.await) });
                 }
             }
@@ -98,10 +109,14 @@ impl Component for Palette {
                 };
             }
             Msg::Pick(index) => {
-                let Some(entry) = self.entries.get(index.unwrap_or(self.highlighted)) else { return false };
+                let Some(entry) = self.entries.get(index.unwrap_or(self.highlighted)) else {
+                    return false;
+                };
                 match &entry.pick {
                     Pick::Action(action) => {
-                        let Ok(command) = ActionContext::new(&scene.frame, &scene.ui).command(action) else {
+                        let Ok(command) =
+                            ActionContext::new(&scene.frame, &scene.ui).command(action)
+                        else {
                             return false;
                         };
                         scene.send(Command::CloseDialog);
@@ -132,7 +147,11 @@ impl Component for Palette {
         let scene = cx.props();
         let link = cx.link();
         let oninput = link.callback(|event: InputEvent| {
-            Msg::Query(event.target_dyn_into::<HtmlInputElement>().map_or_else(String::new, |input| input.value()))
+            Msg::Query(
+                event
+                    .target_dyn_into::<HtmlInputElement>()
+                    .map_or_else(String::new, |input| input.value()),
+            )
         });
         let key_link = link.clone();
         let onkeydown = move |event: KeyboardEvent| {
@@ -163,8 +182,9 @@ impl Component for Palette {
     }
 
     fn rendered(&mut self, _cx: &Context<Self>, _first: bool) {
-        let highlighted =
-            browser::document().and_then(|document| document.get_element_by_id(&format!("entry-{}", self.highlighted)));
+        let highlighted = browser::document().and_then(|document| {
+            document.get_element_by_id(&format!("entry-{}", self.highlighted))
+        });
         if let Some(highlighted) = highlighted {
             let options = ScrollIntoViewOptions::new();
             options.set_block(ScrollLogicalPosition::Nearest);
@@ -176,7 +196,9 @@ impl Component for Palette {
 impl Palette {
     fn entry(&self, cx: &Context<Self>, index: usize, entry: &Entry) -> Html {
         let key = match entry.pick {
-            Pick::Action(action) => action.keys.first().map(|key| html! { <kbd>{ key_label(key) }</kbd> }),
+            Pick::Action(action) => {
+                action.keys.first().map(|key| html! { <kbd>{ key_label(key) }</kbd> })
+            }
             Pick::Navigate(..) | Pick::Page(_) => None,
         };
         html! {
@@ -195,7 +217,8 @@ fn entries(scene: &Scene, query: &str, pages: &Array) -> Vec<Entry> {
     let mut ranks: [Vec<Entry>; 2 * RANK_MAX as usize] = Default::default();
     let mut add_entry = |entry: Entry| {
         if let Some(rank) = rank(query, &entry.label, entry.alias) {
-            ranks[usize::from(rank + if entry.reason.is_some() { RANK_MAX } else { 0 })].push(entry);
+            ranks[usize::from(rank + if entry.reason.is_some() { RANK_MAX } else { 0 })]
+                .push(entry);
         }
     };
     let action_context = ActionContext::new(&scene.frame, &scene.ui);
@@ -205,16 +228,17 @@ fn entries(scene: &Scene, query: &str, pages: &Array) -> Vec<Entry> {
         let kind = scene.translate(Text::EntryVerb).to_owned();
         add_entry(Entry { kind, label, alias: action.key, pick: Pick::Action(action), reason });
     }
-    let mut add_target = |kind: Text, label: String, alias: &'static str, command: Command, focus_id: &str| {
-        let kind = scene.translate(kind).to_owned();
-        add_entry(Entry {
-            kind,
-            label,
-            alias,
-            pick: Pick::Navigate(Box::new(command), focus_id.to_owned()),
-            reason: None,
-        });
-    };
+    let mut add_target =
+        |kind: Text, label: String, alias: &'static str, command: Command, focus_id: &str| {
+            let kind = scene.translate(kind).to_owned();
+            add_entry(Entry {
+                kind,
+                label,
+                alias,
+                pick: Pick::Navigate(Box::new(command), focus_id.to_owned()),
+                reason: None,
+            });
+        };
     for tab in panels::available_tabs(scene) {
         add_target(
             Text::EntryPanel,
@@ -227,10 +251,22 @@ fn entries(scene: &Scene, query: &str, pages: &Array) -> Vec<Entry> {
     let view = &scene.frame.view;
     let select = Command::Select;
     for node in &view.control {
-        add_target(Text::EntryNode, node.name.clone(), "", select(Selected::Replica(node.id)), "subject");
+        add_target(
+            Text::EntryNode,
+            node.name.clone(),
+            "",
+            select(Selected::Replica(node.id)),
+            "subject",
+        );
     }
     for worker in view.workers.iter().filter(|worker| worker.health != Health::Removed) {
-        add_target(Text::EntryNode, worker.name.clone(), "", select(Selected::Worker(worker.id)), "subject");
+        add_target(
+            Text::EntryNode,
+            worker.name.clone(),
+            "",
+            select(Selected::Worker(worker.id)),
+            "subject",
+        );
     }
     if !view.classes.is_empty() {
         add_target(
@@ -260,12 +296,19 @@ fn entries(scene: &Scene, query: &str, pages: &Array) -> Vec<Entry> {
         }
     }
     if !query.is_empty() {
-        let on_nodes = view.workers.iter().flat_map(|worker| worker.running.iter().chain(&worker.queue.tasks));
+        let on_nodes =
+            view.workers.iter().flat_map(|worker| worker.running.iter().chain(&worker.queue.tasks));
         let matching = on_nodes
             .chain(&view.central.tasks)
             .filter(|task| rank(query, &task.name, "").is_some_and(|rank| rank + 1 < RANK_MAX));
         for task in matching.take(TASKS_MAX) {
-            add_target(Text::EntryTask, task.name.clone(), "", select(Selected::Task(task.id)), "subject");
+            add_target(
+                Text::EntryTask,
+                task.name.clone(),
+                "",
+                select(Selected::Task(task.id)),
+                "subject",
+            );
         }
     }
     for page in pages.iter().filter_map(|page| search_entry(&page)) {
@@ -279,20 +322,30 @@ fn entries(scene: &Scene, query: &str, pages: &Array) -> Vec<Entry> {
 /// Converts a result of the site search to an entry.
 fn search_entry(page: &JsValue) -> Option<Entry> {
     let text = |name: &str| Reflect::get(page, &name.into()).ok()?.as_string();
-    Some(Entry { kind: text("kind")?, label: text("title")?, alias: "", pick: Pick::Page(text("href")?), reason: None })
+    Some(Entry {
+        kind: text("kind")?,
+        label: text("title")?,
+        alias: "",
+        pick: Pick::Page(text("href")?),
+        reason: None,
+    })
 }
 
 /// Returns how well the lower-case `query` matches `label` or `alias`: 0 if each query word starts a word, 1 if each is a substring, 2 if each is a subsequence, and `None` otherwise.
 fn rank(query: &str, label: &str, alias: &str) -> Option<u8> {
     let label = label.to_ascii_lowercase();
-    let rank_against =
-        |text: &str| query.split_whitespace().try_fold(0, |worst: u8, word| Some(worst.max(distance(word, text)?)));
+    let rank_against = |text: &str| {
+        query
+            .split_whitespace()
+            .try_fold(0, |worst: u8, word| Some(worst.max(distance(word, text)?)))
+    };
     [rank_against(&label), rank_against(alias)].into_iter().flatten().min()
 }
 
 fn distance(word: &str, text: &str) -> Option<u8> {
     if let Some(at) = text.find(word) {
-        let starts_word = text[..at].chars().next_back().is_none_or(|before| !before.is_alphanumeric());
+        let starts_word =
+            text[..at].chars().next_back().is_none_or(|before| !before.is_alphanumeric());
         return Some(u8::from(!starts_word && word.is_ascii()));
     }
     let mut rest = text.chars();

@@ -80,7 +80,11 @@ impl Component for SavedRunsDialog {
                 self.listing = Some(listing);
             }
             Msg::Drawn(message) => {
-                return self.pictures.on_drawn(message, cx.props(), &cx.link().callback(Msg::Drawn));
+                return self.pictures.on_drawn(
+                    message,
+                    cx.props(),
+                    &cx.link().callback(Msg::Drawn),
+                );
             }
             Msg::Listed(Err(error)) => self.error = Some(error),
             Msg::Done(result) => {
@@ -117,7 +121,9 @@ impl Component for SavedRunsDialog {
             Msg::Restore => {
                 let Some((entry, text)) = self.deleted.pop() else { return false };
                 let status = lang.fill(Text::SavedBack, &[&display_name(&entry, lang)]);
-                self.run_then_reload(cx, async move { store::put(&[(entry, Some(&text))]).await.map(|()| status) });
+                self.run_then_reload(cx, async move {
+                    store::put(&[(entry, Some(&text))]).await.map(|()| status)
+                });
             }
             Msg::Export(id) => self.export(cx, id),
             Msg::Import(files) => self.run_then_reload(cx, import::read(lang, files)),
@@ -180,11 +186,18 @@ impl SavedRunsDialog {
     }
 
     fn saved(&self) -> impl Iterator<Item = &SavedRun> {
-        self.listing.iter().flat_map(|listing| &listing.entries).filter(|entry| entry.closed_tab.is_none())
+        self.listing
+            .iter()
+            .flat_map(|listing| &listing.entries)
+            .filter(|entry| entry.closed_tab.is_none())
     }
 
     /// Runs the storage operation `work`, then shows its result and reloads the list.
-    fn run_then_reload(&self, cx: &Context<Self>, work: impl Future<Output = Result<String, StorageError>> + 'static) {
+    fn run_then_reload(
+        &self,
+        cx: &Context<Self>,
+        work: impl Future<Output = Result<String, StorageError>> + 'static,
+    ) {
         let link = cx.link().clone();
         spawn_local(async move { link.send_message(Msg::Done(work.await)) });
     }
@@ -211,13 +224,16 @@ impl SavedRunsDialog {
     fn rename(&self, cx: &Context<Self>, id: &str, name: &str) {
         let Some(entry) = self.entry(id).cloned() else { return };
         let lang = cx.props().ui.lang;
-        let name = if name.trim().is_empty() { entry.localised_title(lang) } else { name.trim().to_owned() };
+        let name = if name.trim().is_empty() {
+            entry.localised_title(lang)
+        } else {
+            name.trim().to_owned()
+        };
         let name = name.chars().take(NAME_MAX).collect::<String>();
         let status = lang.fill(Text::SavedRenamed, &[&name]);
-        self.run_then_reload(
-            cx,
-            async move { store::put(&[(SavedRun { name, ..entry }, None)]).await.map(|()| status) },
-        );
+        self.run_then_reload(cx, async move {
+            store::put(&[(SavedRun { name, ..entry }, None)]).await.map(|()| status)
+        });
     }
 
     /// Converts the closed tab's autosave `id` to a saved run.
@@ -228,14 +244,19 @@ impl SavedRunsDialog {
         let name = saved::free_name(&entry.localised_title(lang), &existing);
         let status = lang.fill(Text::SavedAs, &[&name]);
         self.run_then_reload(cx, async move {
-            store::put(&[(SavedRun { name, closed_tab: None, ..entry }, None)]).await.map(|()| status)
+            store::put(&[(SavedRun { name, closed_tab: None, ..entry }, None)])
+                .await
+                .map(|()| status)
         });
     }
 
     fn export(&self, cx: &Context<Self>, id: Option<String>) {
         let lang = cx.props().ui.lang;
-        let runs: Vec<SavedRun> =
-            self.saved().filter(|entry| id.as_ref().is_none_or(|id| entry.id == *id)).cloned().collect();
+        let runs: Vec<SavedRun> = self
+            .saved()
+            .filter(|entry| id.as_ref().is_none_or(|id| entry.id == *id))
+            .cloned()
+            .collect();
         let is_single = id.is_some();
         self.run_then_reload(cx, async move {
             let mut runs_with_links = Vec::new();
@@ -245,7 +266,10 @@ impl SavedRunsDialog {
             }
             let (text, name) = match &runs_with_links[..] {
                 [(entry, text)] if is_single => (text.clone(), file::file_name(&entry.name)),
-                all => (file::serialise_list(all), file::file_name(&format!("switchyard-{}", browser::today()))),
+                all => (
+                    file::serialise_list(all),
+                    file::file_name(&format!("switchyard-{}", browser::today())),
+                ),
             };
             save::text(&text, &name).map_err(StorageError::Failed)?;
             Ok(lang.fill(Text::FileSaved, &[&name]))
@@ -255,7 +279,8 @@ impl SavedRunsDialog {
     fn lists(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let Some(listing) = &self.listing else { return html! {} };
-        let (autosaves, saved): (Vec<_>, Vec<_>) = listing.entries.iter().partition(|entry| entry.closed_tab.is_some());
+        let (autosaves, saved): (Vec<_>, Vec<_>) =
+            listing.entries.iter().partition(|entry| entry.closed_tab.is_some());
         html! {
             <>
                 if saved.is_empty() {
@@ -338,10 +363,9 @@ fn load_listing(cx: &Context<SavedRunsDialog>) {
         let listed = listed.map(|mut listing| {
             let fragment = address::fragment();
             listing.entries.retain(|entry| {
-                entry
-                    .closed_tab
-                    .as_ref()
-                    .is_none_or(|closed_tab| !open_tab_ids.contains(&entry.id) && !closed_tab.is_restored_by(&fragment))
+                entry.closed_tab.as_ref().is_none_or(|closed_tab| {
+                    !open_tab_ids.contains(&entry.id) && !closed_tab.is_restored_by(&fragment)
+                })
             });
             listing
         });
@@ -351,7 +375,11 @@ fn load_listing(cx: &Context<SavedRunsDialog>) {
 
 /// Returns the name to show for `entry`. Autosaves and unnamed runs use their scenario's title.
 fn display_name(entry: &SavedRun, lang: Lang) -> String {
-    if entry.closed_tab.is_some() || entry.name.is_empty() { entry.localised_title(lang) } else { entry.name.clone() }
+    if entry.closed_tab.is_some() || entry.name.is_empty() {
+        entry.localised_title(lang)
+    } else {
+        entry.name.clone()
+    }
 }
 
 /// Returns the current scenario's title, which is the default name of a saved run.

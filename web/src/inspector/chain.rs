@@ -30,9 +30,11 @@ pub(super) fn CauseChain(props: &Props) -> Html {
     let Props { scene, explained } = props;
     let explained = *explained;
     let frame = &scene.frame;
-    let causal_chain = use_memo((frame.run_id, frame.branch, explained), |_| chain(&frame.session(), explained));
-    let violation_steps =
-        use_memo((frame.run_id, frame.branch, explained), |_| causes::explain_violation(&frame.trace(), explained));
+    let causal_chain =
+        use_memo((frame.run_id, frame.branch, explained), |_| chain(&frame.session(), explained));
+    let violation_steps = use_memo((frame.run_id, frame.branch, explained), |_| {
+        causes::explain_violation(&frame.trace(), explained)
+    });
     let Some(causal_chain) = causal_chain.as_ref() else { return html! {} };
     html! {
         <section class="question" data-testid="why-chain" aria-label={scene.translate(Text::WhyChain)}>
@@ -69,11 +71,16 @@ fn event(scene: &Scene, explained: Seq) -> Html {
 
 fn cause_chain(scene: &Scene, chain: &Chain) -> Html {
     // Each link stores its relation to the next (earlier) link, and that relation labels the earlier one.
-    let steps: Vec<(EdgeKind, &Link)> =
-        chain.links.iter().zip(chain.links.iter().skip(1)).map(|(later, link)| (later.how, link)).collect();
+    let steps: Vec<(EdgeKind, &Link)> = chain
+        .links
+        .iter()
+        .zip(chain.links.iter().skip(1))
+        .map(|(later, link)| (later.how, link))
+        .collect();
     let side_cause = chain.links.first().and_then(|link| link.beside);
     let hidden = steps.len().saturating_sub(HEAD_STEPS + TAIL_STEPS);
-    let (head, rest) = if hidden > 1 { steps.split_at(HEAD_STEPS) } else { steps.split_at(steps.len()) };
+    let (head, rest) =
+        if hidden > 1 { steps.split_at(HEAD_STEPS) } else { steps.split_at(steps.len()) };
     let (middle, tail) = rest.split_at(rest.len().saturating_sub(TAIL_STEPS));
     html! {
         <ol class="thread">

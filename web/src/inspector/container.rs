@@ -54,7 +54,9 @@ fn summary(scene: &Scene, container: &ContainerView) -> Html {
     let demands = [(Text::Cpu, 0), (Text::Memory, 1), (Text::Disk, 2)];
     let demands = demands.into_iter().filter(|(_, resource)| container.demand[*resource] > 0.0);
     let demands: Vec<_> = demands
-        .map(|(name, resource)| format!("{} {}", format_trimmed(container.demand[resource], 2), scene.translate(name)))
+        .map(|(name, resource)| {
+            format!("{} {}", format_trimmed(container.demand[resource], 2), scene.translate(name))
+        })
         .collect();
     html! {
         <>
@@ -99,7 +101,11 @@ pub fn state_class(container: &ContainerView) -> &'static str {
 }
 
 /// Renders a list of `containers`. Clicking a row selects that container.
-pub(super) fn container_rows(scene: &Scene, containers: &[&ContainerView], with_service: bool) -> Html {
+pub(super) fn container_rows(
+    scene: &Scene,
+    containers: &[&ContainerView],
+    with_service: bool,
+) -> Html {
     if containers.is_empty() {
         return html! { <p class="soft">{ scene.translate(Text::Nobody) }</p> };
     }

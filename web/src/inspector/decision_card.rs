@@ -7,7 +7,9 @@ use switchyard::trace::{Candidate, CandidateId, Event, EventKind, Verdict};
 use switchyard_picture::numbers::format_time;
 use switchyard_picture::text::{Lang, Text};
 use switchyard_picture::wording::container::verdict_text;
-use switchyard_picture::wording::decision::{RuleText, ScoreKind, among_text, candidate_name, decision_reason, title};
+use switchyard_picture::wording::decision::{
+    RuleText, ScoreKind, among_text, candidate_name, decision_reason, title,
+};
 use switchyard_picture::wording::{incident, raft};
 use yew::{Html, classes, html};
 
@@ -22,13 +24,20 @@ pub fn card(scene: &Scene, seq: Seq) -> Html {
     let (rule, count_text, candidates) = match (&event.kind, decision_reason(&event.kind)) {
         (_, Some(reason)) => {
             let rule = RuleText::new(scene.ui.lang, reason.rule);
-            (rule, among_text(scene.ui.lang, reason.among), session.trace().candidates(seq).copied().collect())
+            (
+                rule,
+                among_text(scene.ui.lang, reason.among),
+                session.trace().candidates(seq).copied().collect(),
+            )
         }
-        (EventKind::Consensus { note }, None) => {
-            (RuleText { name: "", source: raft::citation(note), score_kind: None }, String::new(), Vec::new())
-        }
+        (EventKind::Consensus { note }, None) => (
+            RuleText { name: "", source: raft::citation(note), score_kind: None },
+            String::new(),
+            Vec::new(),
+        ),
         (EventKind::Protocol { .. }, None) => {
-            let source = session.scenario().control.as_ref().map_or("", |control| control.entry().source);
+            let source =
+                session.scenario().control.as_ref().map_or("", |control| control.entry().source);
             (RuleText { name: "", source, score_kind: None }, String::new(), Vec::new())
         }
         (EventKind::Resilience(incident), None) => {
@@ -81,7 +90,11 @@ fn table(scene: &Scene, rule: &RuleText, candidates: &[Candidate], candidate_cou
         return html! {};
     }
     let lang = scene.ui.lang;
-    let shown = candidates.iter().take(CANDIDATES_MAX).filter(|candidate| candidate.who != CandidateId::Bound).count();
+    let shown = candidates
+        .iter()
+        .take(CANDIDATES_MAX)
+        .filter(|candidate| candidate.who != CandidateId::Bound)
+        .count();
     let omitted_count = (candidate_count as usize).saturating_sub(shown);
     let row = |candidate: &Candidate| {
         let name = candidate_name(&scene.frame, lang, candidate.who);
@@ -89,13 +102,16 @@ fn table(scene: &Scene, rule: &RuleText, candidates: &[Candidate], candidate_cou
             Verdict::Chosen => ("won", "✓", lang.translate(Text::Chosen).to_owned()),
             Verdict::Passed => ("", "", String::new()),
             Verdict::Proved => ("bound", "✓", lang.translate(Text::SearchProved).to_owned()),
-            Verdict::Unproved => ("bound", "", gap(lang, rule.score_kind, candidates, candidate.score)),
+            Verdict::Unproved => {
+                ("bound", "", gap(lang, rule.score_kind, candidates, candidate.score))
+            }
             other => ("out", "✕", lang.translate(verdict_text(other)).to_owned()),
         };
         let score = match (candidate.verdict, rule.score_kind) {
-            (Verdict::Chosen | Verdict::Passed | Verdict::Proved | Verdict::Unproved, Some(score_kind)) => {
-                score_kind.format(candidate.score)
-            }
+            (
+                Verdict::Chosen | Verdict::Passed | Verdict::Proved | Verdict::Unproved,
+                Some(score_kind),
+            ) => score_kind.format(candidate.score),
             _ => String::new(),
         };
         html! {
@@ -130,7 +146,9 @@ fn caption(lang: Lang, score_kind: ScoreKind, candidates: &[Candidate]) -> Strin
 /// Describes the optimality gap: the distance between the chosen plan's score and `bound`.
 fn gap(lang: Lang, score_kind: Option<ScoreKind>, candidates: &[Candidate], bound: i64) -> String {
     match Candidate::chosen_score(candidates).zip(score_kind) {
-        Some((chosen, score_kind)) => lang.fill(Text::SearchGap, &[&score_kind.format((chosen - bound).abs())]),
+        Some((chosen, score_kind)) => {
+            lang.fill(Text::SearchGap, &[&score_kind.format((chosen - bound).abs())])
+        }
         None => lang.translate(Text::SearchUnproved).to_owned(),
     }
 }

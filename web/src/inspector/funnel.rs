@@ -38,7 +38,9 @@ pub(super) fn FunnelCard(props: &Props) -> Html {
     if cache.as_ref().is_none_or(|(cached_key, _)| *cached_key != key) {
         *cache = session.funnel(*seq).map(|funnel| (key, Rc::new(funnel)));
     }
-    cache.as_ref().map_or_else(Html::default, |(_, funnel)| funnel_view(scene, funnel, &format!("#{}", seq.0)))
+    cache.as_ref().map_or_else(Html::default, |(_, funnel)| {
+        funnel_view(scene, funnel, &format!("#{}", seq.0))
+    })
 }
 
 /// Renders the funnel that the waiting `task` would get if it were placed now. Returns `None` if the kube-scheduler's rules do not apply to the task, and during playback of a large cluster.
@@ -75,7 +77,8 @@ fn funnel_view(scene: &Scene, funnel: &FunnelView, label_suffix: &str) -> Html {
 fn stages(scene: &Scene, funnel: &FunnelView) -> Html {
     let node_count = funnel.looked_at;
     let bar = |class: &'static str, name: String, remaining: u32, note: String| {
-        let width = if node_count == 0 { 0 } else { u64::from(remaining) * 1_000 / u64::from(node_count) };
+        let width =
+            if node_count == 0 { 0 } else { u64::from(remaining) * 1_000 / u64::from(node_count) };
         html! {
             <li {class}>
                 <span class="stage-name">{ name }</span>
@@ -84,7 +87,8 @@ fn stages(scene: &Scene, funnel: &FunnelView) -> Html {
             </li>
         }
     };
-    let format_rejected = |count: u32| if count == 0 { String::new() } else { format!("−{count}") };
+    let format_rejected =
+        |count: u32| if count == 0 { String::new() } else { format!("−{count}") };
     let remaining = funnel.stages.last().map_or(node_count, |stage| stage.left);
     let chosen = u32::from(funnel.chosen.is_some());
     html! {
@@ -103,14 +107,18 @@ fn stages(scene: &Scene, funnel: &FunnelView) -> Html {
 fn tie(scene: &Scene, funnel: &FunnelView) -> Html {
     match (funnel.chosen, funnel.ties) {
         (None, _) | (_, 0 | 1) => html! {},
-        (Some(_), ties) => html! { <p class="soft">{ scene.fill(Text::FunnelTie, &[&ties.to_string()]) }</p> },
+        (Some(_), ties) => {
+            html! { <p class="soft">{ scene.fill(Text::FunnelTie, &[&ties.to_string()]) }</p> }
+        }
     }
 }
 
 /// Renders the score table, with a row per plugin and a column per node, best node first. Each cell shows the plugin's contribution to the node's total and its derivation. Names and totals stay visible however many nodes there are.
 fn scores(scene: &Scene, funnel: &FunnelView, label_suffix: &str) -> Html {
     let scored = funnel.nodes.iter().filter_map(|node| match &node.outcome {
-        Outcome::Scored { plugins, total } => Some(Scored { node: node.node, plugins, total: *total }),
+        Outcome::Scored { plugins, total } => {
+            Some(Scored { node: node.node, plugins, total: *total })
+        }
         _ => None,
     });
     let mut ranked: Vec<Scored> = scored.collect();
@@ -164,7 +172,10 @@ fn cell(scored: &Scored, plugin: Plugin, class: Classes) -> Html {
     match scored.plugins.iter().find(|score| score.plugin == plugin) {
         None => html! { <td {class}>{ "0" }</td> },
         Some(score) => {
-            let formula = format!("{} → {} × {} = {}", score.raw, score.normalized, score.weight, score.weighted);
+            let formula = format!(
+                "{} → {} × {} = {}",
+                score.raw, score.normalized, score.weight, score.weighted
+            );
             // Omit the derivation if the score is neither normalised nor weighted.
             let derivation = match (score.raw == score.normalized, score.weight) {
                 (true, 1) => String::new(),
@@ -200,8 +211,12 @@ fn rejected(scene: &Scene, funnel: &FunnelView) -> Html {
             </section>
         }
     };
-    let groups: Vec<Html> =
-        funnel.stages.iter().filter(|stage| stage.out > 0).map(|stage| group(stage.filter)).collect();
+    let groups: Vec<Html> = funnel
+        .stages
+        .iter()
+        .filter(|stage| stage.out > 0)
+        .map(|stage| group(stage.filter))
+        .collect();
     if groups.is_empty() {
         return html! {};
     }

@@ -164,7 +164,8 @@ pub fn Chooser(props: &Props) -> Html {
     let Some(options) = FamilyOptions::new(*family, *lang, policy.key) else { return html! {} };
     let FamilyOptions { label, id, table, choose, adjust } = options;
     let id = format!("{}{id}", prefix.as_deref().unwrap_or_default());
-    let onchange = filter_callback(emit, move |event: Event| choose(&browser::selected_value(&event)?));
+    let onchange =
+        filter_callback(emit, move |event: Event| choose(&browser::selected_value(&event)?));
     let field = |param: &'static Param| {
         let value = policy.params.iter().find(|(key, _)| *key == param.key)?.1.clone();
         let current = policy.clone();
@@ -187,7 +188,8 @@ pub fn Chooser(props: &Props) -> Html {
         prefix.is_none() || *uses_pickers && (is_first || pinned.contains(&param.key))
     };
     let (shown, folded): (Vec<_>, Vec<_>) = table.params.iter().partition(is_visible);
-    let details_label = lang.translate(if shown.is_empty() { Text::Parameters } else { Text::MoreSettings });
+    let details_label =
+        lang.translate(if shown.is_empty() { Text::Parameters } else { Text::MoreSettings });
     html! {
         <div class="policy">
             <label class="field">
@@ -219,7 +221,11 @@ pub fn input_policy_view(input: &Input) -> Option<PolicyView> {
 }
 
 /// Returns the policy in `view` with the parameter `key` set to `value`, or `None` if the value is invalid.
-pub(crate) fn with_param<F: Family>(view: &PolicyView, key: &str, value: Value) -> Option<Policy<F>> {
+pub(crate) fn with_param<F: Family>(
+    view: &PolicyView,
+    key: &str,
+    value: Value,
+) -> Option<Policy<F>> {
     let mut policy = Policy::new(view.key)?;
     for (key, value) in &view.params {
         policy.set(key, value.clone()).ok()?;
@@ -229,7 +235,8 @@ pub(crate) fn with_param<F: Family>(view: &PolicyView, key: &str, value: Value) 
 }
 
 /// The durations that a picker offers, in milliseconds.
-const DURATIONS_MS: [u64; 12] = [0, 100, 200, 500, 1_000, 2_000, 3_000, 5_000, 10_000, 20_000, 30_000, 60_000];
+const DURATIONS_MS: [u64; 12] =
+    [0, 100, 200, 500, 1_000, 2_000, 3_000, 5_000, 10_000, 20_000, 30_000, 60_000];
 
 /// Renders a list of preset values for a duration parameter, and the normal control for any other parameter.
 fn picker(id: &str, param: &'static Param, value: Value, set: &Callback<Value>) -> Html {
@@ -241,8 +248,9 @@ fn picker(id: &str, param: &'static Param, value: Value, set: &Callback<Value>) 
     let mut durations: Vec<_> = durations.chain([current]).collect();
     durations.order_by(Ord::cmp);
     durations.dedup();
-    let onchange =
-        filter_callback(set, |event: Event| browser::selected_value(&event)?.parse().ok().map(Value::Duration));
+    let onchange = filter_callback(set, |event: Event| {
+        browser::selected_value(&event)?.parse().ok().map(Value::Duration)
+    });
     html! {
         <select data-testid={format!("{id}-{}", param.key)} {onchange}>
             { for durations.into_iter().map(|duration| html! {
@@ -253,12 +261,18 @@ fn picker(id: &str, param: &'static Param, value: Value, set: &Callback<Value>) 
 }
 
 /// Renders the control for one parameter. Invalid text is reverted to the previous value.
-pub(crate) fn control(id: &str, param: &'static Param, value: Value, set: &Callback<Value>) -> Html {
+pub(crate) fn control(
+    id: &str,
+    param: &'static Param,
+    value: Value,
+    set: &Callback<Value>,
+) -> Html {
     let testid = format!("{id}-{}", param.key);
     let kind = param.kind;
     if let (ParamKind::Choice { options, .. }, &Value::Choice(chosen)) = (kind, &value) {
-        let onchange =
-            filter_callback(set, |event: Event| Some(Value::Choice(browser::selected_value(&event)?.parse().ok()?)));
+        let onchange = filter_callback(set, |event: Event| {
+            Some(Value::Choice(browser::selected_value(&event)?.parse().ok()?))
+        });
         return html! {
             <select data-testid={testid} {onchange}>
                 { for options.iter().enumerate().map(|(index, option)| html! {
@@ -274,7 +288,8 @@ pub(crate) fn control(id: &str, param: &'static Param, value: Value, set: &Callb
         return html! { <input type="checkbox" data-testid={testid} checked={enabled} {onchange} /> };
     }
     let onchange = filter_callback(set, move |event: Event| {
-        parse_value(kind, &event.target_dyn_into::<HtmlInputElement>()?.value()).filter(|value| kind.allows(value))
+        parse_value(kind, &event.target_dyn_into::<HtmlInputElement>()?.value())
+            .filter(|value| kind.allows(value))
     });
     html! {
         <DraftInput value={format_value(&value)}><input type="text" inputmode="decimal" data-testid={testid} title={kind.to_string()} {onchange} /></DraftInput>

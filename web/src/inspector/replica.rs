@@ -29,12 +29,20 @@ pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
         Health::Up => None,
     };
     let vocabulary = scene.vocabulary();
-    let abilities =
-        scene.frame.session().scenario().control.as_ref().and_then(ControlPolicy::abilities).unwrap_or_default();
+    let abilities = scene
+        .frame
+        .session()
+        .scenario()
+        .control
+        .as_ref()
+        .and_then(ControlPolicy::abilities)
+        .unwrap_or_default();
     let summary = match health {
         Some(health) => scene.translate(health).to_owned(),
-        None => vocabulary
-            .fill(Text::RoleInTerm, &[vocabulary.role_label(node), &vocabulary.term_label(node.replica.current_term)]),
+        None => vocabulary.fill(
+            Text::RoleInTerm,
+            &[vocabulary.role_label(node), &vocabulary.term_label(node.replica.current_term)],
+        ),
     };
     let main_actions: &[&'static str] = match node.health {
         Health::Crashed if node.repairing => &["crash"],
@@ -65,7 +73,8 @@ pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
             }
         </>
     };
-    let has_secondary_actions = node.health != Health::Crashed || abilities.corruption || abilities.membership;
+    let has_secondary_actions =
+        node.health != Health::Crashed || abilities.corruption || abilities.membership;
     html! {
         <>
             { heading(&node.name, &summary) }
@@ -86,19 +95,28 @@ pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
 
 /// Renders the node's membership status according to the leader (or to the node, if there is no leader), and the actions that change it.
 fn members(scene: &Scene, node: &ControlView) -> Html {
-    let names = |set: ReplicaSet| set.iter().map(|id| scene.frame.replica_name(id)).collect::<Vec<_>>().join(" ");
+    let names = |set: ReplicaSet| {
+        set.iter().map(|id| scene.frame.replica_name(id)).collect::<Vec<_>>().join(" ")
+    };
     let source_node = scene.frame.leader().unwrap_or(node);
     let members = source_node.replica.membership;
     let (text, member_actions): (String, &[&'static str]) = if members.is_joint() {
-        let text = scene.fill(Text::MemberJoint, &[&names(members.outgoing), &names(members.voters)]);
+        let text =
+            scene.fill(Text::MemberJoint, &[&names(members.outgoing), &names(members.voters)]);
         (text, &[])
     } else if members.voters.contains(node.id) {
         let text = scene.fill(Text::MemberVoter, &[&members.voters.len().to_string()]);
         (text, &["remove-member", "remove-jointly"])
     } else if members.learners.contains(node.id) {
-        (scene.translate(Text::MemberLearner).to_owned(), &["promote", "promote-jointly", "remove-member"])
+        (
+            scene.translate(Text::MemberLearner).to_owned(),
+            &["promote", "promote-jointly", "remove-member"],
+        )
     } else {
-        (scene.translate(Text::MemberOutside).to_owned(), &["add-learner", "promote", "promote-jointly"])
+        (
+            scene.translate(Text::MemberOutside).to_owned(),
+            &["add-learner", "promote", "promote-jointly"],
+        )
     };
     html! {
         <section data-testid="members">
@@ -111,10 +129,15 @@ fn members(scene: &Scene, node: &ControlView) -> Html {
 
 /// Renders a replica's state with the field names that its protocol uses.
 fn protocol_fields(scene: &Scene, node: &ControlView, details: &Details) -> Html {
-    let field = |(name, value): &(&'static str, Datum)| fact(name, format_datum(&scene.frame, scene.ui.lang, value));
+    let field = |(name, value): &(&'static str, Datum)| {
+        fact(name, format_datum(&scene.frame, scene.ui.lang, value))
+    };
     let timers = [(Text::ElectionIn, &node.election), (Text::Lease, &node.lease)].into_iter();
     let timers = timers.filter_map(|(name, timer)| {
-        Some(fact(scene.translate(name), format_duration(timer.as_ref()?.due.since(scene.frame.view.now))))
+        Some(fact(
+            scene.translate(name),
+            format_duration(timer.as_ref()?.due.since(scene.frame.view.now)),
+        ))
     });
     html! {
         <>
@@ -128,9 +151,10 @@ fn protocol_fields(scene: &Scene, node: &ControlView, details: &Details) -> Html
 
 fn on_disk(scene: &Scene, node: &ControlView) -> Html {
     let replica = &node.replica;
-    let voted = replica
-        .voted_for
-        .map_or_else(|| scene.translate(Text::NobodyYet).to_owned(), |id| scene.frame.replica_name(id));
+    let voted = replica.voted_for.map_or_else(
+        || scene.translate(Text::NobodyYet).to_owned(),
+        |id| scene.frame.replica_name(id),
+    );
     let count = (replica.last_index.0 + 1).saturating_sub(replica.first_index.0).to_string();
     let corrupted: Vec<_> = node.disk_corrupted.iter().map(ToString::to_string).collect();
     let last = replica.log_terms.last().map_or_else(String::new, |term| {
@@ -157,7 +181,9 @@ fn on_disk(scene: &Scene, node: &ControlView) -> Html {
 
 fn in_memory(scene: &Scene, node: &ControlView) -> Html {
     let replica = &node.replica;
-    let names = |set: ReplicaSet| set.iter().map(|id| scene.frame.replica_name(id)).collect::<Vec<_>>().join(" ");
+    let names = |set: ReplicaSet| {
+        set.iter().map(|id| scene.frame.replica_name(id)).collect::<Vec<_>>().join(" ")
+    };
     let is_campaigning = matches!(replica.role, Role::Candidate | Role::PreCandidate);
     let votes = &replica.votes;
     let ballots = [(votes.granted, "✓"), (votes.refused, "✕"), (votes.pending, "?")];
@@ -165,9 +191,12 @@ fn in_memory(scene: &Scene, node: &ControlView) -> Html {
         set.iter().map(|id| format!("{} {sign}", scene.frame.replica_name(id))).collect::<Vec<_>>()
     });
     let ballots = ballots.collect::<Vec<_>>().join("  ");
-    let leader =
-        replica.leader.map_or_else(|| scene.translate(Text::NobodyYet).to_owned(), |id| scene.frame.replica_name(id));
-    let time_to_election = node.election.as_ref().map(|timer| timer.due.since(scene.frame.view.now));
+    let leader = replica.leader.map_or_else(
+        || scene.translate(Text::NobodyYet).to_owned(),
+        |id| scene.frame.replica_name(id),
+    );
+    let time_to_election =
+        node.election.as_ref().map(|timer| timer.due.since(scene.frame.view.now));
     html! {
         <section>
             <h3>{ scene.translate(Text::InMemory) }</h3>
@@ -196,7 +225,10 @@ fn in_memory(scene: &Scene, node: &ControlView) -> Html {
 fn decisions(scene: &Scene, id: ReplicaId) -> Vec<Seq> {
     let session = scene.frame.session();
     let next = scene.frame.view.next;
-    let recent = session.trace().since(Seq(next.0.saturating_sub(LOOK_BACK))).take_while(|event| event.seq < next);
+    let recent = session
+        .trace()
+        .since(Seq(next.0.saturating_sub(LOOK_BACK)))
+        .take_while(|event| event.seq < next);
     let node_decisions = recent.filter(|event| {
         event.site == Site::Control(id)
             && matches!(

@@ -17,7 +17,11 @@ use yew::{Callback, Event, Html, html};
 pub fn section(scene: &Scene) -> Html {
     let view = scene.frame.view.metrics.resilience.as_ref();
     let session = scene.frame.session();
-    let form = ResilienceForm { lang: scene.ui.lang, prefix: "", emit: scene.emit.reform(Command::ApplyInput) };
+    let form = ResilienceForm {
+        lang: scene.ui.lang,
+        prefix: "",
+        emit: scene.emit.reform(Command::ApplyInput),
+    };
     let errors = view.map(|view| view.errors.clone()).unwrap_or_default();
     let rate = form.field(
         Text::ErrorRate,
@@ -96,14 +100,21 @@ impl ResilienceForm<'_> {
     }
 
     fn client_settings(&self, client: Client) -> Html {
-        let durations = [client.timeout, client.deadline].map(|duration| Value::Duration(duration.unwrap_or_default()));
-        let values = durations.into_iter().chain([client.propagate, client.cancel].map(Value::Flag));
+        let durations = [client.timeout, client.deadline]
+            .map(|duration| Value::Duration(duration.unwrap_or_default()));
+        let values =
+            durations.into_iter().chain([client.propagate, client.cancel].map(Value::Flag));
         let field = |((label, param), value): (&'static (Text, Param), Value)| {
             let to_input = move |value| {
-                let non_zero = |duration: Duration| Some(duration).filter(|duration| !duration.is_zero());
+                let non_zero =
+                    |duration: Duration| Some(duration).filter(|duration| !duration.is_zero());
                 Some(Input::SetClient(match (param.key, value) {
-                    ("timeout", Value::Duration(duration)) => Client { timeout: non_zero(duration), ..client },
-                    ("deadline", Value::Duration(duration)) => Client { deadline: non_zero(duration), ..client },
+                    ("timeout", Value::Duration(duration)) => {
+                        Client { timeout: non_zero(duration), ..client }
+                    }
+                    ("deadline", Value::Duration(duration)) => {
+                        Client { deadline: non_zero(duration), ..client }
+                    }
                     ("propagate", Value::Flag(propagate)) => Client { propagate, ..client },
                     ("cancel", Value::Flag(cancel)) => Client { cancel, ..client },
                     _ => return None,
@@ -156,11 +167,12 @@ impl ResilienceForm<'_> {
                         .collect(),
                 )
             });
-            let none_label = (max > 1 || current.is_none()).then_some(if index > 0 && current.is_none() {
-                Text::AddPolicy
-            } else {
-                Text::NoPolicy
-            });
+            let none_label =
+                (max > 1 || current.is_none()).then_some(if index > 0 && current.is_none() {
+                    Text::AddPolicy
+                } else {
+                    Text::NoPolicy
+                });
             Some(self.slot(
                 (label, format!("{}{}-{index}", self.prefix, F::NAME)),
                 &table,
@@ -183,8 +195,10 @@ impl ResilienceForm<'_> {
     ) -> Html {
         let lang = self.lang;
         let key = current.map_or("", |current| current.key);
-        let choices =
-            none_label.map(|text| ("", lang.translate(text))).into_iter().chain(table.choices.iter().copied());
+        let choices = none_label
+            .map(|text| ("", lang.translate(text)))
+            .into_iter()
+            .chain(table.choices.iter().copied());
         let values = current.map_or(&[][..], |current| &current.params);
         let field = |(param, (_, value)): (&'static Param, &(&str, Value))| {
             html! {

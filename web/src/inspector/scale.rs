@@ -61,8 +61,8 @@ impl Component for Scale {
             return true;
         }
         let next_size = SIZES.get(self.costs.len()).zip(self.scenario.as_ref());
-        let Some(Ok(cost)) =
-            next_size.map(|(size, scenario)| cost::measure(scenario, *size, COUNT_START, COUNT_DURATION))
+        let Some(Ok(cost)) = next_size
+            .map(|(size, scenario)| cost::measure(scenario, *size, COUNT_START, COUNT_DURATION))
         else {
             return false;
         };
@@ -76,8 +76,9 @@ impl Component for Scale {
         let index = SIZES.iter().position(|size| size >= workers).unwrap_or(SIZES.len() - 1);
         let emit = scene.emit.clone();
         let onchange = move |event: Event| {
-            let value =
-                event.target_dyn_into::<HtmlInputElement>().and_then(|input| input.value().parse::<usize>().ok());
+            let value = event
+                .target_dyn_into::<HtmlInputElement>()
+                .and_then(|input| input.value().parse::<usize>().ok());
             if let Some(size) = value.and_then(|index| SIZES.get(index)) {
                 emit.emit(Command::OpenScaled(*size));
             }
@@ -110,7 +111,8 @@ impl Scale {
         // Wait longer during playback, to leave time for the run.
         let delay_ms = if cx.props().scene.frame.playing { 120 } else { 10 };
         let has_next = self.open && self.costs.len() < SIZES.len();
-        self.measure_timer = has_next.then(|| Timeout::new(delay_ms, move || link.send_message(Msg::Measure)));
+        self.measure_timer =
+            has_next.then(|| Timeout::new(delay_ms, move || link.send_message(Msg::Measure)));
     }
 
     fn curve(&self, scene: &Scene, workers: u16) -> Html {
@@ -134,22 +136,40 @@ impl Scale {
             (Text::CostConsensus, |cost| cost.consensus, Colour::Term0, "8 2 2 2"),
         ];
         let series = series.map(|(name, messages, colour, dash)| {
-            let points = self.costs.iter().map(|cost| (log_size(cost.workers), messages(cost).max(1.0).log10()));
-            Series::new(scene.translate(name), points.collect(), Style::line(colour, 1.8).dash(dash))
+            let points = self
+                .costs
+                .iter()
+                .map(|cost| (log_size(cost.workers), messages(cost).max(1.0).log10()));
+            Series::new(
+                scene.translate(name),
+                points.collect(),
+                Style::line(colour, 1.8).dash(dash),
+            )
         });
-        let drawing = drawing(Some(scene.fill(Text::CostLabel, &[&caption])), Some(190.0), move |svg, area| {
-            let x_ticks = &[5, 50, 500, 5_000].map(|size| (log_size(size), size.to_string()));
-            let y_ticks = (0..).map(f64::from).zip(["1", "10", "100", "1k", "10k", "100k"].map(String::from)).collect();
-            let chart = LineChart {
-                title: "",
-                series: &series,
-                span: cost::WORKERS.map(log_size).into(),
-                x_ticks,
-                x_name: "",
-                y_ticks,
-            };
-            chart.draw(svg, area).draw_rule(svg, log_size(workers), Style::line(Colour::Accent, 1.5));
-        });
+        let drawing = drawing(
+            Some(scene.fill(Text::CostLabel, &[&caption])),
+            Some(190.0),
+            move |svg, area| {
+                let x_ticks = &[5, 50, 500, 5_000].map(|size| (log_size(size), size.to_string()));
+                let y_ticks = (0..)
+                    .map(f64::from)
+                    .zip(["1", "10", "100", "1k", "10k", "100k"].map(String::from))
+                    .collect();
+                let chart = LineChart {
+                    title: "",
+                    series: &series,
+                    span: cost::WORKERS.map(log_size).into(),
+                    x_ticks,
+                    x_name: "",
+                    y_ticks,
+                };
+                chart.draw(svg, area).draw_rule(
+                    svg,
+                    log_size(workers),
+                    Style::line(Colour::Accent, 1.5),
+                );
+            },
+        );
         html! {
             <figure class="cost" data-testid="cost-curve" data-points={self.costs.len().to_string()}>{ drawing }<p class="soft">{ caption }</p></figure>
         }

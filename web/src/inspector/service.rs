@@ -15,7 +15,8 @@ use yew::{Html, classes, html};
 pub(super) fn service(scene: &Scene, id: ServiceId) -> Html {
     let Some(service) = scene.frame.service(id) else { return html! {} };
     let (_, sign, label) = ServiceHealth::from_service(scene, service).appearance();
-    let containers: Vec<_> = scene.frame.view.containers.iter().filter(|container| container.service == id).collect();
+    let containers: Vec<_> =
+        scene.frame.view.containers.iter().filter(|container| container.service == id).collect();
     let waiting = containers.iter().find(|container| !container.ruled_out.is_empty());
     let action_keys: &[&'static str] = match service.kind {
         ServiceKind::Service => &["scale-up", "scale-down", "rollout"],

@@ -16,18 +16,26 @@ use switchyard::trace::{Invariant, Site};
 use switchyard::view::{ClassView, MessageView};
 use switchyard_picture::text::{Text, scenario_title};
 use switchyard_picture::wording::vocabulary::profile;
-use switchyard_picture::wording::{broken_assumptions, describe_violation, invariant_text, message_name, site_name};
+use switchyard_picture::wording::{
+    broken_assumptions, describe_violation, invariant_text, message_name, site_name,
+};
 use switchyard_picture::{library, numbers};
 use yew::{Html, html};
 
 /// Renders the inspector when nothing is selected: the scenario, the task counts, the policies and the available actions.
 pub(super) fn system(scene: &Scene) -> Html {
     let lang = scene.ui.lang;
-    let key = scene.ui.builtin_index.and_then(|index| library::builtins().nth(index)).map_or("", |(key, _)| key);
-    let title = scenario_title(lang, key).map_or_else(|| scene.frame.session().scenario().title.clone(), str::to_owned);
+    let key = scene
+        .ui
+        .builtin_index
+        .and_then(|index| library::builtins().nth(index))
+        .map_or("", |(key, _)| key);
+    let title = scenario_title(lang, key)
+        .map_or_else(|| scene.frame.session().scenario().title.clone(), str::to_owned);
     let summary = whole_summary(scene);
     let title = if title.is_empty() { scene.translate(Text::System).to_owned() } else { title };
-    let summary = if summary.is_empty() { scene.translate(Text::SystemHint).to_owned() } else { summary };
+    let summary =
+        if summary.is_empty() { scene.translate(Text::SystemHint).to_owned() } else { summary };
     let view = &scene.frame.view;
     let has_tasks = has_work(scene);
     html! {
@@ -92,7 +100,8 @@ pub(super) fn control(scene: &Scene) -> Html {
 }
 
 fn actions(scene: &Scene) -> Html {
-    let class_names = |class: &ClassView| (class.name.clone(), scene.frame.class_name(scene.ui.lang, class.id));
+    let class_names =
+        |class: &ClassView| (class.name.clone(), scene.frame.class_name(scene.ui.lang, class.id));
     let classes: Vec<_> = scene.frame.view.classes.iter().map(class_names).collect();
     html! {
         <section>
@@ -133,18 +142,24 @@ fn invariants(scene: &Scene) -> Html {
     let view = &scene.frame.view;
     let violated = view.broken.map(|violation| violation.invariant);
     let lang = scene.ui.lang;
-    let violation_text = view.broken.map(|violation| describe_violation(&scene.frame, lang, &violation));
+    let violation_text =
+        view.broken.map(|violation| describe_violation(&scene.frame, lang, &violation));
     let protocol_invariants = profile(view).map_or(&[][..], |profile| profile.promises);
     // Single-decree Paxos has no leader and no log.
-    let is_about_leaders =
-        |invariant: &Invariant| matches!(invariant, Invariant::ElectionSafety | Invariant::LeaderAppendOnly);
+    let is_about_leaders = |invariant: &Invariant| {
+        matches!(invariant, Invariant::ElectionSafety | Invariant::LeaderAppendOnly)
+    };
     let applies = |invariant: &Invariant| {
-        scene.frame.picture_kind != PictureKind::Paxos || !is_about_leaders(invariant) || violated == Some(*invariant)
+        scene.frame.picture_kind != PictureKind::Paxos
+            || !is_about_leaders(invariant)
+            || violated == Some(*invariant)
     };
     let is_guaranteed = |invariant: &Invariant| {
-        Invariant::COMMON.contains(invariant) && applies(invariant) || protocol_invariants.contains(invariant)
+        Invariant::COMMON.contains(invariant) && applies(invariant)
+            || protocol_invariants.contains(invariant)
     };
-    let violated_assumptions = if violated.is_some() { broken_assumptions(&scene.frame, lang) } else { Vec::new() };
+    let violated_assumptions =
+        if violated.is_some() { broken_assumptions(&scene.frame, lang) } else { Vec::new() };
     html! {
         <section>
             <h3>{ scene.translate(Text::Promises) }</h3>

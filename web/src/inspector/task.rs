@@ -70,7 +70,9 @@ fn summary(scene: &Scene, name: &str, detail: &TaskDetail) -> Html {
         .into_iter()
         .filter(|(_, resource)| task.demand[*resource] > 0.0);
     let demands: Vec<_> = demands
-        .map(|(name, resource)| format!("{} {}", format_trimmed(task.demand[resource], 2), scene.translate(name)))
+        .map(|(name, resource)| {
+            format!("{} {}", format_trimmed(task.demand[resource], 2), scene.translate(name))
+        })
         .collect();
     html! {
         <>

@@ -28,9 +28,11 @@ pub(super) fn worker(scene: &Scene, id: NodeId) -> Html {
         Health::Slow => Text::Slow,
         Health::Up => Text::Up,
     };
-    let flags = [(worker.suspected, Text::Suspected), (worker.cordoned, Text::Draining)].into_iter();
+    let flags =
+        [(worker.suspected, Text::Suspected), (worker.cordoned, Text::Draining)].into_iter();
     let flags = flags.filter(|(is_set, _)| *is_set).map(|(_, label)| scene.translate(label));
-    let health = std::iter::once(scene.translate(health)).chain(flags).collect::<Vec<_>>().join(" · ");
+    let health =
+        std::iter::once(scene.translate(health)).chain(flags).collect::<Vec<_>>().join(" · ");
     let mut action_keys: Vec<&'static str> = match worker.health {
         Health::Up => vec!["crash", "freeze", "isolate", "slow", "impair", "remove"],
         Health::Slow => vec!["crash", "freeze", "full-speed", "isolate", "impair", "remove"],
@@ -47,7 +49,8 @@ pub(super) fn worker(scene: &Scene, id: NodeId) -> Html {
         action_keys.push("corrupt-results");
     }
     let (main, others) = action_keys.split_at(action_keys.len().min(MAIN_ACTIONS_MAX));
-    let protected: Vec<_> = scene.frame.view.protected.iter().filter(|blocked| blocked.node == id).collect();
+    let protected: Vec<_> =
+        scene.frame.view.protected.iter().filter(|blocked| blocked.node == id).collect();
     html! {
         <>
             { heading(&worker.name, &health) }
@@ -99,7 +102,11 @@ fn blocked(worker: &WorkerView) -> Vec<TaskView> {
 
 fn facts(scene: &Scene, worker: &WorkerView) -> Html {
     let amount = |resource: usize| {
-        format!("{} / {}", format_trimmed(worker.used[resource], 2), format_trimmed(worker.capacity[resource], 2))
+        format!(
+            "{} / {}",
+            format_trimmed(worker.used[resource], 2),
+            format_trimmed(worker.capacity[resource], 2)
+        )
     };
     html! {
         <section>
@@ -130,7 +137,10 @@ fn facts(scene: &Scene, worker: &WorkerView) -> Html {
 fn decisions(scene: &Scene, id: NodeId) -> Vec<Seq> {
     let session = scene.frame.session();
     let next = scene.frame.view.next;
-    let recent = session.trace().since(Seq(next.0.saturating_sub(LOOK_BACK))).take_while(|event| event.seq < next);
+    let recent = session
+        .trace()
+        .since(Seq(next.0.saturating_sub(LOOK_BACK)))
+        .take_while(|event| event.seq < next);
     let node_decisions = recent.filter(|event| {
         matches!(event.kind, EventKind::TaskAssigned { node, .. } | EventKind::TaskStarted { node, .. }
             | EventKind::TaskPreempted { node, .. } | EventKind::ContainerPlaced { node, .. } if node == id)

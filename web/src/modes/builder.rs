@@ -20,8 +20,11 @@ use yew::{Html, html};
 /// Renders the system builder.
 pub fn builder(scene: &Scene, state: &BuilderState) -> Html {
     // Prefer the metrics of the complete run, which do not change during playback.
-    let load_so_far =
-        if state.outcome.is_none() { TierLoad::measure(&state.system, &scene.frame.view) } else { TierLoad::default() };
+    let load_so_far = if state.outcome.is_none() {
+        TierLoad::measure(&state.system, &scene.frame.view)
+    } else {
+        TierLoad::default()
+    };
     let load = state.outcome.as_ref().map_or(&load_so_far, |outcome| &outcome.load);
     let is_computed = state.outcome.is_some() || !scene.frame.is_looking_ahead;
     let headline_text = if is_computed {

@@ -33,5 +33,6 @@ pub fn cluster(scene: &Scene, dump: &ClusterDump) -> Html {
 
 /// Returns whether the keyboard shortcut for `action` is enabled. The run's shortcuts are disabled while the cluster view hides it, so that the arrow keys and the space bar scroll.
 pub fn allows_shortcut(action: &Action) -> bool {
-    !browser::element_exists("cluster") || ["help", "palette", "language", "share", "back"].contains(&action.key)
+    !browser::element_exists("cluster")
+        || ["help", "palette", "language", "share", "back"].contains(&action.key)
 }

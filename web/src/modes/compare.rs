@@ -30,7 +30,8 @@ const COLUMNS: usize = 120;
 /// Renders the comparison of the current branch with `compared`.
 pub fn compare(scene: &Scene, compared: &ComparedBranch) -> Html {
     let compared_scene = Scene { frame: compared.frame.clone(), ..scene.clone() };
-    let names = [scene.frame.branch, compared.frame.branch].map(|id| name_of(&scene.frame, scene.ui.lang, id));
+    let names = [scene.frame.branch, compared.frame.branch]
+        .map(|id| name_of(&scene.frame, scene.ui.lang, id));
     html! {
         <section class="race compare" id="stage" data-testid="compare-view" aria-label={scene.translate(Text::CompareTitle)} tabindex="-1">
             <Stylesheet text={include_str!("compare/style.css")} />
@@ -54,7 +55,11 @@ pub fn compare(scene: &Scene, compared: &ComparedBranch) -> Html {
 
 /// Returns CSS that outlines the tasks whose location or running state differs between the branches.
 fn task_style(contrast: &Contrast) -> String {
-    let marks = contrast.tasks.iter().take(TASKS_MARKED).filter_map(|task| about_attribute(Selected::Task(*task)));
+    let marks = contrast
+        .tasks
+        .iter()
+        .take(TASKS_MARKED)
+        .filter_map(|task| about_attribute(Selected::Task(*task)));
     let selectors = marks.flat_map(|subject_key| {
         [".run", ".chip"].map(|mark| format!(".compare {mark}[data-about~=\"{subject_key}\"]"))
     });
@@ -71,9 +76,12 @@ fn side_badge(index: usize) -> Html {
 
 /// Renders the point where the branches diverge: the input that causes it, and the first event that differs.
 fn divergence(scene: &Scene, compared: &ComparedBranch, names: &[String; 2]) -> Html {
-    let input_labels = compared.inputs.each_ref().map(|step| step.as_ref().map(|step| input_label(&step.input)));
+    let input_labels =
+        compared.inputs.each_ref().map(|step| step.as_ref().map(|step| input_label(&step.input)));
     let cause = match &input_labels {
-        [Some(left), Some(right)] => Some(scene.fill(Text::PartsByBoth, &[&names[0], left, &names[1], right])),
+        [Some(left), Some(right)] => {
+            Some(scene.fill(Text::PartsByBoth, &[&names[0], left, &names[1], right]))
+        }
         [Some(left), None] => Some(scene.fill(Text::PartsBy, &[&names[0], left])),
         [None, Some(right)] => Some(scene.fill(Text::PartsBy, &[&names[1], right])),
         [None, None] => None,
@@ -82,7 +90,8 @@ fn divergence(scene: &Scene, compared: &ComparedBranch, names: &[String; 2]) -> 
         return html! { <p class="parting soft" data-testid="parting">{ scene.translate(Text::PartsNever) }</p> };
     };
     let at = compared.inputs.iter().flatten().map(|step| step.at).min().unwrap_or_default();
-    let events = compared.branch_point.iter().flat_map(|branch_point| branch_point.events.iter().flatten());
+    let events =
+        compared.branch_point.iter().flat_map(|branch_point| branch_point.events.iter().flatten());
     let seq = events.map(|event| event.seq.0).min();
     html! {
         <div class="parting" data-testid="parting" data-seq={seq.map(|seq| seq.to_string())} data-at={at.0.to_string()}>
@@ -105,7 +114,11 @@ fn divergence(scene: &Scene, compared: &ComparedBranch, names: &[String; 2]) -> 
 fn describe_event(scene: &Scene, event: Option<&Event>, diverged_at: Time) -> String {
     let Some(event) = event else { return scene.translate(Text::PartsNothing).to_owned() };
     let sentence = wording::sentence(&scene.frame, scene.ui.lang, event);
-    if event.at == diverged_at { sentence } else { scene.fill(Text::PartsLater, &[&sentence, &format_time(event.at)]) }
+    if event.at == diverged_at {
+        sentence
+    } else {
+        scene.fill(Text::PartsLater, &[&sentence, &format_time(event.at)])
+    }
 }
 
 /// Renders one branch: its timeline, its stage, and a description of what happened last.
@@ -113,7 +126,8 @@ fn branch_view(scene: &Scene, compared: &ComparedBranch, name: &str) -> Html {
     let view = &scene.frame.view;
     let index = usize::from(scene.frame.side == StageSide::Compared);
     let tally = &view.tally;
-    let counts = [tally.completed, tally.running, tally.waiting + tally.submitting].map(|count| count.to_string());
+    let counts = [tally.completed, tally.running, tally.waiting + tally.submitting]
+        .map(|count| count.to_string());
     let label = scene.fill(Text::CompareColumn, &[name, &counts[0], &counts[1], &counts[2]]);
     html! {
         <section class="future-column" data-testid={format!("column-{}", ["a", "b"][index])} data-now={view.now.0.to_string()} aria-label={label}>
@@ -133,7 +147,8 @@ fn branch_view(scene: &Scene, compared: &ComparedBranch, name: &str) -> Html {
 fn strip(scene: &Scene, compared: &ComparedBranch) -> Html {
     let end_time = scene.frame.timeline_end;
     let timeline = &scene.frame.timeline;
-    let position_style = |at: Time| plot::left_style(Window { from: Time::ZERO, to: end_time }.percent(at));
+    let position_style =
+        |at: Time| plot::left_style(Window { from: Time::ZERO, to: end_time }.percent(at));
     let seek = seek_on(scene, ".compare-strip", end_time);
     let diverged_at = compared.branch_point.as_ref().map(|branch_point| branch_point.at);
     html! {
@@ -158,8 +173,12 @@ fn differences(scene: &Scene, names: &[String; 2]) -> Html {
         return html! { <p class="soft" data-testid="no-difference">{ scene.translate(Text::CompareNone) }</p> };
     }
     let control = contrast.control.iter().map(|id| scene.frame.replica_name(*id));
-    let nodes = control.chain(contrast.workers.iter().map(|id| scene.frame.node_name(*id))).take(NAMES_MAX).collect();
-    let tasks = contrast.tasks.iter().take(NAMES_MAX).map(|task| scene.frame.task_name(*task)).collect();
+    let nodes = control
+        .chain(contrast.workers.iter().map(|id| scene.frame.node_name(*id)))
+        .take(NAMES_MAX)
+        .collect();
+    let tasks =
+        contrast.tasks.iter().take(NAMES_MAX).map(|task| scene.frame.task_name(*task)).collect();
     html! {
         <section class="differences" aria-label={scene.translate(Text::CompareFigures)}>
             <h3>{ scene.translate(Text::CompareFigures) }</h3>
@@ -185,7 +204,9 @@ fn name_list(scene: &Scene, label: Text, names: Vec<String>, count: usize) -> Ht
 
 /// Renders a metric's value in both branches, and the signed difference of the second from the first.
 fn metric_difference(scene: &Scene, metric: &Differs, names: &[String; 2]) -> Html {
-    let value = |value: f64| if value.fract() == 0.0 { format_decimal(value, 0) } else { format_decimal(value, 3) };
+    let value = |value: f64| {
+        if value.fract() == 0.0 { format_decimal(value, 0) } else { format_decimal(value, 3) }
+    };
     let (sign, gap) = if metric.there > metric.here {
         ("+", metric.there - metric.here)
     } else {

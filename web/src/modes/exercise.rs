@@ -32,10 +32,12 @@ pub fn sidebar(scene: &Scene, active: &ActiveExercise) -> Html {
     let goals = active.goals(frame.view.now, frame.at_end());
     let predicates = exercise.reach.iter().chain(&exercise.never).chain(&exercise.end);
     let violation = match &active.outcome {
-        Some(Err(RuleViolation::TooMany(max))) => Some(scene.fill(Text::TaskTooMany, &[&max.to_string()])),
-        Some(Err(RuleViolation::MayNot(name))) => {
-            Some(scene.fill(Text::TaskMayNot, &[label(name).map_or(name, |text| scene.translate(text))]))
+        Some(Err(RuleViolation::TooMany(max))) => {
+            Some(scene.fill(Text::TaskTooMany, &[&max.to_string()]))
         }
+        Some(Err(RuleViolation::MayNot(name))) => Some(
+            scene.fill(Text::TaskMayNot, &[label(name).map_or(name, |text| scene.translate(text))]),
+        ),
         Some(Err(RuleViolation::Wrong(problem))) => Some(problem.to_string()),
         _ => None,
     };
@@ -78,7 +80,9 @@ fn current_value(scene: &Scene, goal: &Predicate) -> Option<String> {
     let (metric, _) = goal.metric_and_bound().filter(|(_, bound)| ![0.0, 1.0].contains(bound))?;
     let value = expect::measured(&scene.frame.view, scene.frame.session().world(), metric)?;
     let is_time = expect::unit(metric) == Some(expect::Unit::Seconds);
-    value.is_finite().then(|| if is_time { format_seconds(value) } else { format_trimmed(value, 2) })
+    value
+        .is_finite()
+        .then(|| if is_time { format_seconds(value) } else { format_trimmed(value, 2) })
 }
 
 fn goal(scene: &Scene, status: GoalStatus, goal: &Goal, predicate: &Predicate) -> Html {
@@ -105,9 +109,9 @@ fn student(scene: &Scene, active: &ActiveExercise) -> Html {
     if !address::asks_for_student() {
         return html! { if !id.is_empty() { <small data-testid="student">{ scene.fill(Text::TaskFor, &[&id]) }</small> } };
     }
-    let onchange = scene
-        .emit
-        .reform(|event: Event| Command::SetStudent(event.target_unchecked_into::<HtmlInputElement>().value()));
+    let onchange = scene.emit.reform(|event: Event| {
+        Command::SetStudent(event.target_unchecked_into::<HtmlInputElement>().value())
+    });
     html! {
         <label class="field">
             <span>{ scene.translate(Text::TaskStudent) }</span>

@@ -15,7 +15,9 @@ use crate::widgets::stylesheet;
 use chart::Axis;
 use switchyard::clock::Duration;
 use switchyard::jobs::table::{self, Fault, number};
-use switchyard::jobs::{Discipline, JobSet, Level, Method, Rules, Schedule, Settings, Solution, Times};
+use switchyard::jobs::{
+    Discipline, JobSet, Level, Method, Rules, Schedule, Settings, Solution, Times,
+};
 use switchyard_picture::numbers::format_trimmed;
 use switchyard_picture::text::{Lang, Text};
 use switchyard_places::SiteSection;
@@ -40,14 +42,20 @@ pub fn names(method: Method) -> [Text; 2] {
 pub fn setting_summary(lang: Lang, method: Method, settings: &Settings) -> String {
     let rules = &settings.rules;
     match method.discipline() {
-        _ if method == Method::Feedback => lang.fill(Text::JobsLevelsOf, &[&Level::format_all(&settings.levels)]),
+        _ if method == Method::Feedback => {
+            lang.fill(Text::JobsLevelsOf, &[&Level::format_all(&settings.levels)])
+        }
         Discipline::Sjf | Discipline::Srtf if settings.next_burst && method != Method::Hrrn => {
             lang.translate(Text::JobsByNextBurst).to_owned()
         }
         Discipline::RoundRobin => lang.fill(Text::JobsQuantumOf, &[&number(rules.quantum.0)]),
-        Discipline::Priority | Discipline::PreemptivePriority => {
-            lang.translate(if rules.larger_first { Text::JobsLargerFirst } else { Text::JobsSmallerFirst }).to_owned()
-        }
+        Discipline::Priority | Discipline::PreemptivePriority => lang
+            .translate(if rules.larger_first {
+                Text::JobsLargerFirst
+            } else {
+                Text::JobsSmallerFirst
+            })
+            .to_owned(),
         _ => String::new(),
     }
 }
@@ -83,11 +91,17 @@ pub fn jobs(scene: &Scene, jobs: &JobTable) -> Html {
 fn solution_view(scene: &Scene, jobs: &JobTable) -> Html {
     let (set, row_indices) = jobs.job_set();
     let methods = Method::ALL.into_iter().filter(|method| method.discipline().suits(&set.jobs));
-    let solutions: Vec<_> = methods.map(|method| (method, set.solve(method).ok().flatten())).collect();
-    let chosen =
-        solutions.iter().find(|(method, _)| *method == jobs.method).and_then(|(_, solution)| solution.as_ref());
-    let end =
-        solutions.iter().filter_map(|(_, solution)| Some(solution.as_ref()?.schedule.end())).max().unwrap_or_default();
+    let solutions: Vec<_> =
+        methods.map(|method| (method, set.solve(method).ok().flatten())).collect();
+    let chosen = solutions
+        .iter()
+        .find(|(method, _)| *method == jobs.method)
+        .and_then(|(_, solution)| solution.as_ref());
+    let end = solutions
+        .iter()
+        .filter_map(|(_, solution)| Some(solution.as_ref()?.schedule.end()))
+        .max()
+        .unwrap_or_default();
     let axis = Axis::ending_at(end);
     html! {
         <>
@@ -134,12 +148,18 @@ fn action_buttons(scene: &Scene, jobs: &JobTable) -> Html {
 
 /// Returns the URL of the teachers' homework page with this table filled in. See `static/teach/homework.js`.
 fn homework(lang: Lang, jobs: &JobTable) -> String {
-    let rows: Vec<_> =
-        table::rows_of(&jobs.job_set().0).iter().map(|row| row.join("\t").trim_end().to_owned()).collect();
+    let rows: Vec<_> = table::rows_of(&jobs.job_set().0)
+        .iter()
+        .map(|row| row.join("\t").trim_end().to_owned())
+        .collect();
     let rows: String = rows.join("\n").bytes().map(|byte| format!("%{byte:02X}")).collect();
     let page = SiteSection::Guide.address(lang).replace("index.html", "homework.html");
-    let Settings { rules: Rules { quantum, arrival_first, larger_first }, next_burst, preempted_to_back, .. } =
-        jobs.settings;
+    let Settings {
+        rules: Rules { quantum, arrival_first, larger_first },
+        next_burst,
+        preempted_to_back,
+        ..
+    } = jobs.settings;
     let policy = jobs.method.key();
     let quantum = number(quantum.0);
     let switch = number(jobs.settings.context_switch.0);
@@ -172,9 +192,13 @@ fn compare(
         let [name, full_name] = names(*method);
         let current = *method == jobs.method;
         let mean = |metric: fn(&Times) -> Duration| {
-            schedule.as_ref().map_or("–".to_owned(), |schedule| format_trimmed(schedule.mean(metric), 2))
+            schedule
+                .as_ref()
+                .map_or("–".to_owned(), |schedule| format_trimmed(schedule.mean(metric), 2))
         };
-        let best = schedule.as_ref().is_some_and(|schedule| schedule.mean(|job| job.waiting) <= min_waiting + 1e-9);
+        let best = schedule
+            .as_ref()
+            .is_some_and(|schedule| schedule.mean(|job| job.waiting) <= min_waiting + 1e-9);
         let choose = scene.on(Command::Jobs(JobsRequest::Choose(*method)));
         let key = method.key();
         html! {
@@ -227,11 +251,21 @@ pub fn results_tsv(lang: Lang, jobs: &JobTable) -> Option<String> {
     ];
     let mut lines = vec![head.map(|text| lang.translate(text).to_owned()).join("\t")];
     for (job, times) in set.jobs.iter().zip(&schedule.times) {
-        let values = [job.arrival.0, job.burst.0, times.end.0, times.waiting.0, times.turnaround.0, times.response.0];
+        let values = [
+            job.arrival.0,
+            job.burst.0,
+            times.end.0,
+            times.waiting.0,
+            times.turnaround.0,
+            times.response.0,
+        ];
         lines.push(format!("{}\t{}", job.name, values.map(number).join("\t")));
     }
-    let means =
-        [schedule.mean(|job| job.waiting), schedule.mean(|job| job.turnaround), schedule.mean(|job| job.response)];
+    let means = [
+        schedule.mean(|job| job.waiting),
+        schedule.mean(|job| job.turnaround),
+        schedule.mean(|job| job.response),
+    ];
     lines.push(format!(
         "{}\t\t\t\t{}",
         lang.translate(Text::JobsAverage),

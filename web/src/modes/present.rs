@@ -79,7 +79,9 @@ fn stage_caption(scene: &Scene) -> Option<StageCaption> {
         Some(CueTopic::Next(_) | CueTopic::Stop(_) | CueTopic::StopHit(..)) if !frame.view.over => {
             Some(question(scene))
         }
-        _ if frame.view.now == Time::ZERO => Some(StageCaption { text: title(scene), detail: summary(scene) }),
+        _ if frame.view.now == Time::ZERO => {
+            Some(StageCaption { text: title(scene), detail: summary(scene) })
+        }
         _ => None,
     }
 }
@@ -89,7 +91,8 @@ fn question(scene: &Scene) -> StageCaption {
     let frame = &scene.frame;
     let lang = scene.ui.lang;
     if !frame.protocol_frames.is_empty() {
-        let text = protocols::headline(&frame.protocol_frames, lang).unwrap_or_else(|| title(scene));
+        let text =
+            protocols::headline(&frame.protocol_frames, lang).unwrap_or_else(|| title(scene));
         return StageCaption { text, detail: String::new() };
     }
     let trace = frame.trace();
@@ -97,10 +100,13 @@ fn question(scene: &Scene) -> StageCaption {
     // Events that lead up to the answer appear below the question.
     let ask = |text: String| {
         let since = cue.map_or(Time::ZERO, |cue| cue.at);
-        let detail = if frame.view.now > since { leadership_changes(frame, lang) } else { String::new() };
+        let detail =
+            if frame.view.now > since { leadership_changes(frame, lang) } else { String::new() };
         StageCaption { text, detail }
     };
-    let name = |seq: Seq| trace.get(seq).map_or_else(String::new, |event| wording::site_name(frame, lang, event.site));
+    let name = |seq: Seq| {
+        trace.get(seq).map_or_else(String::new, |event| wording::site_name(frame, lang, event.site))
+    };
     let kind = |seq: Seq| trace.get(seq).map(|event| &event.kind);
     match cue.map(|cue| &cue.topic) {
         Some(CueTopic::Leader(seq)) => ask(lang
@@ -113,7 +119,8 @@ fn question(scene: &Scene) -> StageCaption {
         Some(CueTopic::Vote(seq)) => ask(lang.fill(Text::AskVote, &[&name(*seq)])),
         Some(CueTopic::Tasks(seq)) => {
             let frozen = matches!(kind(*seq), Some(EventKind::NodePaused { .. }));
-            ask(lang.fill(if frozen { Text::AskTasksFrozen } else { Text::AskTasks }, &[&name(*seq)]))
+            ask(lang
+                .fill(if frozen { Text::AskTasksFrozen } else { Text::AskTasks }, &[&name(*seq)]))
         }
         Some(CueTopic::Next(seq)) => {
             let waiting = trace.candidates(*seq).filter_map(|candidate| match candidate.who {
@@ -131,12 +138,14 @@ fn question(scene: &Scene) -> StageCaption {
         Some(CueTopic::Invariants) => ask(lang.translate(Text::AskPromises).to_owned()),
         Some(CueTopic::Stop(condition)) => ask(lang.fill(Text::AskStop, &[condition])),
         Some(CueTopic::StopHit(condition, seq)) => {
-            let detail = trace.get(*seq).map_or_else(String::new, |event| wording::headline(frame, lang, event));
+            let detail = trace
+                .get(*seq)
+                .map_or_else(String::new, |event| wording::headline(frame, lang, event));
             StageCaption { text: lang.fill(Text::CameStop, &[condition]), detail }
         }
-        Some(CueTopic::Event(seq)) => {
-            trace.get(*seq).map_or_else(|| caption(frame, lang), |event| decision_caption(scene, event))
-        }
+        Some(CueTopic::Event(seq)) => trace
+            .get(*seq)
+            .map_or_else(|| caption(frame, lang), |event| decision_caption(scene, event)),
         None if frame.view.control.len() > 1 && frame.leader().is_none() => {
             ask(lang.translate(Text::AskFirst).to_owned())
         }
@@ -152,7 +161,11 @@ fn leadership_changes(frame: &Frame, lang: Lang) -> String {
         return caption(frame, lang).text;
     };
     // The question already mentions the crash, so show its consequence instead.
-    let crashed = frame.view.control.iter().any(|node| text == lang.fill(Text::CaptionCrashed, &[&node.name]));
+    let crashed = frame
+        .view
+        .control
+        .iter()
+        .any(|node| text == lang.fill(Text::CaptionCrashed, &[&node.name]));
     if crashed { detail } else { text }
 }
 
@@ -178,7 +191,10 @@ fn decision_caption(scene: &Scene, event: &Event) -> StageCaption {
             let detail = wording::status::after_crash(frame, lang);
             StageCaption { text: lang.fill(Text::CaptionCrashed, &[&name]), detail }
         }
-        _ => StageCaption { text: wording::headline(frame, lang, event), detail: wording::task_summary(frame, lang) },
+        _ => StageCaption {
+            text: wording::headline(frame, lang, event),
+            detail: wording::task_summary(frame, lang),
+        },
     }
 }
 
@@ -190,7 +206,8 @@ fn footer(scene: &Scene) -> Html {
     // Hide future markers, which would give answers away.
     let past = frame.timeline.marks().partition_point(|marker| marker.seq < frame.view.next);
     let now = frame.view.now;
-    let leaders = frame.timeline.term_history().leaders().into_iter().filter(|(_, from, _)| *from <= now);
+    let leaders =
+        frame.timeline.term_history().leaders().into_iter().filter(|(_, from, _)| *from <= now);
     html! {
         <footer class="cues" aria-label={scene.translate(Text::Transport)}>
             <output class="clock" id="clock" data-testid="time" aria-label={scene.translate(Text::Time)}></output>
@@ -225,8 +242,11 @@ fn button(scene: &Scene, key: &'static str) -> Html {
     };
     let label = if key == "present" { Text::PresentEnd } else { action.label };
     let keys = if key == "present" { Some("Escape") } else { action.keys.first().copied() };
-    let title =
-        format!("{}{}", scene.translate(label), keys.map_or(String::new(), |key| format!(" ({})", key_label(key))));
+    let title = format!(
+        "{}{}",
+        scene.translate(label),
+        keys.map_or(String::new(), |key| format!(" ({})", key_label(key)))
+    );
     let onclick = command.map_or_else(|_| Callback::noop(), |command| scene.on(command));
     html! {
         <button class="round" data-testid={key} {title} aria-label={scene.translate(label)} {onclick}>{ icon(icon_name) }</button>

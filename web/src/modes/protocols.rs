@@ -27,12 +27,19 @@ const STYLESHEET: &str = include_str!("protocols/style.css");
 pub fn protocols(scene: &Scene) -> Html {
     let lanes = &scene.frame.protocol_frames;
     let lang = scene.ui.lang;
-    let headline_text = protocols::headline(lanes, lang).unwrap_or_else(|| headline::summary(scene));
+    let headline_text =
+        protocols::headline(lanes, lang).unwrap_or_else(|| headline::summary(scene));
     let node = selected(scene);
-    let log_label = node
-        .map_or_else(|| scene.translate(Text::LeadersLog).to_owned(), |node| scene.fill(Text::LogOf, &[&node.name]));
+    let log_label = node.map_or_else(
+        || scene.translate(Text::LeadersLog).to_owned(),
+        |node| scene.fill(Text::LogOf, &[&node.name]),
+    );
     let log = |lane: &Frame| {
-        lane::log(lane, lang, node.map_or_else(|| protocols::most_advanced(lane), |node| lane.replica(node.id)))
+        lane::log(
+            lane,
+            lang,
+            node.map_or_else(|| protocols::most_advanced(lane), |node| lane.replica(node.id)),
+        )
     };
     let logs = html! { <tr><th scope="row">{ log_label }</th>{ for lanes.iter().map(log) }</tr> };
     let costs = protocols::cost_rows(lanes, lang);
@@ -77,16 +84,26 @@ fn selected(scene: &Scene) -> Option<&ControlView> {
 /// Returns the label and command of the main button, which usually acts on the selected node, a crashed node, or each protocol's leader.
 fn primary_action(scene: &Scene) -> (String, Option<Command>) {
     let frame = &scene.frame;
-    let mut lanes = frame.protocol_frames.iter().zip(protocols::lane_names(&frame.protocol_frames, scene.ui.lang));
-    if let Some((lane, name)) = lanes.find(|(lane, _)| lane.view.broken.is_some() && scene.ui.embed.is_none()) {
+    let mut lanes = frame
+        .protocol_frames
+        .iter()
+        .zip(protocols::lane_names(&frame.protocol_frames, scene.ui.lang));
+    if let Some((lane, name)) =
+        lanes.find(|(lane, _)| lane.view.broken.is_some() && scene.ui.embed.is_none())
+    {
         return (scene.translate(Text::LookCloser).to_owned(), Some(lane::open_lane(lane, &name)));
     }
     let act = |text, name: &str, input: fn(String) -> Input| {
-        (scene.fill(text, &[name]), input_command(frame, scene.ui.lang, input(name.to_owned())).ok())
+        (
+            scene.fill(text, &[name]),
+            input_command(frame, scene.ui.lang, input(name.to_owned())).ok(),
+        )
     };
     let is_down = |node: &&ControlView| node.health == Health::Crashed;
     match selected(scene).or(frame.view.control.iter().find(is_down)) {
-        _ if frame.at_end() => (scene.translate(Text::ToStart).to_owned(), Some(Command::Seek(Time::ZERO))),
+        _ if frame.at_end() => {
+            (scene.translate(Text::ToStart).to_owned(), Some(Command::Seek(Time::ZERO)))
+        }
         _ if !frame.playing && frame.view.now == Time::ZERO => {
             (scene.translate(Text::LeadRun).to_owned(), Some(Command::Play(true)))
         }
@@ -94,7 +111,11 @@ fn primary_action(scene: &Scene) -> (String, Option<Command>) {
         Some(node) => act(Text::LeadCrashWorker, &node.name, Input::Crash),
         None => {
             let (label, command) = act(Text::LeadCrash, LEADER, Input::Crash);
-            (label, command.filter(|_| frame.protocol_frames.iter().all(|lane| lane.leader().is_some())))
+            (
+                label,
+                command
+                    .filter(|_| frame.protocol_frames.iter().all(|lane| lane.leader().is_some())),
+            )
         }
     }
 }

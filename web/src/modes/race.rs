@@ -82,7 +82,8 @@ struct SharedAxes {
 
 impl SharedAxes {
     fn new(frame: &Frame, lanes: &[LaneState]) -> Self {
-        let simulated_until = lanes.iter().map(|lane| lane.session().known_until()).max().unwrap_or_default();
+        let simulated_until =
+            lanes.iter().map(|lane| lane.session().known_until()).max().unwrap_or_default();
         let max_spans = lanes.iter().map(|lane| lane.session().spans().len()).max().unwrap_or(0);
         let now = lanes.first().map_or(Time::ZERO, |lane| lane.view.now);
         let window = Window::around(
@@ -93,7 +94,8 @@ impl SharedAxes {
         let waiting = lanes.iter().flat_map(|lane| &lane.view.metrics.series.waiting);
         let longest_queue = waiting.copied().fold(0.0, f32::max);
         let spans: Vec<_> = lanes.iter().flat_map(|lane| bars::running(lane, window)).collect();
-        let workers = lanes.iter().map(|lane| &lane.view.workers[..]).max_by_key(|workers| workers.len());
+        let workers =
+            lanes.iter().map(|lane| &lane.view.workers[..]).max_by_key(|workers| workers.len());
         let rows = rows(workers.unwrap_or_default(), &spans.iter().collect::<Vec<_>>());
         Self { window, now, lanes: lanes.len(), rows, queue_max: longest_queue.into() }
     }
@@ -102,7 +104,8 @@ impl SharedAxes {
 fn lanes(scene: &Scene, race: &Race) -> Html {
     let lanes: Rc<[LaneState]> = scene.frame.race_lanes.clone().unwrap_or_else(|| Rc::new([]));
     let axes = SharedAxes::new(&scene.frame, &lanes);
-    let shortfalls = shortfalls(&lanes.iter().map(|lane| Work::from_view(&lane.view)).collect::<Vec<_>>());
+    let shortfalls =
+        shortfalls(&lanes.iter().map(|lane| Work::from_view(&lane.view)).collect::<Vec<_>>());
     let table = metrics::table(scene, &lanes, &shortfalls);
     let is_removable = race.lane_choices.len() > LANES_MIN;
     html! {

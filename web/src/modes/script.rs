@@ -73,8 +73,19 @@ fn Editor(Props { scene, state }: &Props) -> Html {
     }
 }
 
-fn code_editor(scene: &Scene, state: &EditorState, script: Option<&Script>, sliders: &[Slider]) -> Html {
-    let halt = scene.frame.session().world().script_fault().filter(|halt| halt.role == state.role).cloned();
+fn code_editor(
+    scene: &Scene,
+    state: &EditorState,
+    script: Option<&Script>,
+    sliders: &[Slider],
+) -> Html {
+    let halt = scene
+        .frame
+        .session()
+        .world()
+        .script_fault()
+        .filter(|halt| halt.role == state.role)
+        .cloned();
     let (fault, stopped) = match &state.status {
         Status::Faulty(fault) => (Some(fault.clone()), None),
         Status::Running => halt.map(|halt| (halt.fault, halt.at)).unzip(),
@@ -108,7 +119,8 @@ fn printed_output(scene: &Scene, role: Role) -> Html {
     let world = session.world();
     let output: Vec<_> = world.script_output().iter().filter(|line| line.role == role).collect();
     let last = &output[output.len().saturating_sub(PRINTED_LINES)..];
-    let lines: Vec<_> = last.iter().map(|line| format!("{}  {}", format_time(line.at), line.text)).collect();
+    let lines: Vec<_> =
+        last.iter().map(|line| format!("{}  {}", format_time(line.at), line.text)).collect();
     let is_empty = lines.is_empty();
     let is_truncated = world.is_script_output_cut();
     let text = lines.join("\n");
@@ -143,7 +155,9 @@ fn Loading(Props { scene, state }: &Props) -> Html {
 
 fn roles(scene: &Scene, current: Role) -> Html {
     let onchange = filter_callback(&scene.emit, |event: Event| {
-        Some(Command::Script(ScriptRequest::Sample(Role::from_key(&browser::selected_value(&event)?)?)))
+        Some(Command::Script(ScriptRequest::Sample(Role::from_key(&browser::selected_value(
+            &event,
+        )?)?)))
     });
     html! {
         <select data-testid="script-role" aria-label={scene.translate(Text::ScriptRole)} {onchange}>
@@ -157,16 +171,21 @@ fn roles(scene: &Scene, current: Role) -> Html {
 
 fn examples(scene: &Scene, state: &EditorState) -> Html {
     let role = state.role;
-    let current_key =
-        role.examples().find(|example| *example.source == *state.source).map_or("", |example| example.key);
+    let current_key = role
+        .examples()
+        .find(|example| *example.source == *state.source)
+        .map_or("", |example| example.key);
     let onchange = filter_callback(&scene.emit, move |event: Event| {
         let key = event.target_dyn_into::<HtmlSelectElement>()?.value();
-        Some(Command::Script(ScriptRequest::Try(role.examples().find(|example| example.key == key)?.source.into())))
+        Some(Command::Script(ScriptRequest::Try(
+            role.examples().find(|example| example.key == key)?.source.into(),
+        )))
     });
     let option = |key: &'static str, title: &str| {
         html! { <option key={format!("{current_key}/{key}")} value={key} selected={key == current_key} disabled={key.is_empty()}>{ title }</option> }
     };
-    let options = role.examples().map(|example| option(example.key, example_title(scene.ui.lang, &example)));
+    let options =
+        role.examples().map(|example| option(example.key, example_title(scene.ui.lang, &example)));
     html! {
         <select data-testid="script-examples" aria-label={scene.translate(Text::ScriptExamples)} {onchange}>
             { for [option("", scene.translate(Text::ScriptExamples))].into_iter().chain(options) }
@@ -177,7 +196,11 @@ fn examples(scene: &Scene, state: &EditorState) -> Html {
 fn download(scene: &Scene, state: &EditorState) -> Html {
     let name = format!(
         "{}.rhai",
-        scene.ui.exercise.as_ref().map_or(state.role.key(), |active_exercise| active_exercise.assignment.name())
+        scene
+            .ui
+            .exercise
+            .as_ref()
+            .map_or(state.role.key(), |active_exercise| active_exercise.assignment.name())
     );
     let label = scene.fill(Text::EmbedDialogSave, &[&name]);
     let source = Rc::clone(&state.source);

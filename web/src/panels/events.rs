@@ -56,15 +56,19 @@ impl Kind {
 
     fn from_event_kind(kind: &EventKind) -> Self {
         match kind {
-            EventKind::MessageSent { .. } | EventKind::MessageDelivered { .. } | EventKind::MessageDropped { .. } => {
-                Self::Messages
+            EventKind::MessageSent { .. }
+            | EventKind::MessageDelivered { .. }
+            | EventKind::MessageDropped { .. } => Self::Messages,
+            EventKind::Resilience(incident) if let Incident::Elastic(adjustment) = **incident => {
+                match adjustment {
+                    Adjustment::ReplicasDecided { .. } => Self::Containers,
+                    Adjustment::ReadMisdirected { .. } => Self::Tasks,
+                    _ => Self::Nodes,
+                }
             }
-            EventKind::Resilience(incident) if let Incident::Elastic(adjustment) = **incident => match adjustment {
-                Adjustment::ReplicasDecided { .. } => Self::Containers,
-                Adjustment::ReadMisdirected { .. } => Self::Tasks,
-                _ => Self::Nodes,
-            },
-            EventKind::Resilience(incident) if matches!(**incident, Incident::Batch(_)) => Self::Tasks,
+            EventKind::Resilience(incident) if matches!(**incident, Incident::Batch(_)) => {
+                Self::Tasks
+            }
             EventKind::Resilience(_) => Self::Resilience,
             EventKind::PolicyChanged { .. } => Self::Policies,
             EventKind::NodeCrashed { .. }
@@ -142,7 +146,9 @@ fn scopes(scene: &Scene) -> Vec<(Scope, String)> {
     let control = view.control.iter().map(|node| Site::Control(node.id));
     let workers = view.workers.iter().map(|worker| Site::Worker(worker.id));
     let sites = clients.chain(gateway).chain(control).chain(workers);
-    let site_scope = |site| (Scope::At(site), scene.fill(Text::FilterNode, &[&wording::site_name(frame, lang, site)]));
+    let site_scope = |site| {
+        (Scope::At(site), scene.fill(Text::FilterNode, &[&wording::site_name(frame, lang, site)]))
+    };
     let general_scopes = [
         (Scope::Anywhere, scene.translate(Text::AnyNode).to_owned()),
         (Scope::Selected(scene.ui.selection()), scene.translate(Text::FilterSelected).to_owned()),
@@ -155,7 +161,9 @@ impl Filter {
         (self.kind == Kind::All || self.kind == Kind::from_event_kind(&event.kind))
             && self.scope.matches(event)
             && (self.query.is_empty()
-                || wording::sentence(&scene.frame, scene.ui.lang, event).to_ascii_lowercase().contains(&self.query))
+                || wording::sentence(&scene.frame, scene.ui.lang, event)
+                    .to_ascii_lowercase()
+                    .contains(&self.query))
     }
 }
 
@@ -191,8 +199,15 @@ impl Component for Events {
     fn create(cx: &Context<Self>) -> Self {
         let (filter, scan, list) = <(Filter, EventScan, NodeRef)>::default();
         let line_height = if browser::is_touch_device() { TOUCH_LINE_HEIGHT } else { LINE_HEIGHT };
-        let mut events =
-            Self { filter, scan, list, line_height, visible_range: (0, 16), follows: true, last_scroll_top: -1 };
+        let mut events = Self {
+            filter,
+            scan,
+            list,
+            line_height,
+            visible_range: (0, 16),
+            follows: true,
+            last_scroll_top: -1,
+        };
         events.scan_new_events(cx);
         events
     }
@@ -200,7 +215,9 @@ impl Component for Events {
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
         match msg {
             Msg::Query(query) => self.filter.query = query.trim().to_ascii_lowercase(),
-            Msg::Kind(index) => self.filter.kind = Kind::ALL.get(index).map_or(Kind::All, |kind| kind.0),
+            Msg::Kind(index) => {
+                self.filter.kind = Kind::ALL.get(index).map_or(Kind::All, |kind| kind.0)
+            }
             Msg::Scope(key) => {
                 let found = scopes(cx.props()).into_iter().find(|(scope, _)| scope.key() == key);
                 self.filter.scope = found.map_or(Scope::Anywhere, |(scope, _)| scope);
@@ -244,7 +261,8 @@ impl Component for Events {
     fn rendered(&mut self, cx: &Context<Self>, _first: bool) {
         let Some(list) = self.list.cast::<Element>() else { return };
         if self.follows {
-            let scroll_top = (self.current_line(cx) * self.line_height) as i32 - list.client_height();
+            let scroll_top =
+                (self.current_line(cx) * self.line_height) as i32 - list.client_height();
             if list.scroll_top() != scroll_top.max(0) {
                 list.set_scroll_top(scroll_top.max(0));
             }
@@ -288,12 +306,17 @@ impl Events {
     fn controls(&self, cx: &Context<Self>, scene: &Scene) -> Html {
         let link = cx.link();
         let oninput = link.callback(|event: InputEvent| {
-            Msg::Query(event.target_dyn_into::<HtmlInputElement>().map_or_else(String::new, |input| input.value()))
+            Msg::Query(
+                event
+                    .target_dyn_into::<HtmlInputElement>()
+                    .map_or_else(String::new, |input| input.value()),
+            )
         });
         let selected_index = |event: &yew::Event| browser::selected_value(event)?.parse().ok();
-        let on_kind_change = link.callback(move |event| Msg::Kind(selected_index(&event).unwrap_or(0)));
-        let on_scope_change =
-            link.callback(move |event| Msg::Scope(browser::selected_value(&event).unwrap_or_default()));
+        let on_kind_change =
+            link.callback(move |event| Msg::Kind(selected_index(&event).unwrap_or(0)));
+        let on_scope_change = link
+            .callback(move |event| Msg::Scope(browser::selected_value(&event).unwrap_or_default()));
         html! {
             <div class="filters">
                 <input type="search" id="event-filter" data-testid="event-filter" placeholder={scene.translate(Text::FilterHint)}
@@ -320,8 +343,12 @@ impl Events {
         let first = self.visible_range.0.saturating_sub(OVERSCAN);
         let last = self.visible_range.0 + self.visible_range.1 + OVERSCAN;
         let session = scene.frame.session();
-        let lines: Vec<(usize, Seq)> =
-            self.scan.range(hidden + first..hidden + last).enumerate().map(|(n, seq)| (first + n, seq)).collect();
+        let lines: Vec<(usize, Seq)> = self
+            .scan
+            .range(hidden + first..hidden + last)
+            .enumerate()
+            .map(|(n, seq)| (first + n, seq))
+            .collect();
         html! {
             <div class="event-list" ref={self.list.clone()} tabindex="0" role="list" aria-label={scene.translate(Text::Events)}
                 onscroll={cx.link().callback(|_| Msg::Scrolled)}>

@@ -51,14 +51,20 @@ impl FocusMove {
         let others = spans.iter().copied().filter(|span| span.node != current.node);
         let distance = |span: &&Span| span.start.0.abs_diff(current.start.0);
         match self {
-            Self::Left => row.filter(|span| span.started < current.started).max_by_key(|span| span.started),
-            Self::Right => row.filter(|span| span.started > current.started).min_by_key(|span| span.started),
+            Self::Left => {
+                row.filter(|span| span.started < current.started).max_by_key(|span| span.started)
+            }
+            Self::Right => {
+                row.filter(|span| span.started > current.started).min_by_key(|span| span.started)
+            }
             Self::First => row.min_by_key(|span| span.started),
             Self::Last => row.max_by_key(|span| span.started),
-            Self::Up => {
-                others.filter(|span| span.node < current.node).min_by_key(|span| (Reverse(span.node), distance(span)))
-            }
-            Self::Down => others.filter(|span| span.node > current.node).min_by_key(|span| (span.node, distance(span))),
+            Self::Up => others
+                .filter(|span| span.node < current.node)
+                .min_by_key(|span| (Reverse(span.node), distance(span))),
+            Self::Down => others
+                .filter(|span| span.node > current.node)
+                .min_by_key(|span| (span.node, distance(span))),
         }
     }
 }
@@ -91,7 +97,9 @@ impl Component for Gantt {
         let scene = cx.props();
         let session = scene.frame.session();
         let (_, shown) = visible_spans(&scene.frame, session.spans());
-        let next = self.focused_span(scene, &shown).and_then(|current| direction.target_span(current, &shown));
+        let next = self
+            .focused_span(scene, &shown)
+            .and_then(|current| direction.target_span(current, &shown));
         self.moved = next.is_some();
         self.focused = next.map(|span| span.started).or(self.focused);
         self.moved
@@ -121,8 +129,10 @@ impl Component for Gantt {
             let spans = shown.iter().map(|span| **span).collect::<Vec<_>>();
             move |surface, area| {
                 let caption = &|span: &Span| frame.task_name(span.task);
-                let chart =
-                    gantt::Gantt { caption, ..chart(&frame, &rows, window, Area { height: total_height, ..area }) };
+                let chart = gantt::Gantt {
+                    caption,
+                    ..chart(&frame, &rows, window, Area { height: total_height, ..area })
+                };
                 chart.draw(surface, &frame, &spans.iter().collect::<Vec<_>>());
             }
         });
@@ -192,7 +202,9 @@ fn chart<'a>(frame: &Frame, rows: &'a [Row], window: Window, area: Area) -> gant
         now: frame.view.now,
         known_until: frame.known_until,
         caption: &|_| String::new(),
-        group: Some(|span| svg::Element::new("g").with("class", "span").with("data-about", subjects(span))),
+        group: Some(|span| {
+            svg::Element::new("g").with("class", "span").with("data-about", subjects(span))
+        }),
     }
 }
 
@@ -204,8 +216,13 @@ fn subjects(span: &Span) -> String {
 /// Returns a click handler that jumps to the start event of the clicked bar.
 fn on_bar_click(scene: &Scene) -> Callback<MouseEvent> {
     filter_callback(&scene.emit, |event: MouseEvent| {
-        let subjects = event.target_dyn_into::<Element>()?.closest(".span").ok()??.get_attribute("data-about")?;
-        let started = subjects.split(' ').find_map(|word| word.strip_prefix("event-")?.parse().ok())?;
+        let subjects = event
+            .target_dyn_into::<Element>()?
+            .closest(".span")
+            .ok()??
+            .get_attribute("data-about")?;
+        let started =
+            subjects.split(' ').find_map(|word| word.strip_prefix("event-")?.parse().ok())?;
         Some(Command::ExplainEvent(Seq(started)))
     })
 }
@@ -248,17 +265,28 @@ mod tests {
             direction.target_span(current, &spans).map(|span| span.started.0)
         };
         assert_eq!(
-            [navigate(1, FocusMove::Right), navigate(4, FocusMove::Right), navigate(4, FocusMove::Left)],
+            [
+                navigate(1, FocusMove::Right),
+                navigate(4, FocusMove::Right),
+                navigate(4, FocusMove::Left)
+            ],
             [Some(4), None, Some(1)]
         );
         assert_eq!(
-            [navigate(4, FocusMove::Down), navigate(5, FocusMove::Down), navigate(3, FocusMove::Down)],
+            [
+                navigate(4, FocusMove::Down),
+                navigate(5, FocusMove::Down),
+                navigate(3, FocusMove::Down)
+            ],
             [Some(5), Some(3), None]
         );
         assert_eq!(
             [navigate(3, FocusMove::Up), navigate(5, FocusMove::Up), navigate(1, FocusMove::Up)],
             [Some(2), Some(4), None]
         );
-        assert_eq!([navigate(4, FocusMove::First), navigate(2, FocusMove::Last)], [Some(1), Some(5)]);
+        assert_eq!(
+            [navigate(4, FocusMove::First), navigate(2, FocusMove::Last)],
+            [Some(1), Some(5)]
+        );
     }
 }

@@ -111,7 +111,8 @@ impl GraphModel {
         } else {
             GraphLayout::Squares(Squares::new(&vertices, narrow))
         };
-        let work = vertices.iter().filter(|vertex| vertex.critical).map(|vertex| vertex.work.0).sum();
+        let work =
+            vertices.iter().filter(|vertex| vertex.critical).map(|vertex| vertex.work.0).sum();
         let levels = vertices.iter().map(|vertex| vertex.level + 1).max().unwrap_or(0);
         Self { vertices, picture, critical_path_work: Duration(work), levels }
     }
@@ -128,7 +129,10 @@ pub fn Graph(scene: &Scene) -> Html {
     let session = scene.frame.session();
     let run = scene.frame.run_id;
     let narrow = browser::is_narrow();
-    if cache.as_ref().is_none_or(|(cached_run, cached_narrow, _)| (*cached_run, *cached_narrow) != (run, narrow)) {
+    if cache
+        .as_ref()
+        .is_none_or(|(cached_run, cached_narrow, _)| (*cached_run, *cached_narrow) != (run, narrow))
+    {
         *cache = Some((run, narrow, Rc::new(GraphModel::new(session.graph(), narrow))));
     }
     let Some((.., model)) = &*cache else { return html! {} };
@@ -138,7 +142,8 @@ pub fn Graph(scene: &Scene) -> Html {
         node: progress.node,
     };
     let marks: Rc<[VertexMark]> = session.graph_progress().iter().map(mark).collect();
-    let nodes: Rc<[String]> = scene.frame.view.workers.iter().map(|worker| worker.name.clone()).collect();
+    let nodes: Rc<[String]> =
+        scene.frame.view.workers.iter().map(|worker| worker.name.clone()).collect();
     let chosen = match scene.ui.selected {
         Selected::Task(id) => marks.iter().position(|mark| mark.task == Some(id)),
         _ => None,
@@ -249,12 +254,23 @@ mod tests {
 
     #[test]
     fn state_is_derived_from_task_progress() {
-        let free = VertexProgress { free: true, status: Some(TaskStatus::Waiting), ..VertexProgress::default() };
+        let free = VertexProgress {
+            free: true,
+            status: Some(TaskStatus::Waiting),
+            ..VertexProgress::default()
+        };
         assert_eq!(State::from_progress(&free), State::Ready);
-        assert_eq!(State::from_progress(&VertexProgress { status: None, ..free }), State::Held, "it has not arrived");
+        assert_eq!(
+            State::from_progress(&VertexProgress { status: None, ..free }),
+            State::Held,
+            "it has not arrived"
+        );
         assert_eq!(State::from_progress(&VertexProgress { free: false, ..free }), State::Held);
         assert_eq!(State::from_progress(&VertexProgress { running: true, ..free }), State::Running);
-        assert_eq!(State::from_progress(&VertexProgress { status: Some(TaskStatus::Completed), ..free }), State::Done);
+        assert_eq!(
+            State::from_progress(&VertexProgress { status: Some(TaskStatus::Completed), ..free }),
+            State::Done
+        );
         assert_eq!(
             State::from_progress(&VertexProgress { status: Some(TaskStatus::Rejected), ..free }),
             State::Rejected

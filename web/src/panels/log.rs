@@ -4,7 +4,9 @@
 //!
 //! Cells have no Yew keys, so their elements are reused when another part of a long log is shown.
 
-use crate::state::{Command, Scene, Selected, about_attribute, about_entry, filter_callback, parse_about};
+use crate::state::{
+    Command, Scene, Selected, about_attribute, about_entry, filter_callback, parse_about,
+};
 use switchyard::view::{ControlView, Health};
 use switchyard_picture::layout::log::{LogCell, entry};
 use switchyard_picture::layout::ring::term_class;
@@ -49,9 +51,16 @@ fn on_select(scene: &Scene) -> Callback<MouseEvent> {
     })
 }
 
-fn row(scene: &Scene, node: &ControlView, leader: Option<&ControlView>, start: u64, end: u64) -> Html {
+fn row(
+    scene: &Scene,
+    node: &ControlView,
+    leader: Option<&ControlView>,
+    start: u64,
+    end: u64,
+) -> Html {
     let replica = &node.replica;
-    let peer_progress = leader.and_then(|leader| leader.replica.peers.iter().find(|peer| peer.id == node.id));
+    let peer_progress =
+        leader.and_then(|leader| leader.replica.peers.iter().find(|peer| peer.id == node.id));
     let vocabulary = scene.vocabulary();
     let is_leader = leader.is_some_and(|leader| leader.id == node.id);
     html! {

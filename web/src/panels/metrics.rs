@@ -109,7 +109,13 @@ fn format_signed(seconds: f64) -> String {
 
 /// Renders a utilisation bar for each worker.
 fn nodes(scene: &Scene) -> Html {
-    let workers = scene.frame.view.workers.iter().filter(|worker| worker.health != Health::Removed).take(NODES_MAX);
+    let workers = scene
+        .frame
+        .view
+        .workers
+        .iter()
+        .filter(|worker| worker.health != Health::Removed)
+        .take(NODES_MAX);
     html! {
         <figure class="chart">
             <figcaption>{ scene.translate(Text::BusyNodes) }</figcaption>
@@ -129,11 +135,17 @@ fn nodes(scene: &Scene) -> Html {
 /// Renders a table with a row of metrics per task class, and a total row if there are several classes.
 fn classes(scene: &Scene) -> Html {
     let view = &scene.frame.view;
-    let headings =
-        [Text::Completed, Text::Response, Text::Wait, Text::Turnaround, Text::Slowdown, Text::Fairness, Text::Late];
+    let headings = [
+        Text::Completed,
+        Text::Response,
+        Text::Wait,
+        Text::Turnaround,
+        Text::Slowdown,
+        Text::Fairness,
+        Text::Late,
+    ];
     let row = |name: Html, summary: &Summary| {
-        let cell =
-            |name: Text, value: String| html! { <td data-name={scene.translate(name)}><span>{ value }</span></td> };
+        let cell = |name: Text, value: String| html! { <td data-name={scene.translate(name)}><span>{ value }</span></td> };
         let mean_and_p90 = |name: Text, mean: f64, p90: f64| {
             html! { <td data-name={scene.translate(name)}><span>{ format_seconds(mean) }<small>{ " p90 " }{ format_seconds(p90) }</small></span></td> }
         };

@@ -17,7 +17,8 @@ const ROW_TASKS_MAX: usize = 48;
 pub fn panel(scene: &Scene) -> Html {
     let view = &scene.frame.view;
     let is_late_binding = view.binding == Binding::Late;
-    let workers = view.workers.iter().filter(|worker| worker.health != Health::Removed && !is_late_binding);
+    let workers =
+        view.workers.iter().filter(|worker| worker.health != Health::Removed && !is_late_binding);
     // If there are too many workers, list only those with a non-empty queue.
     let has_too_many = view.workers.len() > ROWS_MAX;
     let workers = workers.filter(|worker| !has_too_many || worker.queue.length > 0).take(ROWS_MAX);

@@ -16,10 +16,12 @@ use yew::{Html, KeyboardEvent, classes, html};
 const BOX_SIZE: (u32, u32) = (164, 58);
 
 /// Sizes for a graph with edges, leaving space for the edge labels.
-const WITH_EDGES: Sizes = Sizes { cell: BOX_SIZE, layer_gap: 112, gap: 14, lane: 24, rows: 2, is_vertical: false };
+const WITH_EDGES: Sizes =
+    Sizes { cell: BOX_SIZE, layer_gap: 112, gap: 14, lane: 24, rows: 2, is_vertical: false };
 
 /// Sizes for a graph with edges on a phone, laid out from top to bottom.
-const WITH_EDGES_VERTICAL: Sizes = Sizes { layer_gap: 40, gap: 10, lane: 16, is_vertical: true, ..WITH_EDGES };
+const WITH_EDGES_VERTICAL: Sizes =
+    Sizes { layer_gap: 40, gap: 10, lane: 16, is_vertical: true, ..WITH_EDGES };
 
 /// Compact sizes for services without dependencies.
 const WITHOUT_EDGES: Sizes = Sizes { layer_gap: 14, ..WITH_EDGES };
@@ -47,17 +49,25 @@ pub enum ServiceHealth {
 impl ServiceHealth {
     /// Returns the current status of `service`.
     pub fn from_service(scene: &Scene, service: &ServiceView) -> Self {
-        let containers = scene.frame.view.containers.iter().filter(|container| container.service == service.id);
-        let any_status =
-            |predicate: fn(ContainerStatus) -> bool| containers.clone().any(|container| predicate(container.status));
+        let containers =
+            scene.frame.view.containers.iter().filter(|container| container.service == service.id);
+        let any_status = |predicate: fn(ContainerStatus) -> bool| {
+            containers.clone().any(|container| predicate(container.status))
+        };
         let done = if service.kind == ServiceKind::Job { service.completed } else { service.ready };
-        if any_status(|status| matches!(status, ContainerStatus::Failed | ContainerStatus::BackingOff)) {
+        if any_status(|status| {
+            matches!(status, ContainerStatus::Failed | ContainerStatus::BackingOff)
+        }) {
             Self::Failing
-        } else if any_status(|status| matches!(status, ContainerStatus::Unhealthy | ContainerStatus::Lost)) {
+        } else if any_status(|status| {
+            matches!(status, ContainerStatus::Unhealthy | ContainerStatus::Lost)
+        }) {
             Self::Failing
         } else if service.gave_up {
             Self::Failing
-        } else if service.containers > 0 && containers.clone().all(|container| container.stop.is_some()) {
+        } else if service.containers > 0
+            && containers.clone().all(|container| container.stop.is_some())
+        {
             Self::Stopping
         } else if service.desired == 0 && service.containers == 0 {
             Self::Empty
@@ -91,7 +101,11 @@ pub fn panel(scene: &Scene) -> Html {
     }
     let item = |service: &ServiceView| Item {
         layer: usize::from(service.wave),
-        dependencies: service.depends_on.iter().map(|dependency| dependency.service.index()).collect(),
+        dependencies: service
+            .depends_on
+            .iter()
+            .map(|dependency| dependency.service.index())
+            .collect(),
     };
     let items: Vec<Item> = services.iter().map(item).collect();
     let has_edges = items.iter().any(|item| !item.dependencies.is_empty());
@@ -104,7 +118,9 @@ pub fn panel(scene: &Scene) -> Html {
     let layout = Layers::new(&items, sizes);
     let tab_stop = match scene.ui.selected {
         Selected::Service(id) => id,
-        Selected::Container(id) => scene.frame.container(id).map_or(ServiceId(0), |container| container.service),
+        Selected::Container(id) => {
+            scene.frame.container(id).map_or(ServiceId(0), |container| container.service)
+        }
         _ => ServiceId(0),
     };
     html! {
@@ -130,7 +146,8 @@ pub fn condition_text(condition: Condition) -> Text {
 }
 
 fn edge(scene: &Scene, line: &Line, service: &ServiceView) -> Html {
-    let dependency = service.depends_on.iter().find(|dependency| dependency.service.index() == line.from);
+    let dependency =
+        service.depends_on.iter().find(|dependency| dependency.service.index() == line.from);
     let Some(dependency) = dependency else { return html! {} };
     let met = if dependency.met { "met" } else { "open" };
     let (x, y) = line.label;
@@ -148,14 +165,17 @@ fn service_box(scene: &Scene, layout: &Layers, service: &ServiceView, tab_stop: 
     let done = if service.kind == ServiceKind::Job { service.completed } else { service.ready };
     let mut counts = format!("{done}/{}", service.desired);
     if service.restarts > 0 {
-        counts += &format!(" · {}", scene.fill(Text::RestartsShort, &[&service.restarts.to_string()]));
+        counts +=
+            &format!(" · {}", scene.fill(Text::RestartsShort, &[&service.restarts.to_string()]));
     }
     if service.updated < service.containers && service.kind == ServiceKind::Service {
-        counts += &format!(" · {}", scene.fill(Text::UpdatedShort, &[&service.updated.to_string()]));
+        counts +=
+            &format!(" · {}", scene.fill(Text::UpdatedShort, &[&service.updated.to_string()]));
     }
     let ready_fraction = f64::from(done.min(service.desired)) / f64::from(service.desired.max(1));
     let is_selected = scene.ui.selected == Selected::Service(service.id);
-    let label = scene.fill(Text::ServiceLabel, &[&service.name, scene.translate(status_text), &counts]);
+    let label =
+        scene.fill(Text::ServiceLabel, &[&service.name, scene.translate(status_text), &counts]);
     let id = service.id;
     let select = scene.on(Command::Select(Selected::Service(id)));
     let emit = scene.emit.clone();
@@ -200,7 +220,8 @@ const CONTAINERS_MAX: usize = 14;
 
 /// Renders a small square for each container of `service`.
 fn container_squares(scene: &Scene, service: &ServiceView) -> Vec<Html> {
-    let containers = scene.frame.view.containers.iter().filter(|container| container.service == service.id);
+    let containers =
+        scene.frame.view.containers.iter().filter(|container| container.service == service.id);
     let shown = containers.take(CONTAINERS_MAX).enumerate().map(|(index, container)| {
         let class = classes!("pip", container_class(container.status));
         html! { <rect key={container.id.0} {class} x={(30 + 9 * index).to_string()} y="41" width="7" height="7" rx="1" /> }

@@ -154,7 +154,8 @@ impl Component for SpaceTime {
         let scene = cx.props();
         let lane_height = self.rows.height(self.available_height - AXIS_HEIGHT);
         let link = cx.link();
-        let pointer_position = |event: &PointerEvent| (f64::from(event.offset_x()), f64::from(event.offset_y()));
+        let pointer_position =
+            |event: &PointerEvent| (f64::from(event.offset_x()), f64::from(event.offset_y()));
         let onpointermove = link.callback(move |event: PointerEvent| {
             let (x, y) = pointer_position(&event);
             Msg::Point(x, y)
@@ -187,7 +188,8 @@ impl Component for SpaceTime {
 
     fn rendered(&mut self, cx: &Context<Self>, first: bool) {
         if first {
-            self.resize_watcher = browser::watch_size("spacetime", cx.link().callback(|()| Msg::Resized));
+            self.resize_watcher =
+                browser::watch_size("spacetime", cx.link().callback(|()| Msg::Resized));
             if self.measure() {
                 cx.link().send_message(Msg::Zoom(0));
             }
@@ -232,21 +234,29 @@ impl SpaceTime {
     /// Paints the canvas. Always returns `false`, because Yew need not re-render.
     fn paint(&mut self, cx: &Context<Self>) -> bool {
         let scene = cx.props();
-        let Some(canvas) = self.canvas.cast::<HtmlCanvasElement>().and_then(|canvas| Canvas::from_element(&canvas))
+        let Some(canvas) = self
+            .canvas
+            .cast::<HtmlCanvasElement>()
+            .and_then(|canvas| Canvas::from_element(&canvas))
         else {
             return false;
         };
-        if !self.colours.as_ref().is_some_and(|(theme, lang, _)| (*theme, *lang) == (scene.ui.theme, scene.ui.lang)) {
+        if !self
+            .colours
+            .as_ref()
+            .is_some_and(|(theme, lang, _)| (*theme, *lang) == (scene.ui.theme, scene.ui.lang))
+        {
             self.colours = Some((scene.ui.theme, scene.ui.lang, Colours::read()));
         }
         let session = scene.frame.session();
         let now = session.now();
         let window = self.window(now);
         self.marks = Marks::read(session.trace(), &window, &self.rows);
-        let cause_chain: Vec<Seq> = match self.target.as_ref().and_then(|target| target.chain.as_ref()) {
-            Some(chain) => chain.links.iter().map(|link| link.seq).take(CHAIN_MAX).collect(),
-            None => Vec::new(),
-        };
+        let cause_chain: Vec<Seq> =
+            match self.target.as_ref().and_then(|target| target.chain.as_ref()) {
+                Some(chain) => chain.links.iter().map(|link| link.seq).take(CHAIN_MAX).collect(),
+                None => Vec::new(),
+            };
         let picture = Picture {
             window,
             now,
@@ -260,7 +270,11 @@ impl SpaceTime {
                 Selected::Task(task) => Some(task),
                 _ => None,
             },
-            row: self.rows.owners.iter().position(|owner| subject_of(*owner) == Some(scene.ui.selected)),
+            row: self
+                .rows
+                .owners
+                .iter()
+                .position(|owner| subject_of(*owner) == Some(scene.ui.selected)),
             selected_event: scene.ui.selected_event,
             cone: self.target.as_ref().and_then(|target| target.cone.as_ref()),
             chain: &cause_chain,
@@ -292,12 +306,16 @@ impl SpaceTime {
         let frame = &scene.frame;
         let lang = scene.ui.lang;
         let session = frame.session();
-        let describe = |seq: Seq| session.trace().get(seq).map(|event| wording::sentence(frame, lang, event));
+        let describe =
+            |seq: Seq| session.trace().get(seq).map(|event| wording::sentence(frame, lang, event));
         let status = match &self.target {
             Some(target) => {
                 let links = target.chain.as_ref().map_or(&[][..], |chain| &chain.links);
                 let cause = links.get(1).and_then(|link| describe(link.seq));
-                let at = session.trace().get(target.seq).map_or_else(String::new, |event| format_time(event.at));
+                let at = session
+                    .trace()
+                    .get(target.seq)
+                    .map_or_else(String::new, |event| format_time(event.at));
                 let description = describe(target.seq).unwrap_or_default();
                 match cause {
                     Some(cause) => format!("{at} · {description} ← {cause}"),
@@ -333,7 +351,9 @@ impl SpaceTime {
         move |event: KeyboardEvent| {
             let key = event.key();
             match (ArrowTarget::from_key(&key), target_seq) {
-                (Some(direction), _) if !event.shift_key() => link.send_message(Msg::MoveFocus(direction)),
+                (Some(direction), _) if !event.shift_key() => {
+                    link.send_message(Msg::MoveFocus(direction))
+                }
                 (None, Some(seq)) if key == "Enter" => emit.emit(Command::ExplainEvent(seq)),
                 _ => return,
             }
@@ -359,7 +379,9 @@ fn lane_label(scene: &Scene, owner: Owner, lane_height: f64) -> Html {
     let (subject, name) = match owner {
         Owner::Clients => (Selected::System, scene.translate(Text::LaneClients).to_owned()),
         Owner::Gateway => (Selected::Gateway, scene.translate(Text::Gateway).to_owned()),
-        Owner::Control(_) if is_unreplicated => (Selected::Control, scene.translate(Text::LaneControl).to_owned()),
+        Owner::Control(_) if is_unreplicated => {
+            (Selected::Control, scene.translate(Text::LaneControl).to_owned())
+        }
         Owner::Control(id) => (Selected::Replica(id), frame.replica_name(id)),
         Owner::Worker(id) => (Selected::Worker(id), frame.node_name(id)),
     };

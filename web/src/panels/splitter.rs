@@ -34,7 +34,9 @@ pub fn height_splitter(scene: &Scene) -> Html {
         scene,
         "upper",
         Text::PanelsHeight,
-        layout.panel_height.map_or(29, |height| (f64::from(height) / browser::height() * 100.0) as u32),
+        layout
+            .panel_height
+            .map_or(29, |height| (f64::from(height) / browser::height() * 100.0) as u32),
         move_to,
         step,
         default,
@@ -46,7 +48,9 @@ pub fn width_splitter(scene: &Scene) -> Html {
     let layout = scene.ui.layout;
     let move_to = move |event: &PointerEvent| {
         let bounds = splitter_parent(event)?.get_bounding_client_rect();
-        Some(layout.with_split((f64::from(event.client_x()) - bounds.left()) / bounds.width().max(1.0) * 1_000.0))
+        Some(layout.with_split(
+            (f64::from(event.client_x()) - bounds.left()) / bounds.width().max(1.0) * 1_000.0,
+        ))
     };
     let step = move |event: &KeyboardEvent| {
         let direction = match event.key().as_str() {

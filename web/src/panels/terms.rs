@@ -39,7 +39,13 @@ fn lane(scene: &Scene, node: &ControlView, axis_end: Time) -> Html {
     }
 }
 
-fn role_span(scene: &Scene, node: &ControlView, span: RoleSpan, end: Option<Time>, axis_end: Time) -> Html {
+fn role_span(
+    scene: &Scene,
+    node: &ControlView,
+    span: RoleSpan,
+    end: Option<Time>,
+    axis_end: Time,
+) -> Html {
     let end = end.unwrap_or(scene.frame.known_until).min(axis_end);
     let percent = |at: Time| at.0 as f64 / axis_end.0.max(1) as f64 * 100.0;
     let style = format!(

@@ -52,7 +52,8 @@ impl Announcer {
             (from != view.next).then(|| view.next.0.checked_sub(1)).flatten().map(Seq)
         };
         if let Some(event) = chosen.and_then(|seq| session.trace().get(seq)) {
-            self.message = wording::news_sentence(frame, lang, event) + lang.translate(Text::FullStop);
+            self.message =
+                wording::news_sentence(frame, lang, event) + lang.translate(Text::FullStop);
         } else if was_playing && !frame.playing && view.over {
             self.message = wording::narrate(frame, lang).text;
         }
@@ -92,7 +93,10 @@ fn priority(kind: &EventKind) -> u8 {
         | EventKind::PolicyChanged { .. } => 3,
         EventKind::TaskRejected { .. } => 2,
         // Duplicates and messages to a crashed node are consequences of events that were already announced.
-        EventKind::MessageDropped { reason: DropReason::ReceiverDown | DropReason::Duplicate, .. } => 0,
+        EventKind::MessageDropped {
+            reason: DropReason::ReceiverDown | DropReason::Duplicate,
+            ..
+        } => 0,
         EventKind::MessageDropped { .. } => 2,
         EventKind::TaskCompleted { late: true, .. } => 1,
         _ => 0,
@@ -114,7 +118,13 @@ mod tests {
         for (frame, kinds) in frames.iter().enumerate() {
             for kind in *kinds {
                 let site = Site::Control(ReplicaId(0));
-                announcer.on_event(&Event { seq: Seq(seq), at: Time(0), site, cause: None, kind: kind.clone() });
+                announcer.on_event(&Event {
+                    seq: Seq(seq),
+                    at: Time(0),
+                    site,
+                    cause: None,
+                    kind: kind.clone(),
+                });
                 seq += 1;
             }
             let now = frame as u64 * 100;
@@ -135,26 +145,40 @@ mod tests {
         let every_frame: Vec<&[EventKind]> = vec![&[CRASH]; 300];
         let announced = announcements(&every_frame);
         assert_eq!(announced.len(), 12, "in half a minute: {announced:?}");
-        assert!(announced.windows(2).all(|pair| pair[1].0 - pair[0].0 >= PAUSE_MS as u64), "{announced:?}");
+        assert!(
+            announced.windows(2).all(|pair| pair[1].0 - pair[0].0 >= PAUSE_MS as u64),
+            "{announced:?}"
+        );
     }
 
     #[test]
     fn highest_priority_event_is_announced_and_ties_go_to_the_newest() {
         let lost = drop(DropReason::Lost);
-        let rejected = EventKind::TaskRejected { task: TaskId(0), reason: switchyard::trace::RejectReason::QueueFull };
+        let rejected = EventKind::TaskRejected {
+            task: TaskId(0),
+            reason: switchyard::trace::RejectReason::QueueFull,
+        };
         // The first frame is announced at once. A crash, an election and lost messages follow during the pause.
         let mut frames: Vec<&[EventKind]> = vec![&[]; 60];
-        let [first, second, third] = [[lost.clone(), rejected], [CRASH, LEADER_ELECTED], [lost.clone(), lost]];
+        let [first, second, third] =
+            [[lost.clone(), rejected], [CRASH, LEADER_ELECTED], [lost.clone(), lost]];
         frames[0] = &first;
         frames[4] = &second;
         frames[9] = &third;
-        assert_eq!(announcements(&frames), [(0, 1), (2_500, 3)], "what weighs less is not said later");
+        assert_eq!(
+            announcements(&frames),
+            [(0, 1), (2_500, 3)],
+            "what weighs less is not said later"
+        );
     }
 
     #[test]
     fn consequences_of_a_crash_are_not_announced() {
-        let quiet =
-            [drop(DropReason::ReceiverDown), drop(DropReason::Duplicate), EventKind::TaskSubmitted { task: TaskId(0) }];
+        let quiet = [
+            drop(DropReason::ReceiverDown),
+            drop(DropReason::Duplicate),
+            EventKind::TaskSubmitted { task: TaskId(0) },
+        ];
         assert_eq!(announcements(&[&quiet, &[], &[drop(DropReason::Cut)]]), [(200, 3)]);
     }
 }

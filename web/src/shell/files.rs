@@ -73,7 +73,8 @@ pub fn open(files: Vec<File>, emit: Callback<Command>) {
 /// Opens a file that begins with `head` as a run, unless it is one for the laboratory.
 async fn open_single(file: File, head: &[u8], emit: Callback<Command>) {
     let name = file.name();
-    let sheet = if workbook::is_zip(head) { workbook::read_sheet(&file, false).await } else { Ok(None) };
+    let sheet =
+        if workbook::is_zip(head) { workbook::read_sheet(&file, false).await } else { Ok(None) };
     let is_for_lab = match &sheet {
         Ok(Some(sheet)) => sheet.is_history,
         _ => SiteSection::for_file(&name, head) == Some(SiteSection::Laboratory),
@@ -82,8 +83,9 @@ async fn open_single(file: File, head: &[u8], emit: Callback<Command>) {
         return;
     }
     // A file that may be a table is rejected later, where the user can still map its columns by hand.
-    let foreign =
-        ForeignFile::refuse(head).err().filter(|kind| !kind.may_be_table() || file.size() > read::FILE_BYTES_MAX);
+    let foreign = ForeignFile::refuse(head)
+        .err()
+        .filter(|kind| !kind.may_be_table() || file.size() > read::FILE_BYTES_MAX);
     match foreign.map_or(sheet, |kind| Err(kind.to_string())) {
         Ok(Some(sheet)) => emit.emit(Command::OpenSheet(name, sheet)),
         Ok(None) => read(file, emit),
@@ -93,12 +95,19 @@ async fn open_single(file: File, head: &[u8], emit: Callback<Command>) {
 
 /// Navigates to the laboratory page, which opens `file`. Returns `None` if that is not possible.
 async fn redirect_to_lab(file: &File) -> Option<JsValue> {
-    JsFuture::from(switchyard_browser::hand_over(&Array::of1(file), SiteSection::Laboratory.folder())?).await.ok()
+    JsFuture::from(switchyard_browser::hand_over(
+        &Array::of1(file),
+        SiteSection::Laboratory.folder(),
+    )?)
+    .await
+    .ok()
 }
 
 /// Opens the files of a picked folder as a cluster. Hidden ones are left out.
 pub fn open_folder(mut files: Vec<File>, emit: &Callback<Command>) {
-    let is_hidden = |file: &File| get(file, "webkitRelativePath").as_string().is_some_and(|path| path.contains("/."));
+    let is_hidden = |file: &File| {
+        get(file, "webkitRelativePath").as_string().is_some_and(|path| path.contains("/."))
+    };
     files.retain(|file| is_manifest_name(&file.name()) && !is_hidden(file));
     emit.emit(as_cluster(files));
 }
@@ -149,7 +158,8 @@ pub fn read(file: File, emit: Callback<Command>) {
 
 /// Fetches the interpreter if the file contains a script, so that opening it does not block. Skips large files to avoid parsing them twice.
 async fn preload_interpreter(bytes: &[u8]) {
-    if let Some(text) = str::from_utf8(bytes).ok().filter(|text| text.len() <= HEAD_BYTES as usize) {
+    if let Some(text) = str::from_utf8(bytes).ok().filter(|text| text.len() <= HEAD_BYTES as usize)
+    {
         switchyard_interpreter::preload_if_needed(|| library::probe_for_script(text)).await;
     }
 }
@@ -177,9 +187,11 @@ pub async fn open_database(file: &File, head: &[u8], all_files: &[File]) -> Opti
         }
     }
     Some(Command::Database(match Contents::read(&bytes[0], &bytes[1]) {
-        Ok(contents) => {
-            Request::Show(OpenedDatabase { name: name.into(), contents: Rc::new(contents), has_wal: log.is_some() })
-        }
+        Ok(contents) => Request::Show(OpenedDatabase {
+            name: name.into(),
+            contents: Rc::new(contents),
+            has_wal: log.is_some(),
+        }),
         Err(error) => Request::Refuse(name, Refusal::Unreadable(error)),
     }))
 }

@@ -40,14 +40,18 @@ impl Headline {
     fn from_scene(scene: &Scene) -> Self {
         let headline = Self::for_current_state(scene);
         let view = &scene.frame.view;
-        let awaits_leader =
-            [Text::LeadWho, Text::LeadVacant].iter().any(|text| headline.message == scene.translate(*text));
+        let awaits_leader = [Text::LeadWho, Text::LeadVacant]
+            .iter()
+            .any(|text| headline.message == scene.translate(*text));
         if scene.frame.playing || scene.frame.at_end() || !(awaits_leader || view.next == Seq(0)) {
             return headline;
         }
         // Playback is paused at the start or before a leader is elected, so offer to play.
         let label = if awaits_leader { Text::LeadRunOn } else { Text::LeadRun };
-        Self { offer: Some((scene.translate(label).to_owned(), Some(Command::Play(true)))), ..headline }
+        Self {
+            offer: Some((scene.translate(label).to_owned(), Some(Command::Play(true)))),
+            ..headline
+        }
     }
 
     fn for_current_state(scene: &Scene) -> Self {
@@ -55,7 +59,9 @@ impl Headline {
         if let Some(violation) = &view.broken {
             return Self::for_violation(scene, violation);
         }
-        if let Some(question) = mistake_question(view, scene.ui.lang).filter(|_| view.classes.is_empty()) {
+        if let Some(question) =
+            mistake_question(view, scene.ui.lang).filter(|_| view.classes.is_empty())
+        {
             return Self { message: question.to_owned(), offer: None };
         }
         if scene.ui.shows_picture(&scene.frame) {
@@ -73,10 +79,14 @@ impl Headline {
     /// Returns the headline for a violated safety property, which takes precedence over all others.
     fn for_violation(scene: &Scene, violation: &Violation) -> Self {
         let view = &scene.frame.view;
-        let message = describe_violation(&scene.frame, scene.ui.lang, violation) + scene.translate(Text::FullStop);
+        let message = describe_violation(&scene.frame, scene.ui.lang, violation)
+            + scene.translate(Text::FullStop);
         Self {
             message,
-            offer: Some((scene.translate(Text::SeeWhy).to_owned(), view.broken_at.map(Command::ExplainEvent))),
+            offer: Some((
+                scene.translate(Text::SeeWhy).to_owned(),
+                view.broken_at.map(Command::ExplainEvent),
+            )),
         }
     }
 
@@ -89,7 +99,10 @@ impl Headline {
         let down: Vec<_> = members.iter().filter(|node| node.health == Health::Crashed).collect();
         let up = members.len() - down.len();
         let majority = members.len() / 2 + 1;
-        let is_leased = || profile(&frame.view).is_some_and(|profile| profile.promises.contains(&Invariant::OneLease));
+        let is_leased = || {
+            profile(&frame.view)
+                .is_some_and(|profile| profile.promises.contains(&Invariant::OneLease))
+        };
         let restart = |node: &ControlView| {
             let message = lang.fill(Text::LeadBack, &[&node.name]);
             Some((message, input_command(frame, lang, Input::Restart(node.name.clone())).ok()))
@@ -98,13 +111,18 @@ impl Headline {
             let name = node.map_or("", |node| node.name.as_str());
             Some((
                 lang.fill(text, &[name]),
-                node.and_then(|node| input_command(frame, lang, Input::Crash(node.name.clone())).ok()),
+                node.and_then(|node| {
+                    input_command(frame, lang, Input::Crash(node.name.clone())).ok()
+                }),
             ))
         };
         match (frame.leader(), down.first()) {
-            (leader, None) => Self { message: summary(scene), offer: crash(leader, Text::LeadCrash) },
+            (leader, None) => {
+                Self { message: summary(scene), offer: crash(leader, Text::LeadCrash) }
+            }
             (Some(leader), Some(first)) => {
-                let text = if frame.view.classes.is_empty() { Text::LeadNew } else { Text::LeadNewWhole };
+                let text =
+                    if frame.view.classes.is_empty() { Text::LeadNew } else { Text::LeadNewWhole };
                 Self { message: lang.fill(text, &[&leader.name]), offer: restart(first) }
             }
             (None, Some(first)) if up < majority && !is_leased() => {
@@ -114,12 +132,15 @@ impl Headline {
             }
             (None, Some(first)) => {
                 // Offer to crash the candidate too, provided that a majority would remain up.
-                let candidate =
-                    nodes.iter().find(|node| node.replica.role == Role::Candidate && node.health == Health::Up);
+                let candidate = nodes
+                    .iter()
+                    .find(|node| node.replica.role == Role::Candidate && node.health == Health::Up);
                 let next = candidate.filter(|_| up > majority);
-                let offer = if next.is_some() { crash(next, Text::LeadCrashToo) } else { restart(first) };
+                let offer =
+                    if next.is_some() { crash(next, Text::LeadCrashToo) } else { restart(first) };
                 // A partitioned leader steps down, so the crashed node may have been a follower.
-                let text = if frame.view.cuts.is_empty() { Text::LeadWho } else { Text::LeadVacant };
+                let text =
+                    if frame.view.cuts.is_empty() { Text::LeadWho } else { Text::LeadVacant };
                 Self { message: lang.translate(text).to_owned(), offer }
             }
         }
@@ -139,12 +160,17 @@ impl Headline {
             let restart_label = lang.fill(Text::LeadBack, &[&down.name]);
             return Self {
                 message,
-                offer: Some((restart_label, input_command(frame, lang, Input::Restart(down.name.clone())).ok())),
+                offer: Some((
+                    restart_label,
+                    input_command(frame, lang, Input::Restart(down.name.clone())).ok(),
+                )),
             };
         }
         let load = |worker: &&WorkerView| (worker.running.len(), std::cmp::Reverse(worker.id));
-        let busiest =
-            workers.iter().filter(|worker| worker.health == Health::Up && has_failure_detector).max_by_key(load);
+        let busiest = workers
+            .iter()
+            .filter(|worker| worker.health == Health::Up && has_failure_detector)
+            .max_by_key(load);
         let offer = busiest.map(|worker| {
             let command = input_command(frame, lang, Input::Crash(worker.name.clone())).ok();
             (lang.fill(Text::LeadCrashWorker, &[&worker.name]), command)

@@ -10,7 +10,9 @@ use web_sys::MessageEvent;
 pub fn parse_request(event: &MessageEvent) -> Option<(f64, Result<HostCommand, String>)> {
     let parent = browser::window()?.parent().ok()??;
     let source = event.source()?;
-    if !Object::is(&source, &parent) || browser::window().is_some_and(|window| Object::is(&window, &parent)) {
+    if !Object::is(&source, &parent)
+        || browser::window().is_some_and(|window| Object::is(&window, &parent))
+    {
         return None;
     }
     let data = event.data();

@@ -17,10 +17,15 @@ pub fn action_for(event: &KeyboardEvent) -> Option<&'static Action> {
     let key = event.key();
     if event.ctrl_key() || event.meta_key() {
         // Text fields handle shortcuts such as undo themselves.
-        let name = format!("Ctrl+{}{}", if event.shift_key() { "Shift+" } else { "" }, key.to_ascii_lowercase());
+        let name = format!(
+            "Ctrl+{}{}",
+            if event.shift_key() { "Shift+" } else { "" },
+            key.to_ascii_lowercase()
+        );
         let bound_action = ACTIONS.iter().find(|action| action.keys.contains(&name.as_str()));
         return bound_action.filter(|action| {
-            (matches!(action.key, "palette" | "save") || !is_key_consumed(event, &key)) && !in_dialog(event)
+            (matches!(action.key, "palette" | "save") || !is_key_consumed(event, &key))
+                && !in_dialog(event)
         });
     }
     if key != "Escape" && (is_key_consumed(event, &key) || (in_dialog(event) && key != "?")) {
@@ -75,7 +80,9 @@ fn in_dialog(event: &KeyboardEvent) -> bool {
 
 /// Returns whether the focused control handles `key` itself.
 fn is_key_consumed(event: &KeyboardEvent, key: &str) -> bool {
-    let Some(focused) = event.target().and_then(|target| target.dyn_into::<Element>().ok()) else { return false };
+    let Some(focused) = event.target().and_then(|target| target.dyn_into::<Element>().ok()) else {
+        return false;
+    };
     match focused.tag_name().as_str() {
         "TEXTAREA" | "SELECT" => true,
         "INPUT" => match focused.get_attribute("type").as_deref() {
@@ -87,8 +94,10 @@ fn is_key_consumed(event: &KeyboardEvent, key: &str) -> bool {
         "BUTTON" | "SUMMARY" | "A" => key == " " || key == "Enter",
         _ => {
             let role = focused.get_attribute("role");
-            let is_navigation_key =
-                key.starts_with("Arrow") || key == "Home" || key == "End" || key.starts_with("Page");
+            let is_navigation_key = key.starts_with("Arrow")
+                || key == "Home"
+                || key == "End"
+                || key.starts_with("Page");
             match role.as_deref() {
                 Some("button") => key == " " || key == "Enter",
                 Some("slider" | "tab" | "listbox" | "option") => is_navigation_key,

@@ -26,10 +26,13 @@ pub fn marks(scene: &Scene) -> Html {
     let width = browser::timeline_px();
     let latest_frame = frame.final_frame.as_ref().unwrap_or(frame);
     let timeline_end = frame.timeline_end.0.max(1) as f64;
-    let groups: Vec<_> = group_marks(latest_frame.timeline.marks(), timeline_end * MARK_PX / width).collect();
+    let groups: Vec<_> =
+        group_marks(latest_frame.timeline.marks(), timeline_end * MARK_PX / width).collect();
     let x = |group: &[TimelineMark]| (group[0].at.0 as f64 / timeline_end).min(1.0) * width;
     let result = frame.final_frame.as_ref().map(|_| scene.translate(Text::MarkResult));
-    let result = result.filter(|text| groups.last().is_none_or(|last| x(last) + FONT.width(text) + MARK_PX < width));
+    let result = result.filter(|text| {
+        groups.last().is_none_or(|last| x(last) + FONT.width(text) + MARK_PX < width)
+    });
     let end = width - result.map_or(-MARK_PX / 2.0, |text| FONT.width(text));
     // The x coordinate at which the previous symbol or label ends.
     let mut occupied_until = -MARK_PX / 2.0;
@@ -40,16 +43,23 @@ pub fn marks(scene: &Scene) -> Html {
         let at = x(group);
         let label_width = FONT.width(&name) + MARK_PX;
         let is_before = at - label_width >= occupied_until;
-        let is_after = !is_before && at + label_width <= groups.get(index + 1).map_or(end, |next| x(next));
+        let is_after =
+            !is_before && at + label_width <= groups.get(index + 1).map_or(end, |next| x(next));
         occupied_until = at + if is_after { label_width - MARK_PX / 2.0 } else { 0.0 };
-        let class = classes!(class, (group[0].at > frame.view.now).then_some("coming"), is_before.then_some("before"));
+        let class = classes!(
+            class,
+            (group[0].at > frame.view.now).then_some("coming"),
+            is_before.then_some("before")
+        );
         // The tooltip is built only on hover, because marks are re-rendered throughout playback.
         let scene = scene.clone();
         let group = *group;
         let listed = group[..group.len().min(NAMED_EVENTS_MAX)].to_vec();
         let count = group.len();
         let onpointerover = move |event: PointerEvent| {
-            event.target_unchecked_into::<HtmlElement>().set_title(&describe(&scene, &listed, count));
+            event
+                .target_unchecked_into::<HtmlElement>()
+                .set_title(&describe(&scene, &listed, count));
         };
         html! {
             <span key={group[0].seq.0} {class} ~style={format!("left:{}%", format_decimal(at / width * 100.0, 2))} data-seek={main_mark.at.0.to_string()}
@@ -67,10 +77,14 @@ pub fn marks(scene: &Scene) -> Html {
 }
 
 /// Splits the marks into consecutive groups, each spanning at most `max_span` microseconds.
-pub(crate) fn group_marks(mut rest: &[TimelineMark], max_span: f64) -> impl Iterator<Item = &[TimelineMark]> {
+pub(crate) fn group_marks(
+    mut rest: &[TimelineMark],
+    max_span: f64,
+) -> impl Iterator<Item = &[TimelineMark]> {
     std::iter::from_fn(move || {
         let first = rest.first()?.at;
-        let count = rest.iter().take_while(|mark| mark.at.since(first).0 as f64 <= max_span).count();
+        let count =
+            rest.iter().take_while(|mark| mark.at.since(first).0 as f64 <= max_span).count();
         let (group, later) = rest.split_at(count);
         rest = later;
         Some(group)
@@ -113,8 +127,9 @@ fn describe(scene: &Scene, listed: &[TimelineMark], count: usize) -> String {
     let trace = frame.trace();
     let lang = scene.ui.lang;
     let sentence = |mark: &TimelineMark| {
-        let description =
-            trace.get(mark.seq).map_or_else(|| name(frame, lang, mark), |event| wording::sentence(frame, lang, event));
+        let description = trace
+            .get(mark.seq)
+            .map_or_else(|| name(frame, lang, mark), |event| wording::sentence(frame, lang, event));
         format!("{} {description}", format_time(mark.at))
     };
     let mut lines: Vec<_> = listed.iter().map(sentence).collect();

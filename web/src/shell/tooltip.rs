@@ -71,15 +71,14 @@ impl Component for Tooltip {
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
         match msg {
             Msg::Over(target) => {
-                if self
-                    .target
-                    .as_ref()
-                    .is_some_and(|current| (&current.content, current.side) == (&target.content, target.side))
-                {
+                if self.target.as_ref().is_some_and(|current| {
+                    (&current.content, current.side) == (&target.content, target.side)
+                }) {
                     return false;
                 }
                 let link = cx.link().clone();
-                self.hover_timer = Some(Timeout::new(HOVER_MS, move || link.send_message(Msg::Dwell)));
+                self.hover_timer =
+                    Some(Timeout::new(HOVER_MS, move || link.send_message(Msg::Dwell)));
                 self.target = Some(target);
                 std::mem::take(&mut self.shown)
             }
@@ -100,11 +99,14 @@ impl Component for Tooltip {
     }
 
     fn view(&self, cx: &Context<Self>) -> Html {
-        let Some(HoverTarget { content, term, side, x, y }) = self.target.as_ref().filter(|_| self.shown) else {
+        let Some(HoverTarget { content, term, side, x, y }) =
+            self.target.as_ref().filter(|_| self.shown)
+        else {
             return html! {};
         };
         let mut scene = cx.props().clone();
-        if let Some(lane) = cx.props().frame.protocol_frames.iter().find(|lane| lane.side == *side) {
+        if let Some(lane) = cx.props().frame.protocol_frames.iter().find(|lane| lane.side == *side)
+        {
             scene.frame = lane.clone();
         }
         if let (StageSide::Compared, Some(compared)) = (side, &cx.props().frame.compared) {
@@ -126,10 +128,13 @@ impl Component for Tooltip {
 
 /// Returns the CSS that positions the card next to the pointer and inside the window.
 fn position_style(x: f64, y: f64) -> String {
-    let size = |side: Result<wasm_bindgen::JsValue, _>| side.ok().and_then(|side| side.as_f64()).unwrap_or(1_000.0);
+    let size = |side: Result<wasm_bindgen::JsValue, _>| {
+        side.ok().and_then(|side| side.as_f64()).unwrap_or(1_000.0)
+    };
     let window = browser::window();
-    let (width, height) =
-        window.map_or((1_000.0, 800.0), |window| (size(window.inner_width()), size(window.inner_height())));
+    let (width, height) = window.map_or((1_000.0, 800.0), |window| {
+        (size(window.inner_width()), size(window.inner_height()))
+    });
     let left = (x + 14.0).min(width - CARD_WIDTH - 8.0).max(8.0) as u32;
     if y + CARD_HEIGHT + 24.0 > height {
         format!("left:{left}px;bottom:{}px", (height - y + 12.0).max(8.0) as u32)
@@ -149,10 +154,12 @@ fn card_of(scene: &Scene, token: &str) -> Option<Card> {
     if let Some(seq) = token.strip_prefix("event-").and_then(|seq| seq.parse().ok()) {
         return event_card(scene, Seq(seq));
     }
-    let simple_card =
-        |title: Text, line: &str| Some(Card { title: scene.translate(title).to_owned(), lines: vec![line.to_owned()] });
+    let simple_card = |title: Text, line: &str| {
+        Some(Card { title: scene.translate(title).to_owned(), lines: vec![line.to_owned()] })
+    };
     if token == TERM {
-        let lines = vec![scene.vocabulary().reword(meaning(scene.ui.lang, Text::FigTerm)?).into_owned()];
+        let lines =
+            vec![scene.vocabulary().reword(meaning(scene.ui.lang, Text::FigTerm)?).into_owned()];
         return Some(Card { title: scene.vocabulary().translate(Text::FigTerm), lines });
     }
     let frame = &scene.frame;
@@ -164,12 +171,14 @@ fn card_of(scene: &Scene, token: &str) -> Option<Card> {
             return Some(Card { title, lines: vec![state] });
         }
         let recent = || session.trace().until(frame.view.next).rev().take(SEARCHED_EVENTS_MAX);
-        let decision_event =
-            recent().find(|event| is_about(event, subject) && decision::decision_reason(&event.kind).is_some());
-        let brief =
-            decision_event.and_then(|event| decision::brief_explanation(&scene.frame, scene.ui.lang, event.seq));
+        let decision_event = recent().find(|event| {
+            is_about(event, subject) && decision::decision_reason(&event.kind).is_some()
+        });
+        let brief = decision_event
+            .and_then(|event| decision::brief_explanation(&scene.frame, scene.ui.lang, event.seq));
         let last_milestone = || {
-            let milestone = recent().find(|event| is_about(event, subject) && event.kind.milestone().is_some());
+            let milestone =
+                recent().find(|event| is_about(event, subject) && event.kind.milestone().is_some());
             milestone.map(|event| wording::sentence(frame, scene.ui.lang, event))
         };
         let mut lines = vec![state];
@@ -191,8 +200,11 @@ fn card_of(scene: &Scene, token: &str) -> Option<Card> {
                 TaskStatus::Rejected => Text::StatusRejected,
             };
             let node = detail.node.map_or_else(String::new, |node| frame.node_name(node));
-            let state =
-                format!("{} · {}", frame.class_name(scene.ui.lang, detail.task.class), scene.fill(status, &[&node]));
+            let state = format!(
+                "{} · {}",
+                frame.class_name(scene.ui.lang, detail.task.class),
+                scene.fill(status, &[&node])
+            );
             card(frame.task_name(id), state)
         }
         Selected::Worker(id) => {
@@ -204,8 +216,12 @@ fn card_of(scene: &Scene, token: &str) -> Option<Card> {
                 Health::Slow => Text::Slow,
                 Health::Up => Text::Up,
             };
-            let [running, waiting] = [worker.running.len(), worker.queue.length].map(|count| count.to_string());
-            card(worker.name.clone(), scene.fill(Text::PeekWorker, &[scene.translate(health), &running, &waiting]))
+            let [running, waiting] =
+                [worker.running.len(), worker.queue.length].map(|count| count.to_string());
+            card(
+                worker.name.clone(),
+                scene.fill(Text::PeekWorker, &[scene.translate(health), &running, &waiting]),
+            )
         }
         Selected::Replica(id) => {
             let node = frame.replica(id)?;
@@ -215,7 +231,10 @@ fn card_of(scene: &Scene, token: &str) -> Option<Card> {
                 _ => scene.vocabulary().role_label(node),
             };
             let term_label = scene.vocabulary().term_label(node.replica.current_term);
-            let mut card = card(node.name.clone(), scene.vocabulary().fill(Text::RoleInTerm, &[role, &term_label]))?;
+            let mut card = card(
+                node.name.clone(),
+                scene.vocabulary().fill(Text::RoleInTerm, &[role, &term_label]),
+            )?;
             let label = role_text(node.replica.role, learner);
             card.lines.extend(
                 meaning(scene.ui.lang, label)
@@ -265,14 +284,17 @@ fn listeners(cx: &Context<Tooltip>) -> Vec<EventListener> {
     let mut listeners = vec![
         listen("pointerover", |event| match event.dyn_ref::<PointerEvent>() {
             // Touch input has no hover.
-            Some(pointer) if pointer.pointer_type() != "touch" => {
-                hover_message(event, Some((f64::from(pointer.client_x()), f64::from(pointer.client_y()))))
-            }
+            Some(pointer) if pointer.pointer_type() != "touch" => hover_message(
+                event,
+                Some((f64::from(pointer.client_x()), f64::from(pointer.client_y()))),
+            ),
             _ => Msg::Out,
         }),
         listen("focusin", |event| hover_message(event, None)),
     ];
-    listeners.extend(["pointerdown", "keydown", "focusout", "wheel"].map(|name| listen(name, |_| Msg::Out)));
+    listeners.extend(
+        ["pointerdown", "keydown", "focusout", "wheel"].map(|name| listen(name, |_| Msg::Out)),
+    );
     listeners
 }
 
@@ -280,23 +302,33 @@ fn listeners(cx: &Context<Tooltip>) -> Vec<EventListener> {
 fn hover_message(event: &web_sys::Event, at: Option<(f64, f64)>) -> Msg {
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     // An element focused by a click has already been inspected. Glossary terms are exempt, since they are tapped only for their definition.
-    let target = target.filter(|target| at.is_some() || target.matches(":focus-visible, .term").unwrap_or(false));
-    let found = target.and_then(|target| target.closest("[data-about], [data-meaning]").ok().flatten());
+    let target = target
+        .filter(|target| at.is_some() || target.matches(":focus-visible, .term").unwrap_or(false));
+    let found =
+        target.and_then(|target| target.closest("[data-about], [data-meaning]").ok().flatten());
     let Some(element) = found else { return Msg::Out };
     let meaning = element.get_attribute("data-meaning");
     let term = meaning.is_some().then(|| element.text_content().unwrap_or_default());
-    let Some(content) = meaning.or_else(|| element.get_attribute("data-about")) else { return Msg::Out };
+    let Some(content) = meaning.or_else(|| element.get_attribute("data-about")) else {
+        return Msg::Out;
+    };
     let (x, y) = at.unwrap_or_else(|| {
         let bounds = element.get_bounding_client_rect();
         (bounds.right(), bounds.bottom())
     });
     let is_compared = element.closest("#yard-there").is_ok_and(|scene_view| scene_view.is_some());
-    let lane =
-        element.closest(".protocol").ok().flatten().and_then(|lane| lane.get_attribute("data-lane")?.parse().ok());
+    let lane = element
+        .closest(".protocol")
+        .ok()
+        .flatten()
+        .and_then(|lane| lane.get_attribute("data-lane")?.parse().ok());
     Msg::Over(HoverTarget {
         content,
         term,
-        side: lane.map_or(if is_compared { StageSide::Compared } else { StageSide::Shown }, StageSide::Lane),
+        side: lane.map_or(
+            if is_compared { StageSide::Compared } else { StageSide::Shown },
+            StageSide::Lane,
+        ),
         x,
         y,
     })

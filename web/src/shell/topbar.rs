@@ -60,7 +60,9 @@ fn scenario_selector(scene: &Scene) -> Html {
         html! { <option key={index} value={key} selected={chosen == Some(index)}>{ title }</option> }
     };
     let group = |group: Text| {
-        let scenarios = library::builtins().enumerate().filter(move |(_, (key, _))| scenario_group(key) == group);
+        let scenarios = library::builtins()
+            .enumerate()
+            .filter(move |(_, (key, _))| scenario_group(key) == group);
         html! { <optgroup label={scene.translate(group)}>{ for scenarios.map(render_option) }</optgroup> }
     };
     html! {

@@ -51,7 +51,8 @@ fn button(scene: &Scene, key: &'static str) -> Html {
         ("play", false) => ("play", scene.translate(Text::Play)),
         _ => (key, scene.translate(action.label)),
     };
-    let shortcut_hint = action.keys.first().map_or(String::new(), |key| format!(" ({})", actions::key_label(key)));
+    let shortcut_hint =
+        action.keys.first().map_or(String::new(), |key| format!(" ({})", actions::key_label(key)));
     let title = match &command {
         Ok(_) => format!("{label}{shortcut_hint}"),
         Err(reason) => format!("{label}: {reason}"),
@@ -69,7 +70,9 @@ fn button(scene: &Scene, key: &'static str) -> Html {
 fn speed(scene: &Scene) -> Html {
     let speed = scene.frame.chosen_speed;
     let oninput = scene.emit.reform(|event: InputEvent| {
-        let index = event.target_dyn_into::<HtmlInputElement>().and_then(|input| input.value().parse().ok());
+        let index = event
+            .target_dyn_into::<HtmlInputElement>()
+            .and_then(|input| input.value().parse().ok());
         Command::SetSpeed(Speed::at(index.unwrap_or_else(|| Speed::default().index())))
     });
     html! {
@@ -87,7 +90,8 @@ fn timeline(scene: &Scene) -> Html {
     let frame = &scene.frame;
     let timeline_end = frame.timeline_end;
     let percent = |at: Time| at.0 as f64 / timeline_end.0.max(1) as f64 * 100.0;
-    let left_style = |at: Time| format!("left:{}%", format_decimal(percent(at).clamp(0.0, 100.0), 2));
+    let left_style =
+        |at: Time| format!("left:{}%", format_decimal(percent(at).clamp(0.0, 100.0), 2));
     let seek = seek_on(scene, ".timeline", timeline_end);
     let onkeydown = slider_keys(scene);
     html! {
@@ -132,7 +136,9 @@ fn slider_keys(scene: &Scene) -> Callback<KeyboardEvent> {
             _ => return,
         };
         event.prevent_default();
-        let bound_action = ACTIONS.iter().find(|action| action.group == Group::Time && action.keys.contains(&name));
+        let bound_action = ACTIONS
+            .iter()
+            .find(|action| action.group == Group::Time && action.keys.contains(&name));
         let context = ActionContext::new(&frame, &ui);
         if let Some(Ok(command)) = bound_action.map(|action| context.command(action)) {
             emit.emit(command);

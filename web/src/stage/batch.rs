@@ -82,7 +82,8 @@ pub(super) fn prepare_context(
     width: f64,
     height: f64,
 ) -> Option<(CanvasRenderingContext2d, bool)> {
-    let pixel_ratio = web_sys::window().map_or(1.0, |window| window.device_pixel_ratio()).clamp(1.0, 2.0);
+    let pixel_ratio =
+        web_sys::window().map_or(1.0, |window| window.device_pixel_ratio()).clamp(1.0, 2.0);
     let size = ((width * pixel_ratio) as u32, (height * pixel_ratio) as u32);
     let is_resized = (canvas.width(), canvas.height()) != size;
     if is_resized {

@@ -25,14 +25,22 @@ pub struct Caption {
 
 /// Returns the caption for the picture or cluster view that is on the stage.
 fn caption(scene: &Scene) -> StageCaption {
-    let picture = scene.ui.shows_picture(&scene.frame).then(|| Picture::of_kind(scene.frame.picture_kind)).flatten();
-    picture.map_or(caption::caption as fn(&_, _) -> _, |picture| picture.caption)(&scene.frame, scene.ui.lang)
+    let picture = scene
+        .ui
+        .shows_picture(&scene.frame)
+        .then(|| Picture::of_kind(scene.frame.picture_kind))
+        .flatten();
+    picture.map_or(caption::caption as fn(&_, _) -> _, |picture| picture.caption)(
+        &scene.frame,
+        scene.ui.lang,
+    )
 }
 
 /// Renders a picture's buttons: one opens the policy editor, and one toggles between the picture and the whole cluster.
 fn picture_buttons(scene: &Scene) -> Html {
     let is_shown = scene.ui.shows_picture(&scene.frame);
-    let (label, icon_name) = if is_shown { (Text::ShowCluster, "protocols") } else { (Text::Picture, "export") };
+    let (label, icon_name) =
+        if is_shown { (Text::ShowCluster, "protocols") } else { (Text::Picture, "export") };
     let role = role_of(scene.frame.picture_kind).filter(|_| scene.ui.editor.is_none());
     html! {
         <>
@@ -61,7 +69,8 @@ impl Component for Caption {
             && (scene.ui.lang, scene.ui.prefers_picture) == (old.ui.lang, old.ui.prefers_picture);
         // Update at once when the leader changes, or a caption about the election would contradict the headline.
         let is_same_context = is_same_context
-            && scene.frame.leader().map(|leader| leader.id) == old.frame.leader().map(|leader| leader.id);
+            && scene.frame.leader().map(|leader| leader.id)
+                == old.frame.leader().map(|leader| leader.id);
         let keeps_current = scene.frame.playing
             && is_same_context
             && new_caption.text != self.caption.text

@@ -53,7 +53,12 @@ impl Dot {
     }
 
     /// Shows a plus if `granted` is true, a minus if it is false, and no sign for `None`.
-    pub(super) fn set_label(&mut self, document: &Document, layer: &Element, granted: Option<bool>) {
+    pub(super) fn set_label(
+        &mut self,
+        document: &Document,
+        layer: &Element,
+        granted: Option<bool>,
+    ) {
         if self.granted == granted {
             return;
         }

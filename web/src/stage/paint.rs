@@ -101,16 +101,24 @@ impl Painter {
         self.collect_arcs(&scene_view);
         let Ok(matches) = scene_view.query_selector_all("[data-run]") else { return };
         for index in 0..matches.length() {
-            let Some(bar) = matches.get(index).and_then(|node| node.dyn_into::<HtmlElement>().ok()) else { continue };
+            let Some(bar) = matches.get(index).and_then(|node| node.dyn_into::<HtmlElement>().ok())
+            else {
+                continue;
+            };
             let Some(attribute) = bar.get_attribute("data-run") else { continue };
             let Some((node, task)) = attribute.split_once(':') else { continue };
             if let (Ok(node), Ok(task)) = (node.parse(), task.parse()) {
                 let node = NodeId(node);
                 let task = TaskId(task);
                 let is_same_bar = |progress_bar: &&ProgressBar| {
-                    progress_bar.node == node && progress_bar.task == task && progress_bar.bar.is_same_node(Some(&bar))
+                    progress_bar.node == node
+                        && progress_bar.task == task
+                        && progress_bar.bar.is_same_node(Some(&bar))
                 };
-                let done = previous_bars.iter().find(is_same_bar).and_then(|progress_bar| progress_bar.done);
+                let done = previous_bars
+                    .iter()
+                    .find(is_same_bar)
+                    .and_then(|progress_bar| progress_bar.done);
                 self.bars.push(ProgressBar { node, task, bar, done });
             }
         }
@@ -124,8 +132,13 @@ impl Painter {
     fn collect_arcs(&mut self, scene_view: &Element) {
         let Ok(matches) = scene_view.query_selector_all("[data-timer]") else { return };
         for index in 0..matches.length() {
-            let Some(circle) = matches.get(index).and_then(|node| node.dyn_into::<Element>().ok()) else { continue };
-            if let Some(node) = circle.get_attribute("data-timer").and_then(|number| number.parse().ok()) {
+            let Some(circle) = matches.get(index).and_then(|node| node.dyn_into::<Element>().ok())
+            else {
+                continue;
+            };
+            if let Some(node) =
+                circle.get_attribute("data-timer").and_then(|number| number.parse().ok())
+            {
                 self.arcs.push(TimerArc { node: ReplicaId(node), circle, remaining: None });
             }
         }
@@ -138,24 +151,35 @@ impl Painter {
         self.swarm = None;
         self.layout = StageLayout::default();
         let Some(scene_view) = self.element(document, "yard") else { return };
-        let Some((gateway, hub)) = rect(&scene_view, "gateway").zip(rect(&scene_view, "hub")) else { return };
+        let Some((gateway, hub)) = rect(&scene_view, "gateway").zip(rect(&scene_view, "hub"))
+        else {
+            return;
+        };
         let is_gateway_shown = gateway.width > 0.0;
         // `collect` would add a sort and the bulk builder of `BTreeMap` to the wasm binary.
         let mut rects: BTreeMap<_, _> = sites(&scene_view).into_iter().gather();
-        let mut clients = rects.iter().filter(|(site, _)| matches!(site, Site::Client(_))).map(|(_, bounds)| bounds.x);
+        let mut clients = rects
+            .iter()
+            .filter(|(site, _)| matches!(site, Site::Client(_)))
+            .map(|(_, bounds)| bounds.x);
         let first = clients.next();
         let clients_in_column = clients.all(|x| first.is_some_and(|first| (x - first).abs() < 1.0));
         if is_gateway_shown {
             rects.insert(Site::Gateway, gateway);
         }
-        self.layout =
-            StageLayout { rects, hub, grid: rect(&scene_view, "grid").unwrap_or_default(), clients_in_column };
+        self.layout = StageLayout {
+            rects,
+            hub,
+            grid: rect(&scene_view, "grid").unwrap_or_default(),
+            clients_in_column,
+        };
         if let Some(path) = self.element(document, "rails") {
             write(&path, "d", &self.layout.rails());
         }
         if let Some(path) = self.element(document, "edge") {
             // If there are too many workers for a track each, draw one edge whose width reflects the traffic.
-            let has_worker_cards = self.layout.rects.keys().any(|site| matches!(site, Site::Worker(_)));
+            let has_worker_cards =
+                self.layout.rects.keys().any(|site| matches!(site, Site::Worker(_)));
             let edge = (!has_worker_cards && self.layout.grid.width > 0.0)
                 .then(|| geometry::straight(hub, self.layout.grid).path());
             write(&path, "d", &edge.unwrap_or_default());
@@ -192,10 +216,12 @@ impl Painter {
     fn paint_progress(&mut self, world: &World) {
         for progress_bar in &mut self.bars {
             let done = world.done(progress_bar.node, progress_bar.task).unwrap_or(1.0);
-            let done = quantise((done.clamp(0.0, 1.0) * STEPS) as u32, STEPS as u32, self.reduced_motion);
+            let done =
+                quantise((done.clamp(0.0, 1.0) * STEPS) as u32, STEPS as u32, self.reduced_motion);
             if progress_bar.done != Some(done) {
                 progress_bar.done = Some(done);
-                let transform = format!("scaleX({})", numbers::format_decimal(f64::from(done) / STEPS, 3));
+                let transform =
+                    format!("scaleX({})", numbers::format_decimal(f64::from(done) / STEPS, 3));
                 // If the browser rejects the property, the style sheet's value applies.
                 let _ = progress_bar.bar.style().set_property("transform", &transform);
             }
@@ -227,18 +253,25 @@ impl Painter {
         for message in world.messages() {
             let fraction = self.progress(&message, now);
             if let Some(swarm) = &mut swarm {
-                if let Some(ends) = map_endpoints(&self.layout, self.side, &message, swarm.viewport, tiles) {
+                if let Some(ends) =
+                    map_endpoints(&self.layout, self.side, &message, swarm.viewport, tiles)
+                {
                     swarm.add(MessageStyle::from_message(&message, world), ends, fraction);
                     continue;
                 }
                 // Messages between control nodes stay SVG dots: they are few, and replies carry a plus or minus.
-                let is_between_replicas = matches!((message.from, message.to), (Site::Control(_), Site::Control(_)));
-                if let Some(point) = self.position(&message, fraction).filter(|_| !is_between_replicas) {
+                let is_between_replicas =
+                    matches!((message.from, message.to), (Site::Control(_), Site::Control(_)));
+                if let Some(point) =
+                    self.position(&message, fraction).filter(|_| !is_between_replicas)
+                {
                     swarm.add(MessageStyle::from_message(&message, world), [point; 2], 0.0);
                     continue;
                 }
             }
-            let Some(point) = self.position(&message, fraction).filter(|_| used < DOTS_MAX) else { continue };
+            let Some(point) = self.position(&message, fraction).filter(|_| used < DOTS_MAX) else {
+                continue;
+            };
             if used == self.dots.len() {
                 let Some(dot) = Dot::new(document, &layer) else { return };
                 self.dots.push(dot);
@@ -289,7 +322,9 @@ fn quantise(value: u32, max: u32, reduced_motion: bool) -> u32 {
 
 /// Moves `marker` to `fraction` of its container's width.
 fn move_marker(marker: Option<Element>, fraction: f64) {
-    let Some(marker) = marker.and_then(|marker| marker.dyn_into::<HtmlElement>().ok()) else { return };
+    let Some(marker) = marker.and_then(|marker| marker.dyn_into::<HtmlElement>().ok()) else {
+        return;
+    };
     let left = format!("{}%", numbers::format_decimal(fraction.clamp(0.0, 1.0) * 100.0, 3));
     if marker.get_attribute("data-at").as_deref() != Some(&left) {
         // Browsers normalise percentages, so keep the written value in `data-at` for comparison.
@@ -301,7 +336,8 @@ fn move_marker(marker: Option<Element>, fraction: f64) {
 /// Returns the bounds of every client, worker and control node on the stage.
 fn sites(scene_view: &Element) -> Vec<(Site, Rect)> {
     let Ok(matches) = scene_view.query_selector_all("[data-site]") else { return Vec::new() };
-    let elements = (0..matches.length()).filter_map(|index| matches.get(index)?.dyn_into::<Element>().ok());
+    let elements =
+        (0..matches.length()).filter_map(|index| matches.get(index)?.dyn_into::<Element>().ok());
     elements
         .filter_map(|element| {
             let name = element.get_attribute("data-site")?;
@@ -343,7 +379,10 @@ mod tests {
     fn reduced_motion_fixes_message_positions_and_quantises_bars() {
         let positions: Vec<_> = (0..40).map(resting_progress).collect();
         assert!(positions.iter().all(|position| (0.3..0.7).contains(position)));
-        assert!((1..40).all(|next| (positions[next] - positions[next - 1]).abs() > 0.05), "{positions:?}");
+        assert!(
+            (1..40).all(|next| (positions[next] - positions[next - 1]).abs() > 0.05),
+            "{positions:?}"
+        );
         let mut states: Vec<_> = (0..=500).map(|value| quantise(value, 500, true)).collect();
         states.dedup();
         assert_eq!(states.len(), REDUCED_MOTION_STEPS as usize, "{states:?}");

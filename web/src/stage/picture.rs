@@ -25,19 +25,22 @@ const DESCRIPTION_INTERVAL_MS: f64 = 1_000.0;
 pub fn picture(scene: &Scene) -> Html {
     let emit_click = scene.emit.clone();
     let emit_key = scene.emit.clone();
-    let onclick = move |event: MouseEvent| command(&event).into_iter().for_each(|command| emit_click.emit(command));
-    let onkeydown =
-        move |event: KeyboardEvent| match command(&event).filter(|_| ["Enter", " "].contains(&&*event.key())) {
-            Some(command) => {
-                event.prevent_default();
-                event.stop_propagation();
-                if matches!(command, Command::Select(_)) {
-                    browser::focus_soon("subject".to_owned());
-                }
-                emit_key.emit(command);
+    let onclick = move |event: MouseEvent| {
+        command(&event).into_iter().for_each(|command| emit_click.emit(command))
+    };
+    let onkeydown = move |event: KeyboardEvent| match command(&event)
+        .filter(|_| ["Enter", " "].contains(&&*event.key()))
+    {
+        Some(command) => {
+            event.prevent_default();
+            event.stop_propagation();
+            if matches!(command, Command::Select(_)) {
+                browser::focus_soon("subject".to_owned());
             }
-            None => roving_focus::on_key_down(event),
-        };
+            emit_key.emit(command);
+        }
+        None => roving_focus::on_key_down(event),
+    };
     html! {
         <div class="picture" id="yard" data-testid="picture" data-subject={scene.frame.picture_kind.key()} data-group="" {onclick} {onkeydown}
             onfocusin={|event: FocusEvent| roving_focus::note_focus(&event)}>
@@ -80,7 +83,8 @@ pub struct PicturePainter {
 impl PicturePainter {
     /// Draws `frame`. The container is measured only if it is new or `may_have_resized` is set, because measuring forces a browser layout.
     pub fn paint(&mut self, document: &Document, frame: &Frame, ui: &Ui, may_have_resized: bool) {
-        let Some((drawing, picture)) = document.get_element_by_id("drawing").zip(Picture::of_kind(frame.picture_kind))
+        let Some((drawing, picture)) =
+            document.get_element_by_id("drawing").zip(Picture::of_kind(frame.picture_kind))
         else {
             return;
         };
@@ -90,7 +94,8 @@ impl PicturePainter {
         }
         if is_new || may_have_resized {
             let bounds = drawing.get_bounding_client_rect();
-            let [width, height] = if ui.presentation.is_some() { PRESENTED_SIZE_MAX } else { SIZE_MAX };
+            let [width, height] =
+                if ui.presentation.is_some() { PRESENTED_SIZE_MAX } else { SIZE_MAX };
             let zoom = (bounds.width() / width).min(bounds.height() / height).max(1.0);
             self.size = [bounds.width() / zoom, bounds.height() / zoom];
         }
@@ -136,7 +141,9 @@ fn annotate(elements: &mut [Element], chosen: Selected, is_first: &mut bool) {
             add("aria-pressed", if subject == chosen { "true" } else { "false" });
         }
         let text = visible_text(&mut element.children);
-        if let Some((_, label)) = element.attributes.iter_mut().find(|(name, _)| *name == "aria-label") {
+        if let Some((_, label)) =
+            element.attributes.iter_mut().find(|(name, _)| *name == "aria-label")
+        {
             *label = format!("{label} {text}").trim_end().to_owned();
         }
     }

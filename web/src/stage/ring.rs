@@ -26,7 +26,11 @@ pub fn ring(scene: &Scene) -> Html {
     let count = nodes.len();
     let vocabulary = scene.vocabulary();
     let leader = scene.frame.leader().map(|leader| Selected::Replica(leader.id));
-    let tab_stop = roving_focus::tab_stop(&scene.ui, nodes.iter().map(|node| Selected::Replica(node.id)), leader);
+    let tab_stop = roving_focus::tab_stop(
+        &scene.ui,
+        nodes.iter().map(|node| Selected::Replica(node.id)),
+        leader,
+    );
     html! {
         <div class={classes!("ring", (count > 5).then_some("crowded"))} data-testid="ring" data-group="" onkeydown={roving_focus::on_key_down}>
             <div class="hub" data-site="hub"></div>
@@ -54,8 +58,9 @@ fn mesh(view: &View) -> Html {
         }
         let [x1, y1] = seat_at(a, count);
         let [x2, y2] = seat_at(b, count);
-        let is_cut =
-            |from: usize, to: usize| view.cuts.contains(&(Site::Control(nodes[from].id), Site::Control(nodes[to].id)));
+        let is_cut = |from: usize, to: usize| {
+            view.cuts.contains(&(Site::Control(nodes[from].id), Site::Control(nodes[to].id)))
+        };
         let (class, open_direction) = match (is_cut(a, b), is_cut(b, a)) {
             (false, false) => ("open", None),
             (true, true) => ("cut", None),
@@ -87,7 +92,9 @@ fn mesh(view: &View) -> Html {
 }
 
 fn centre_summary(scene: &Scene) -> Html {
-    let Some([term, status, committed]) = centre_label(&scene.frame, scene.ui.lang) else { return html! {} };
+    let Some([term, status, committed]) = centre_label(&scene.frame, scene.ui.lang) else {
+        return html! {};
+    };
     html! { <><strong data-about={TERM}>{ term }</strong><span>{ status }</span><span>{ committed }</span></> }
 }
 
@@ -108,7 +115,8 @@ struct Props {
 /// One node of the ring.
 #[component]
 fn Glyph(props: &Props) -> Html {
-    let Props { model, index, count, vocabulary, chosen, is_tab_stop, differs, side: stage, emit } = props;
+    let Props { model, index, count, vocabulary, chosen, is_tab_stop, differs, side: stage, emit } =
+        props;
     let [x, y] = seat_at(*index, *count);
     let id = model.id;
     let subject = Selected::Replica(id);
@@ -155,8 +163,11 @@ pub fn legend(scene: &Scene) -> Html {
         }
     };
     let vocabulary = scene.vocabulary();
-    let timer =
-        if scene.frame.view.control.iter().any(|node| node.lease.is_some()) { Text::Lease } else { Text::ElectionIn };
+    let timer = if scene.frame.view.control.iter().any(|node| node.lease.is_some()) {
+        Text::Lease
+    } else {
+        Text::ElectionIn
+    };
     let crown = html! { <path class="body" d="M8 66l6-40 16 16 10-26 10 26 16-16 6 40z" /> };
     let votes = html! {
         <><circle class="body" cx="40" cy="40" r="38" /><circle class="vote" cx="26" cy="40" r="11" />
@@ -182,7 +193,8 @@ fn body(model: &ControlNodeModel) -> Html {
 /// Renders one vote inside a candidate's glyph.
 fn dot(ballot: &Ballot, candidate_index: usize, count: usize) -> Html {
     let [x, y] = ballot_at(ballot, candidate_index, count);
-    let transform = format!("translate({} {})", numbers::format_decimal(x, 1), numbers::format_decimal(y, 1));
+    let transform =
+        format!("translate({} {})", numbers::format_decimal(x, 1), numbers::format_decimal(y, 1));
     html! {
         <g class={classes!("ballot", ballot.kind)} {transform}>
             <circle r="4.2" />

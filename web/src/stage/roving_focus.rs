@@ -38,7 +38,11 @@ impl FocusMove {
 }
 
 /// Returns the group's tab stop: the member focused last, or else the selected one, or else `first`, or else the first member.
-pub fn tab_stop(ui: &Ui, mut members: impl Iterator<Item = Selected>, first: Option<Selected>) -> Option<Selected> {
+pub fn tab_stop(
+    ui: &Ui,
+    mut members: impl Iterator<Item = Selected>,
+    first: Option<Selected>,
+) -> Option<Selected> {
     let mut chosen = None;
     let mut first_member = None;
     for member in &mut members {
@@ -73,8 +77,10 @@ pub fn on_focus(emit: &Callback<Command>, subject: Selected) -> Callback<FocusEv
 pub fn note_focus(event: &FocusEvent) {
     if let Some(member) = event.target_dyn_into::<Element>() {
         // The call fails only for a malformed attribute name.
-        let _ = member
-            .toggle_attribute_with_force(KEYBOARD_FOCUS_ATTRIBUTE, member.matches(":focus-visible").unwrap_or(false));
+        let _ = member.toggle_attribute_with_force(
+            KEYBOARD_FOCUS_ATTRIBUTE,
+            member.matches(":focus-visible").unwrap_or(false),
+        );
     }
 }
 
@@ -121,14 +127,18 @@ mod tests {
     fn arrows_reach_every_node_of_a_ring_of_any_size() {
         for count in 2..=9 {
             let positions: Vec<_> = (0..count)
-                .map(|index| (std::f64::consts::TAU * f64::from(index) / f64::from(count)).sin_cos())
+                .map(|index| {
+                    (std::f64::consts::TAU * f64::from(index) / f64::from(count)).sin_cos()
+                })
                 .map(|(sin, cos)| (200.0 * sin, -200.0 * cos))
                 .collect();
             for start in 0..positions.len() {
                 let mut reached = vec![start];
                 let mut visited = 0;
                 while let Some(current) = reached.get(visited).copied() {
-                    let next = ALL.into_iter().filter_map(|direction| direction.target_member(current, &positions));
+                    let next = ALL
+                        .into_iter()
+                        .filter_map(|direction| direction.target_member(current, &positions));
                     let new: Vec<_> = next.filter(|next| !reached.contains(next)).collect();
                     new.into_iter().for_each(|next| {
                         if !reached.contains(&next) {
@@ -144,10 +154,15 @@ mod tests {
 
     #[test]
     fn arrows_keep_to_rows_and_columns_of_cards() {
-        let positions: Vec<_> = (0..8).map(|n| (f64::from(n % 4) * 130.0, f64::from(n / 4) * 120.0)).collect();
+        let positions: Vec<_> =
+            (0..8).map(|n| (f64::from(n % 4) * 130.0, f64::from(n / 4) * 120.0)).collect();
         let navigate = |current, direction: FocusMove| direction.target_member(current, &positions);
         assert_eq!(
-            [navigate(1, FocusMove::Right), navigate(1, FocusMove::Down), navigate(6, FocusMove::Up)],
+            [
+                navigate(1, FocusMove::Right),
+                navigate(1, FocusMove::Down),
+                navigate(6, FocusMove::Up)
+            ],
             [Some(2), Some(5), Some(2)]
         );
         assert_eq!(
@@ -156,10 +171,17 @@ mod tests {
             "a row goes on in the next"
         );
         assert_eq!(
-            [navigate(7, FocusMove::Right), navigate(0, FocusMove::Left), navigate(0, FocusMove::Up)],
+            [
+                navigate(7, FocusMove::Right),
+                navigate(0, FocusMove::Left),
+                navigate(0, FocusMove::Up)
+            ],
             [None; 3]
         );
-        assert_eq!([navigate(5, FocusMove::First), navigate(5, FocusMove::Last)], [Some(0), Some(7)]);
+        assert_eq!(
+            [navigate(5, FocusMove::First), navigate(5, FocusMove::Last)],
+            [Some(0), Some(7)]
+        );
     }
 
     #[test]
@@ -172,7 +194,11 @@ mod tests {
         ui.selected = Selected::Replica(ReplicaId(1));
         assert_eq!(tab_stop(&ui, ring(), leader), Some(ui.selected));
         ui.last_focused[1] = Some(Selected::Worker(NodeId(0)));
-        assert_eq!(tab_stop(&ui, ring(), leader), Some(ui.selected), "what had the focus is in another group");
+        assert_eq!(
+            tab_stop(&ui, ring(), leader),
+            Some(ui.selected),
+            "what had the focus is in another group"
+        );
         ui.last_focused[0] = Some(Selected::Replica(ReplicaId(0)));
         assert_eq!(tab_stop(&ui, ring(), leader), ui.last_focused[0]);
     }

@@ -47,13 +47,20 @@ impl MessageStyle {
             | MessageKind::Operate => Shape::Request,
             MessageKind::Reply | MessageKind::Report | MessageKind::Returned => Shape::Reply,
             MessageKind::Ack | MessageKind::Redirect | MessageKind::Expired => Shape::Ack,
-            MessageKind::Heartbeat | MessageKind::LeaderBeat | MessageKind::Resilience(_) => Shape::Heartbeat,
-            MessageKind::PreVote | MessageKind::RequestVote | MessageKind::TimeoutNow => Shape::Vote,
-            MessageKind::Vote => Shape::VoteReply,
-            MessageKind::Append | MessageKind::Snapshot | MessageKind::ReadIndex | MessageKind::Repair(_) => {
-                Shape::Append
+            MessageKind::Heartbeat | MessageKind::LeaderBeat | MessageKind::Resilience(_) => {
+                Shape::Heartbeat
             }
-            MessageKind::AppendReply | MessageKind::SnapshotReply | MessageKind::ReadIndexReply => Shape::Ack,
+            MessageKind::PreVote | MessageKind::RequestVote | MessageKind::TimeoutNow => {
+                Shape::Vote
+            }
+            MessageKind::Vote => Shape::VoteReply,
+            MessageKind::Append
+            | MessageKind::Snapshot
+            | MessageKind::ReadIndex
+            | MessageKind::Repair(_) => Shape::Append,
+            MessageKind::AppendReply | MessageKind::SnapshotReply | MessageKind::ReadIndexReply => {
+                Shape::Ack
+            }
             MessageKind::Protocol(name) => match name.purpose() {
                 Purpose::Ask => Shape::Vote,
                 Purpose::Vote => Shape::VoteReply,
@@ -96,16 +103,27 @@ impl MessageStyle {
 
     /// Returns the position of this style in [`Self::all`].
     pub(super) fn index(self) -> usize {
-        (self.shape as usize * COLOUR_COUNT + usize::from(self.colour_index)) * 2 + usize::from(self.lost)
+        (self.shape as usize * COLOUR_COUNT + usize::from(self.colour_index)) * 2
+            + usize::from(self.lost)
     }
 
     /// Returns all styles in index order.
     pub(super) fn all() -> impl Iterator<Item = Self> {
-        let shapes =
-            [Shape::Request, Shape::Vote, Shape::Append, Shape::Reply, Shape::VoteReply, Shape::Ack, Shape::Heartbeat];
-        let combinations =
-            shapes.into_iter().flat_map(|shape| (0..COLOUR_COUNT as u8).map(move |colour_index| (shape, colour_index)));
-        combinations.flat_map(|(shape, colour_index)| [false, true].map(|lost| Self { shape, colour_index, lost }))
+        let shapes = [
+            Shape::Request,
+            Shape::Vote,
+            Shape::Append,
+            Shape::Reply,
+            Shape::VoteReply,
+            Shape::Ack,
+            Shape::Heartbeat,
+        ];
+        let combinations = shapes.into_iter().flat_map(|shape| {
+            (0..COLOUR_COUNT as u8).map(move |colour_index| (shape, colour_index))
+        });
+        combinations.flat_map(|(shape, colour_index)| {
+            [false, true].map(|lost| Self { shape, colour_index, lost })
+        })
     }
 
     /// Returns the style for bulk drawing on a canvas: radius, colour, whether the disc is filled, and opacity.
@@ -117,7 +135,9 @@ impl MessageStyle {
         };
         let colour = match usize::from(self.colour_index) {
             class @ 0..CLASSES => colours.class(class as u16),
-            term if term > CLASSES && term < CLASSES + TERMS => colours.term((term - CLASSES - 1) as u64),
+            term if term > CLASSES && term < CLASSES + TERMS => {
+                colours.term((term - CLASSES - 1) as u64)
+            }
             _ => &colours.soft,
         };
         let filled = matches!(self.shape, Shape::Request | Shape::Vote | Shape::Append);

@@ -28,7 +28,8 @@ impl MessageSwarm {
         if viewport.width <= 0.0 {
             return None;
         }
-        let canvas: HtmlCanvasElement = scene_view.query_selector(".swarm").ok()??.dyn_into().ok()?;
+        let canvas: HtmlCanvasElement =
+            scene_view.query_selector(".swarm").ok()??.dyn_into().ok()?;
         // The canvas must cover the scrollable area. Shrink it first, so that it does not enlarge that area itself.
         let set_size = |width: i32, height: i32| {
             let style = canvas.style();

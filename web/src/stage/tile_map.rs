@@ -126,7 +126,8 @@ impl Component for TileMap {
             Msg::Resized => return self.measure(),
             Msg::Scrolled => {
                 let container = self.container.cast::<Element>();
-                self.scroll = container.map_or((0, 0), |container| (container.scroll_left(), container.scroll_top()));
+                self.scroll = container
+                    .map_or((0, 0), |container| (container.scroll_left(), container.scroll_top()));
                 self.publish_layout(cx);
                 return false;
             }
@@ -160,7 +161,13 @@ impl Component for TileMap {
 
     fn view(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
-        let count = scene.frame.view.workers.iter().filter(|worker| worker.health != Health::Removed).count();
+        let count = scene
+            .frame
+            .view
+            .workers
+            .iter()
+            .filter(|worker| worker.health != Health::Removed)
+            .count();
         let link = cx.link();
         let width = self.available_size.0 * self.zoom;
         let height = self.available_size.1 * self.zoom;
@@ -168,7 +175,8 @@ impl Component for TileMap {
             Selected::Worker(id) => Some(id),
             _ => None,
         };
-        let position = |event: &PointerEvent| (f64::from(event.offset_x()), f64::from(event.offset_y()));
+        let position =
+            |event: &PointerEvent| (f64::from(event.offset_x()), f64::from(event.offset_y()));
         let target = self.target;
         let emit = scene.emit.clone();
         let onclick = move |_| {
@@ -237,8 +245,10 @@ impl Component for TileMap {
 
     fn rendered(&mut self, cx: &Context<Self>, first: bool) {
         if first {
-            self.resize_watcher =
-                browser::watch_size(&cx.props().frame.side.id("field"), cx.link().callback(|()| Msg::Resized));
+            self.resize_watcher = browser::watch_size(
+                &cx.props().frame.side.id("field"),
+                cx.link().callback(|()| Msg::Resized),
+            );
             if self.measure() {
                 return cx.link().send_message(Msg::Zoom(Some(1.0)));
             }
@@ -251,7 +261,8 @@ impl TileMap {
     fn measure(&mut self) -> bool {
         let Some(container) = self.container.cast::<Element>() else { return false };
         let bounds = container.get_bounding_client_rect();
-        let size = ((bounds.width() - 2.0).floor().max(0.0), (bounds.height() - 2.0).floor().max(0.0));
+        let size =
+            ((bounds.width() - 2.0).floor().max(0.0), (bounds.height() - 2.0).floor().max(0.0));
         std::mem::replace(&mut self.available_size, size) != size
     }
 
@@ -295,7 +306,8 @@ impl TileMap {
         let view = &scene.frame.view;
         let describe = |worker: &WorkerView| {
             let health = if worker.health == Health::Crashed { Text::Crashed } else { Text::Up };
-            let [running, waiting] = [worker.running.len(), worker.queue.length].map(|count| count.to_string());
+            let [running, waiting] =
+                [worker.running.len(), worker.queue.length].map(|count| count.to_string());
             format!(
                 "{} · {}",
                 worker.name,
@@ -313,30 +325,38 @@ impl TileMap {
     fn paint(&mut self, cx: &Context<Self>) {
         let scene = cx.props();
         let view = &scene.frame.view;
-        let shown: Vec<&WorkerView> = view.workers.iter().filter(|worker| worker.health != Health::Removed).collect();
+        let shown: Vec<&WorkerView> =
+            view.workers.iter().filter(|worker| worker.health != Health::Removed).collect();
         let width = self.available_size.0 * self.zoom;
         let height = self.available_size.1 * self.zoom;
         let workers = shown.iter().map(|worker| (worker.id, worker.region)).collect();
         let layout_key = LayoutKey { width, height, workers };
         let is_new_layout = self.layout_key != layout_key;
         if is_new_layout {
-            let regions = shown.iter().map(|worker| (worker.id, worker.region, worker.region_name.as_str()));
+            let regions =
+                shown.iter().map(|worker| (worker.id, worker.region, worker.region_name.as_str()));
             self.layout = MapLayout::new(regions, width, height);
             self.layout_key = layout_key;
         }
         self.publish_layout(cx);
         let Some(canvas) = self.canvas.cast::<HtmlCanvasElement>() else { return };
-        let Some((context, was_cleared)) = batch::prepare_context(&canvas, width, height) else { return };
-        let are_colours_current =
-            self.colours.as_ref().is_some_and(|colours| (colours.0, colours.1) == (scene.ui.theme, scene.ui.lang));
+        let Some((context, was_cleared)) = batch::prepare_context(&canvas, width, height) else {
+            return;
+        };
+        let are_colours_current = self
+            .colours
+            .as_ref()
+            .is_some_and(|colours| (colours.0, colours.1) == (scene.ui.theme, scene.ui.lang));
         if !are_colours_current {
             self.colours = Some((scene.ui.theme, scene.ui.lang, Colours::read()));
         }
         let Some((_, _, colours)) = &self.colours else { return };
-        let tile_styles: Vec<_> = shown.iter().map(|worker| TileStyle::from_worker(worker)).collect();
+        let tile_styles: Vec<_> =
+            shown.iter().map(|worker| TileStyle::from_worker(worker)).collect();
         let differing = &scene.frame.contrast.workers;
         // Outlines extend beyond their tiles, so drawing or removing them needs a full repaint.
-        let has_outlines = std::mem::replace(&mut self.has_outlines, !differing.is_empty()) || self.has_outlines;
+        let has_outlines =
+            std::mem::replace(&mut self.has_outlines, !differing.is_empty()) || self.has_outlines;
         let repaints_all = has_outlines
             || is_new_layout
             || was_cleared
@@ -383,7 +403,12 @@ impl TileMap {
     }
 
     /// Outlines the tiles of `workers`, whose state differs in the compared branch.
-    fn outline_differences(&self, context: &CanvasRenderingContext2d, colours: &Colours, workers: &[NodeId]) {
+    fn outline_differences(
+        &self,
+        context: &CanvasRenderingContext2d,
+        colours: &Colours,
+        workers: &[NodeId],
+    ) {
         if workers.is_empty() {
             return;
         }
@@ -411,7 +436,11 @@ impl TileMap {
     fn tile_outline(&self, id: Option<NodeId>, class: &'static str) -> Html {
         let Some(tile) = id.and_then(|id| self.layout.tile(id)) else { return html! {} };
         let side = tile.side() + 2.0;
-        let style = format!("left:{}px;top:{}px;width:{side}px;height:{side}px", tile.x - 1.0, tile.y - 1.0);
+        let style = format!(
+            "left:{}px;top:{}px;width:{side}px;height:{side}px",
+            tile.x - 1.0,
+            tile.y - 1.0
+        );
         html! { <span class={class} ~style={style}></span> }
     }
 }
@@ -426,9 +455,11 @@ const QUEUE_BAR_STYLE: usize = FIRST_HEAT_STYLE + Heat::ALL.len();
 /// Returns the rectangle styles as the colour and opacity pairs that `static/scripts/painter.js` expects.
 fn styles(colours: &Colours) -> Array {
     let erase = [("", 1.0)].into_iter();
-    let all =
-        erase.chain(Heat::ALL.iter().map(|heat| heat_style(*heat, colours))).chain([(colours.text.as_str(), 0.75)]);
-    all.map(|(colour, opacity)| Array::of2(&JsValue::from_str(colour), &JsValue::from_f64(opacity))).collect()
+    let all = erase
+        .chain(Heat::ALL.iter().map(|heat| heat_style(*heat, colours)))
+        .chain([(colours.text.as_str(), 0.75)]);
+    all.map(|(colour, opacity)| Array::of2(&JsValue::from_str(colour), &JsValue::from_f64(opacity)))
+        .collect()
 }
 
 /// Renders the legend entries for the heat levels.

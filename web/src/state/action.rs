@@ -20,8 +20,8 @@ use super::selection::Selected;
 use super::ui::{Dialog, Ui};
 use history::{compare, jump, redo, undo};
 use node::{
-    UNSYNCED_WRITES, add_control, add_worker, allowed_command, crash_leader, full_speed, impair, isolate, joint_change,
-    lying_disk, on_node, on_replica, on_worker, partition_halves, slow,
+    UNSYNCED_WRITES, add_control, add_worker, allowed_command, crash_leader, full_speed, impair,
+    isolate, joint_change, lying_disk, on_node, on_replica, on_worker, partition_halves, slow,
 };
 use service::{roll_out, scale};
 use switchyard::clock::Time;
@@ -134,7 +134,9 @@ fn command_for(context: &ActionContext, verb: Verb) -> Result<Command, String> {
         Verb::PromoteJointly => joint_change(context, |voters, node| voters.with(node.id)),
         Verb::RemoveJointly => joint_change(context, |voters, node| voters.without(node.id)),
         Verb::ReadStale => on_replica(context, |node| Input::ReadAs { node, way: ReadWay::Stale }),
-        Verb::ReadIndex => on_replica(context, |node| Input::ReadAs { node, way: ReadWay::ReadIndex }),
+        Verb::ReadIndex => {
+            on_replica(context, |node| Input::ReadAs { node, way: ReadWay::ReadIndex })
+        }
         Verb::ReadLease => on_replica(context, |node| Input::ReadAs { node, way: ReadWay::Lease }),
         Verb::AddControl => add_control(context),
         Verb::Halves => partition_halves(context),
@@ -147,16 +149,19 @@ fn command_for(context: &ActionContext, verb: Verb) -> Result<Command, String> {
         Verb::Race => race(context),
         Verb::Protocols => Ok(Command::ToggleDialog(Dialog::Protocols)),
         Verb::RaceTruth => race_exact_predictor(context),
-        Verb::New | Verb::Build if context.embedded || context.is_presenting => refuse(context, Text::BuildNotHere),
+        Verb::New | Verb::Build if context.embedded || context.is_presenting => {
+            refuse(context, Text::BuildNotHere)
+        }
         Verb::Build if context.has_exercise => refuse(context, Text::BuildNotHere),
         Verb::New => Ok(Command::ToggleDialog(Dialog::Templates)),
         Verb::Build => Ok(Command::Build(BuildRequest::Open(None))),
         Verb::Jobs => jobs(context),
         Verb::Write => write_script(context),
         Verb::Cluster => cluster(context),
-        Verb::SwitchStage => {
-            context.picture.map_or_else(|| refuse(context, Text::NoPicture), |shown| Ok(Command::ShowPicture(!shown)))
-        }
+        Verb::SwitchStage => context.picture.map_or_else(
+            || refuse(context, Text::NoPicture),
+            |shown| Ok(Command::ShowPicture(!shown)),
+        ),
         Verb::Present => present(context),
         Verb::Room => when_presenting(context, PresentRequest::ToggleDark),
         Verb::Blank => when_presenting(context, PresentRequest::Blank),
@@ -181,7 +186,8 @@ fn write_script(context: &ActionContext) -> Result<Command, String> {
     if context.embedded || context.is_presenting {
         return refuse(context, Text::ScriptNotHere);
     }
-    let role = scripted_role(context.frame.session().scenario()).or(role_of(context.frame.picture_kind));
+    let role =
+        scripted_role(context.frame.session().scenario()).or(role_of(context.frame.picture_kind));
     Ok(Command::Script(role.map_or(ScriptRequest::Sample(Role::Queue), ScriptRequest::Open)))
 }
 
@@ -198,7 +204,11 @@ fn play(context: &ActionContext) -> Command {
 }
 
 fn to_start(context: &ActionContext) -> Result<Command, String> {
-    if context.frame.view.next == Seq(0) { refuse(context, Text::AtStart) } else { Ok(Command::Seek(Time::ZERO)) }
+    if context.frame.view.next == Seq(0) {
+        refuse(context, Text::AtStart)
+    } else {
+        Ok(Command::Seek(Time::ZERO))
+    }
 }
 
 /// Seeks to the furthest simulated time after a rewind, and otherwise to the end of the run. Embedded figures and exercises cannot skip to the end, since they may be asking for the result.
@@ -216,7 +226,11 @@ fn step(context: &ActionContext) -> Result<Command, String> {
 }
 
 fn step_back(context: &ActionContext) -> Result<Command, String> {
-    if context.frame.view.next == Seq(0) { refuse(context, Text::AtStart) } else { Ok(Command::StepBack) }
+    if context.frame.view.next == Seq(0) {
+        refuse(context, Text::AtStart)
+    } else {
+        Ok(Command::StepBack)
+    }
 }
 
 /// Returns a twentieth of the timeline in microseconds: a visible jump that does not disorient the user.
@@ -237,20 +251,36 @@ fn jump_forward(context: &ActionContext) -> Result<Command, String> {
     if context.frame.at_end() {
         return refuse(context, Text::NothingLeft);
     }
-    Ok(Command::Seek(Time(context.frame.view.now.0 + jump_distance(context.frame)).min(context.frame.view.until)))
+    Ok(Command::Seek(
+        Time(context.frame.view.now.0 + jump_distance(context.frame)).min(context.frame.view.until),
+    ))
 }
 
 fn slower(context: &ActionContext) -> Result<Command, String> {
-    context.frame.chosen_speed.slower().map(Command::SetSpeed).map_or_else(|| refuse(context, Text::SlowestAlready), Ok)
+    context
+        .frame
+        .chosen_speed
+        .slower()
+        .map(Command::SetSpeed)
+        .map_or_else(|| refuse(context, Text::SlowestAlready), Ok)
 }
 
 fn faster(context: &ActionContext) -> Result<Command, String> {
-    context.frame.chosen_speed.faster().map(Command::SetSpeed).map_or_else(|| refuse(context, Text::FastestAlready), Ok)
+    context
+        .frame
+        .chosen_speed
+        .faster()
+        .map(Command::SetSpeed)
+        .map_or_else(|| refuse(context, Text::FastestAlready), Ok)
 }
 
 /// Opens the editable job table, unless the page is embedded.
 fn jobs(context: &ActionContext) -> Result<Command, String> {
-    if context.embedded { refuse(context, Text::QuotedAlready) } else { Ok(Command::Jobs(JobsRequest::Open)) }
+    if context.embedded {
+        refuse(context, Text::QuotedAlready)
+    } else {
+        Ok(Command::Jobs(JobsRequest::Open))
+    }
 }
 
 /// Shows the example Kubernetes cluster, which explains how to open one's own.
@@ -273,19 +303,31 @@ fn make_exercise(context: &ActionContext) -> Result<Command, String> {
 
 /// Toggles the dialog with the embed code, unless the page is already embedded.
 fn embed(context: &ActionContext) -> Result<Command, String> {
-    if context.embedded { refuse(context, Text::QuotedAlready) } else { Ok(Command::ToggleDialog(Dialog::Embed)) }
+    if context.embedded {
+        refuse(context, Text::QuotedAlready)
+    } else {
+        Ok(Command::ToggleDialog(Dialog::Embed))
+    }
 }
 
 fn present(context: &ActionContext) -> Result<Command, String> {
     if context.embedded {
         refuse(context, Text::QuotedAlready)
     } else {
-        Ok(Command::Present(if context.is_presenting { PresentRequest::End } else { PresentRequest::Begin }))
+        Ok(Command::Present(if context.is_presenting {
+            PresentRequest::End
+        } else {
+            PresentRequest::Begin
+        }))
     }
 }
 
 fn when_presenting(context: &ActionContext, request: PresentRequest) -> Result<Command, String> {
-    if context.is_presenting { Ok(Command::Present(request)) } else { refuse(context, Text::PresentFirst) }
+    if context.is_presenting {
+        Ok(Command::Present(request))
+    } else {
+        refuse(context, Text::PresentFirst)
+    }
 }
 
 /// Toggles the race (a side-by-side comparison of policies), if the scenario has something to compare.

@@ -102,7 +102,12 @@ impl BuilderState {
     /// Restores the state from a link's `token`, which is the path of the searched variable if there was a search.
     pub fn from_link_token(token: &str, session: &Session, run_id: u32) -> Self {
         let state = Self::new(session, run_id);
-        let varied = state.system.variables.iter().any(|variable| variable.path == token).then(|| token.to_owned());
+        let varied = state
+            .system
+            .variables
+            .iter()
+            .any(|variable| variable.path == token)
+            .then(|| token.to_owned());
         Self { is_search_due: varied.is_some(), varied, ..state }
     }
 
@@ -120,8 +125,15 @@ impl BuilderState {
             Part::Tier(index) => index < new.system.tiers.len(),
             Part::Fault(index) => index < new.system.faults.len(),
         };
-        let (selected, has_sheet) = if still_exists { (self.selected, self.has_sheet) } else { (new.selected, false) };
-        Self { selected, has_sheet, shows_yaml: self.shows_yaml, varied: self.varied.clone(), ..new }
+        let (selected, has_sheet) =
+            if still_exists { (self.selected, self.has_sheet) } else { (new.selected, false) };
+        Self {
+            selected,
+            has_sheet,
+            shows_yaml: self.shows_yaml,
+            varied: self.varied.clone(),
+            ..new
+        }
     }
 
     /// Returns the variable to search over: the chosen one, or else the replicas of the busiest tier, or else the first.
@@ -129,6 +141,8 @@ impl BuilderState {
         let variables = &self.system.variables;
         let busiest = self.outcome.as_ref().and_then(|outcome| outcome.load.busiest);
         let chosen = variables.iter().find(|variable| Some(&variable.path) == self.varied.as_ref());
-        chosen.or_else(|| variables.iter().find(|variable| Some(variable.tier) == busiest)).or(variables.first())
+        chosen
+            .or_else(|| variables.iter().find(|variable| Some(variable.tier) == busiest))
+            .or(variables.first())
     }
 }

@@ -38,7 +38,9 @@ impl ClusterDump {
     pub fn from_link(link: &str) -> Option<Self> {
         match link.trim().rsplit('#').next()? {
             EXAMPLE => Some(Self::new(Source::Example)),
-            fragment => fragment.starts_with(LINK_PREFIX).then(|| Self::new(Source::Link(fragment.to_owned()))),
+            fragment => fragment
+                .starts_with(LINK_PREFIX)
+                .then(|| Self::new(Source::Link(fragment.to_owned()))),
         }
     }
 
@@ -66,7 +68,12 @@ mod tests {
 
     #[test]
     fn a_link_leads_to_a_cluster_or_to_a_run() {
-        let links = ["cluster", "https://example.org/play/#k1.eJw\n", "jobs", "https://example.org/cluster"];
+        let links = [
+            "cluster",
+            "https://example.org/play/#k1.eJw\n",
+            "jobs",
+            "https://example.org/cluster",
+        ];
         let fragments = links.map(|link| ClusterDump::from_link(link).map(|dump| dump.fragment()));
         assert_eq!(fragments, [Some("cluster".into()), Some("k1.eJw".into()), None, None]);
     }

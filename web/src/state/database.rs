@@ -56,10 +56,11 @@ impl Refusal {
     pub fn describe(self, lang: Lang, name: &str) -> String {
         match self {
             Self::Unreadable(ReadFailure::Empty) => lang.fill(Text::DatabaseEmpty, &[name]),
-            Self::Unreadable(ReadFailure::Foreign) => lang.translate(Text::DatabaseForeign).to_owned(),
-            Self::Unreadable(ReadFailure::Newer(version)) => {
-                lang.fill(Text::DatabaseNewer, &[&version.to_string(), &Contents::VERSION.to_string()])
+            Self::Unreadable(ReadFailure::Foreign) => {
+                lang.translate(Text::DatabaseForeign).to_owned()
             }
+            Self::Unreadable(ReadFailure::Newer(version)) => lang
+                .fill(Text::DatabaseNewer, &[&version.to_string(), &Contents::VERSION.to_string()]),
             Self::Unreadable(ReadFailure::Damaged) => lang.fill(Text::DatabaseDamaged, &[name]),
             Self::WalWithoutDatabase => {
                 lang.fill(Text::DatabaseLogAlone, &[name.strip_suffix(WAL_SUFFIX).unwrap_or(name)])

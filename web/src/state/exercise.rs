@@ -51,7 +51,13 @@ pub(crate) enum GoalStatus {
 impl ActiveExercise {
     /// Creates an attempt with no inputs.
     pub fn new(assignment: Assignment) -> Self {
-        Self { assignment: Rc::new(assignment), inputs: Vec::new(), outcome: None, code: None, is_revealed: false }
+        Self {
+            assignment: Rc::new(assignment),
+            inputs: Vec::new(),
+            outcome: None,
+            code: None,
+            is_revealed: false,
+        }
     }
 
     /// Parses an exercise from a key, a link or a file's text, for the student named in the page URL.
@@ -71,8 +77,9 @@ impl ActiveExercise {
     pub fn from_config(config: &RunConfig, current: Option<&Self>) -> Option<Self> {
         let scenario = &config.scenario;
         // The title distinguishes an exercise from a scenario whose parameter was adjusted to give the same run.
-        let has_same_scenario =
-            |exercise: &Self| exercise.scenario().title == scenario.title && exercise.scenario().runs_like(scenario);
+        let has_same_scenario = |exercise: &Self| {
+            exercise.scenario().title == scenario.title && exercise.scenario().runs_like(scenario)
+        };
         let matches_config = |exercise: &Self| {
             *exercise.assignment.additions() == config.additions && has_same_scenario(exercise)
                 || exercise.is_attempted_in(config)
@@ -88,10 +95,14 @@ impl ActiveExercise {
 
     /// Returns whether the configuration is this coding exercise's scenario, with any script and seed.
     fn is_attempted_in(&self, RunConfig { scenario, additions, .. }: &RunConfig) -> bool {
-        let attempt =
-            self.assignment.coding().and_then(|coding| Some((coding, scenario.policies.script(coding.role())?)));
+        let attempt = self
+            .assignment
+            .coding()
+            .and_then(|coding| Some((coding, scenario.policies.script(coding.role())?)));
         let expected = attempt.map(|(coding, script)| coding.config(script, scenario.seed));
-        expected.is_some_and(|expected| expected.scenario.runs_like(scenario) && expected.additions == *additions)
+        expected.is_some_and(|expected| {
+            expected.scenario.runs_like(scenario) && expected.additions == *additions
+        })
     }
 
     /// Returns the storage key for the student's script.
@@ -156,14 +167,23 @@ impl ActiveExercise {
         let outcome = (!inputs.is_empty()).then(|| self.assignment.grade(inputs));
         let solved = matches!(&outcome, Some(Ok(grade)) if grade.is_solved(exercise));
         let code = solved.then(|| self.assignment.code(inputs).ok()).flatten();
-        Self { assignment: Rc::clone(&self.assignment), inputs: inputs.to_vec(), outcome, code, is_revealed: false }
+        Self {
+            assignment: Rc::clone(&self.assignment),
+            inputs: inputs.to_vec(),
+            outcome,
+            code,
+            is_revealed: false,
+        }
     }
 
     /// Returns a copy marked as solved if playback has just reached the last goal.
     pub fn reveal_solved(&self, now: Time, is_finished: bool) -> Option<Self> {
         let is_due = self.code.is_some() && !self.is_revealed;
-        let is_revealed =
-            is_due && self.goals(now, is_finished).iter().all(|status| matches!(status, GoalStatus::Reached(_)));
+        let is_revealed = is_due
+            && self
+                .goals(now, is_finished)
+                .iter()
+                .all(|status| matches!(status, GoalStatus::Reached(_)));
         is_revealed.then(|| Self { is_revealed, ..self.clone() })
     }
 
@@ -176,7 +196,11 @@ impl ActiveExercise {
     pub fn store_for_lessons(&self, code: &str) {
         let stored = browser::load(STORAGE_KEY).and_then(|text| serde_json::from_str(&text).ok());
         let mut stored: BTreeMap<String, serde_json::Value> = stored.unwrap_or_default();
-        let lesson = if self.assignment.is_custom() { self.assignment.name() } else { self.assignment.exercise().key };
+        let lesson = if self.assignment.is_custom() {
+            self.assignment.name()
+        } else {
+            self.assignment.exercise().key
+        };
         stored.insert(format!("{lesson}-code"), code.into());
         browser::store(STORAGE_KEY, &serde_json::to_string(&stored).unwrap_or_default());
     }
@@ -193,7 +217,9 @@ impl ActiveExercise {
             _ => GoalStatus::Open,
         });
         let invariants = (0..never.len()).map(|index| match grade.broken {
-            Some((violated_index, at)) if violated_index == index && at <= now => GoalStatus::Missed,
+            Some((violated_index, at)) if violated_index == index && at <= now => {
+                GoalStatus::Missed
+            }
             _ if solved || is_finished => GoalStatus::Reached(None),
             _ => GoalStatus::Open,
         });
@@ -228,16 +254,20 @@ mod tests {
     pub(crate) fn goals_are_ticked_when_they_are_reached() {
         let exercise = ActiveExercise::new(Assignment::builtin("queues").unwrap());
         assert_eq!(goal_symbols(&exercise, 60, true), "---", "nothing was done");
-        let late =
-            exercise.graded(&from_text::<Vec<Step>>("[{at: 5s, pause: server}, {at: 50s, resume: server}]").unwrap());
+        let late = exercise.graded(
+            &from_text::<Vec<Step>>("[{at: 5s, pause: server}, {at: 50s, resume: server}]")
+                .unwrap(),
+        );
         assert_eq!(
             [goal_symbols(&late, 12, false), goal_symbols(&late, 20, false)],
             ["---", "+--"],
             "the queue grows during the pause"
         );
         assert_eq!(goal_symbols(&late, 60, true), "+-x", "the line is too long by then");
-        let done =
-            exercise.graded(&from_text::<Vec<Step>>("[{at: 5s, pause: server}, {at: 16s, resume: server}]").unwrap());
+        let done = exercise.graded(
+            &from_text::<Vec<Step>>("[{at: 5s, pause: server}, {at: 16s, resume: server}]")
+                .unwrap(),
+        );
         assert_eq!(
             [goal_symbols(&done, 16, false), goal_symbols(&done, 59, false)],
             ["+--", "++-"],

@@ -39,7 +39,9 @@ impl Field {
     pub fn parse_into(self, text: &str, settings: &mut Settings) -> Option<()> {
         let time = || table::micros(text).map(Duration);
         match self {
-            Self::Quantum => settings.rules.quantum = time().filter(|quantum| !quantum.is_zero())?,
+            Self::Quantum => {
+                settings.rules.quantum = time().filter(|quantum| !quantum.is_zero())?
+            }
             Self::Levels => settings.levels = Level::parse_all(text)?,
             Self::ContextSwitch => settings.context_switch = time()?,
         }
@@ -84,7 +86,8 @@ pub enum JobsRequest {
 
 impl JobTable {
     fn new(rows: Vec<Row>, method: Method, settings: Settings) -> Self {
-        let [quantum, switch] = [settings.rules.quantum, settings.context_switch].map(|time| table::number(time.0));
+        let [quantum, switch] =
+            [settings.rules.quantum, settings.context_switch].map(|time| table::number(time.0));
         Self {
             rows,
             setting_texts: [quantum, Level::format_all(&settings.levels), switch],
@@ -101,7 +104,9 @@ impl JobTable {
         let mut jobs = Self::new(table::rows_of(&set), method, set.settings.clone());
         // Links are untrusted, so accept the seed only if it generates this table.
         let seed = practice.and_then(|seed| seed.parse().ok());
-        if let Some(seed) = seed.filter(|seed| practice::table(*seed, set.has_io(), method) == jobs.rows) {
+        if let Some(seed) =
+            seed.filter(|seed| practice::table(*seed, set.has_io(), method) == jobs.rows)
+        {
             jobs.begin_practice(seed, set.has_io());
         }
         Some(jobs)
@@ -118,7 +123,8 @@ impl JobTable {
     pub fn from_fragment(fragment: &str) -> Option<Self> {
         let mut jobs = Self::example();
         if fragment != "jobs" {
-            let key = fragment.strip_prefix("practice=").or((fragment == "practice").then_some("sjf"))?;
+            let key =
+                fragment.strip_prefix("practice=").or((fragment == "practice").then_some("sjf"))?;
             jobs.method = Method::from_key(key)?;
             jobs.change(JobsRequest::Set(Field::Quantum, "2".to_owned()));
             jobs.begin_practice(1, false);
@@ -178,12 +184,15 @@ impl JobTable {
                 self.begin_practice(seed, has_io);
             }
             JobsRequest::Practice(PracticeRequest::End) => self.practice = None,
-            JobsRequest::Practice(request) => self.practice.iter_mut().for_each(|state| state.change(request)),
+            JobsRequest::Practice(request) => {
+                self.practice.iter_mut().for_each(|state| state.change(request))
+            }
             JobsRequest::Restore => {
                 self.rows = self.rows_before_practice.take().unwrap_or_else(|| old_rows.clone());
                 self.practice = None;
             }
-            JobsRequest::Open | JobsRequest::Close | JobsRequest::Copy | JobsRequest::Remove(_) => {}
+            JobsRequest::Open | JobsRequest::Close | JobsRequest::Copy | JobsRequest::Remove(_) => {
+            }
         }
         let rules_changed = (&self.settings, self.method) != (&old_settings, old_method);
         // The student's answer was for the old rules, so restart the practice.
@@ -199,8 +208,14 @@ impl JobTable {
 
     fn begin_practice(&mut self, seed: u32, has_io: bool) {
         self.rows = practice::table(seed, has_io, self.method);
-        let slots =
-            self.job_set().0.solve(self.method).ok().flatten().as_ref().and_then(practice::Slots::from_solution);
+        let slots = self
+            .job_set()
+            .0
+            .solve(self.method)
+            .ok()
+            .flatten()
+            .as_ref()
+            .and_then(practice::Slots::from_solution);
         self.practice = Some(Practice { seed, has_io, slots, ..Practice::default() });
     }
 
@@ -221,15 +236,20 @@ mod tests {
         let practice = JobsRequest::Practice;
         assert!(jobs.change(practice(PracticeRequest::Begin(1, false))));
         // The first job runs first, so the second slot is the first unsolved one.
-        for request in [PracticeRequest::Fill(Some(0)), PracticeRequest::MoveBy(99), PracticeRequest::Check] {
+        for request in
+            [PracticeRequest::Fill(Some(0)), PracticeRequest::MoveBy(99), PracticeRequest::Check]
+        {
             assert!(!jobs.change(practice(request)));
         }
         assert!(!jobs.change(JobsRequest::Set(Field::Quantum, "3.0".to_owned())));
         assert_eq!(jobs.practice.as_ref().map(|state| state.cursor), Some(1));
         assert!(jobs.change(JobsRequest::Set(Field::ContextSwitch, "1".to_owned())));
         assert!(jobs.practice.as_ref().unwrap().answer.is_empty());
-        for request in [practice(PracticeRequest::Begin(2, true)), practice(PracticeRequest::End), JobsRequest::Restore]
-        {
+        for request in [
+            practice(PracticeRequest::Begin(2, true)),
+            practice(PracticeRequest::End),
+            JobsRequest::Restore,
+        ] {
             jobs.change(request);
         }
         assert_eq!(jobs.rows, JobTable::example().rows);

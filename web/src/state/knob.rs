@@ -31,7 +31,12 @@ impl PartialEq for KnobState {
 impl KnobState {
     /// Creates the state with value `choice` selected and no earlier outcomes.
     pub fn new(base_scenario: Scenario, builtin_index: Option<usize>, choice: usize) -> Self {
-        Self { base_scenario: Rc::new(base_scenario), builtin_index, choice, tried: BTreeMap::new() }
+        Self {
+            base_scenario: Rc::new(base_scenario),
+            builtin_index,
+            choice,
+            tried: BTreeMap::new(),
+        }
     }
 
     /// Returns the base scenario's knob with all its values.
@@ -54,7 +59,11 @@ impl KnobState {
         let (key, choice) = token.split_once('/')?;
         let index = library::builtins().position(|(candidate, _)| candidate == key)?;
         let state = Self::new(library::builtin(index)?, Some(index), choice.parse().ok()?);
-        state.chosen_scenario(&state.knob(Lang::En)?)?.ok()?.runs_like(config.as_scenario()?).then_some(state)
+        state
+            .chosen_scenario(&state.knob(Lang::En)?)?
+            .ok()?
+            .runs_like(config.as_scenario()?)
+            .then_some(state)
     }
 }
 
@@ -73,7 +82,8 @@ pub struct KnobComparison {
 
 impl PartialEq for KnobComparison {
     fn eq(&self, other: &Self) -> bool {
-        (self.key, self.chosen, &self.final_frames) == (other.key, other.chosen, &other.final_frames)
+        (self.key, self.chosen, &self.final_frames)
+            == (other.key, other.chosen, &other.final_frames)
     }
 }
 
@@ -81,16 +91,21 @@ impl KnobComparison {
     /// Recomputes the cached values that `frame` has made stale.
     pub fn update(&mut self, frame: &Frame, state: Option<&KnobState>, lang: Lang) {
         if self.key.replace((frame.run_id, lang)) != self.key {
-            let default_knob = || (Picture::of_kind(frame.picture_kind)?.knob)(frame.session().scenario(), lang);
+            let default_knob =
+                || (Picture::of_kind(frame.picture_kind)?.knob)(frame.session().scenario(), lang);
             self.knob = state.map_or_else(default_knob, |state| state.knob(lang)).map(Rc::new);
         }
-        self.chosen = state.map(|state| state.choice).or(self.knob.as_ref().map(|knob| knob.chosen)).unwrap_or(0);
+        self.chosen = state
+            .map(|state| state.choice)
+            .or(self.knob.as_ref().map(|knob| knob.chosen))
+            .unwrap_or(0);
         let is_compared = state.is_some() && frame.session().inputs().is_empty();
         for (index, final_frame) in [&frame.final_frame, &frame.baseline].into_iter().enumerate() {
             let final_frame = final_frame.as_ref().filter(|_| is_compared);
             if self.final_frames[index].as_ref() != final_frame {
                 self.final_frames[index] = final_frame.cloned();
-                self.outcomes[index] = final_frame.map(|final_frame| Rc::new(Outcome::from_final_frame(final_frame)));
+                self.outcomes[index] =
+                    final_frame.map(|final_frame| Rc::new(Outcome::from_final_frame(final_frame)));
             }
         }
     }

@@ -69,11 +69,16 @@ impl Layout {
     /// Saves the layout to local storage.
     pub fn save(&self) {
         browser::store("pinned", self.pinned_tab.map_or("", Tab::key));
-        browser::store("panels", &self.panel_height.map_or_else(String::new, |height| height.to_string()));
+        browser::store(
+            "panels",
+            &self.panel_height.map_or_else(String::new, |height| height.to_string()),
+        );
         browser::store("split", &self.split.to_string());
-        for (key, value) in
-            [("closer", self.shows_details), ("eased", self.auto_slowdown), ("cluster", self.cluster_first)]
-        {
+        for (key, value) in [
+            ("closer", self.shows_details),
+            ("eased", self.auto_slowdown),
+            ("cluster", self.cluster_first),
+        ] {
             browser::store(key, if value { "yes" } else { "no" });
         }
     }
@@ -81,8 +86,12 @@ impl Layout {
     /// Returns a copy with the `requested` panel height, clamped to fit `window_height`.
     #[must_use]
     pub fn with_height(self, requested: f64, window_height: f64) -> Self {
-        let max_height = (window_height as u32).saturating_sub(RESERVED_HEIGHT).max(PANEL_HEIGHT_MIN);
-        Self { panel_height: Some((requested.max(0.0) as u32).clamp(PANEL_HEIGHT_MIN, max_height)), ..self }
+        let max_height =
+            (window_height as u32).saturating_sub(RESERVED_HEIGHT).max(PANEL_HEIGHT_MIN);
+        Self {
+            panel_height: Some((requested.max(0.0) as u32).clamp(PANEL_HEIGHT_MIN, max_height)),
+            ..self
+        }
     }
 
     /// Returns a copy with the `requested` split in thousandths, clamped to the allowed range.
@@ -98,7 +107,8 @@ impl Layout {
 
     /// Returns the CSS custom properties that apply this layout.
     pub fn style(&self) -> String {
-        let height = self.panel_height.map_or_else(String::new, |height| format!("--panels:{height}px;"));
+        let height =
+            self.panel_height.map_or_else(String::new, |height| format!("--panels:{height}px;"));
         format!("{height}--split:{}%", numbers::format_trimmed(f64::from(self.split) / 10.0, 1))
     }
 }
@@ -113,7 +123,10 @@ mod tests {
         assert_eq!(layout.with_height(400.0, 900.0).panel_height, Some(400));
         assert_eq!(layout.with_height(5_000.0, 900.0).panel_height, Some(560));
         assert_eq!(layout.with_height(-3.0, 200.0).panel_height, Some(PANEL_HEIGHT_MIN));
-        assert_eq!([100.0, 333.0, 990.0].map(|split| layout.with_split(split).split), [250, 333, 750]);
+        assert_eq!(
+            [100.0, 333.0, 990.0].map(|split| layout.with_split(split).split),
+            [250, 333, 750]
+        );
     }
 
     #[test]

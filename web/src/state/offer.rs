@@ -44,9 +44,8 @@ impl Offer {
     /// Returns the text of the offer.
     pub fn sentence(&self, lang: Lang) -> String {
         match self {
-            Self::Continue(entry) => {
-                lang.fill(Text::ContinueOffer, &[&entry.localised_title(lang), &format_time(entry.at)])
-            }
+            Self::Continue(entry) => lang
+                .fill(Text::ContinueOffer, &[&entry.localised_title(lang), &format_time(entry.at)]),
             Self::File(reason) => reason.clone(),
         }
     }

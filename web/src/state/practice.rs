@@ -60,7 +60,9 @@ impl Practice {
                 self.answer[self.cursor] = None;
                 self.is_checked = false;
             }
-            PracticeRequest::MoveBy(slots) => self.cursor = self.cursor.saturating_add_signed(slots).min(last),
+            PracticeRequest::MoveBy(slots) => {
+                self.cursor = self.cursor.saturating_add_signed(slots).min(last)
+            }
             PracticeRequest::MoveTo(slot) => self.cursor = slot.min(last),
             PracticeRequest::Check => {
                 self.cursor = self.first_unsolved_slot().unwrap_or(self.cursor);

@@ -21,7 +21,12 @@ pub struct Race {
 impl Race {
     /// Creates a race with the given lanes and no sweep results.
     pub fn new(lane_choices: Vec<LaneChoice>) -> Self {
-        Self { lane_choices, tab: RaceTab::Lanes, sweep_plan: SweepPlan::default(), sweep: SweepStatus::Idle }
+        Self {
+            lane_choices,
+            tab: RaceTab::Lanes,
+            sweep_plan: SweepPlan::default(),
+            sweep: SweepStatus::Idle,
+        }
     }
 }
 

@@ -153,21 +153,30 @@ pub fn fresh_id(now_ms: u64, random: f64) -> String {
 /// Returns `requested`, with a number appended if a saved run already has that name.
 pub fn free_name(requested: &str, existing: &[SavedRun]) -> String {
     let requested = truncate(requested.trim(), NAME_MAX - 6);
-    let is_free = |name: &String| !existing.iter().any(|entry| entry.closed_tab.is_none() && entry.name == *name);
+    let is_free = |name: &String| {
+        !existing.iter().any(|entry| entry.closed_tab.is_none() && entry.name == *name)
+    };
     // `Run 2` is followed by `Run 3`.
-    let (stem, first) =
-        match requested.rsplit_once(' ').and_then(|(stem, last)| Some((stem, last.parse::<u32>().ok()?))) {
-            Some((stem, number)) if number > 1 && number < 10_000 => (stem, number + 1),
-            _ => (requested.as_str(), 2),
-        };
+    let (stem, first) = match requested
+        .rsplit_once(' ')
+        .and_then(|(stem, last)| Some((stem, last.parse::<u32>().ok()?)))
+    {
+        Some((stem, number)) if number > 1 && number < 10_000 => (stem, number + 1),
+        _ => (requested.as_str(), 2),
+    };
     let numbered = (first..).map(|number| format!("{stem} {number}")).take(RUNS_MAX + 1);
-    [requested.clone()].into_iter().chain(numbered).find(is_free).unwrap_or_else(|| requested.clone())
+    [requested.clone()]
+        .into_iter()
+        .chain(numbered)
+        .find(is_free)
+        .unwrap_or_else(|| requested.clone())
 }
 
 /// Returns whether the run has state that cannot be found elsewhere: manual changes, a custom scenario or race lanes.
 pub fn is_worth_keeping(run_link: &RunLink) -> bool {
     let link = &run_link.link;
-    let is_untouched = link.tree.branches.len() == 1 && link.tree == Tree::single_branch(Vec::new());
+    let is_untouched =
+        link.tree.branches.len() == 1 && link.tree == Tree::single_branch(Vec::new());
     !is_untouched || !link.lanes.is_empty() || builtin_key(run_link).is_none()
 }
 
@@ -200,12 +209,18 @@ pub fn find_closed_tabs(
         .collect();
     closed.order_by_key(|(entry, _)| std::cmp::Reverse(entry.kept_ms));
     let age = |entry: &SavedRun| now_ms.saturating_sub(entry.kept_ms);
-    let retained_count =
-        closed.iter().take(CLOSED_TABS_MAX).filter(|(entry, _)| age(entry) <= CLOSED_TAB_TTL_MS).count();
-    let expired = closed.split_off(retained_count).into_iter().map(|(entry, _)| entry.id.clone()).collect();
+    let retained_count = closed
+        .iter()
+        .take(CLOSED_TABS_MAX)
+        .filter(|(entry, _)| age(entry) <= CLOSED_TAB_TTL_MS)
+        .count();
+    let expired =
+        closed.split_off(retained_count).into_iter().map(|(entry, _)| entry.id.clone()).collect();
     let restored = closed.iter().find(|(_, tab)| tab.is_restored_by(address));
     let offered = closed.iter().find(|(entry, tab)| {
-        !tab.declined && age(entry) <= OFFER_TTL_MS && (address.is_empty() || tab.address == address)
+        !tab.declined
+            && age(entry) <= OFFER_TTL_MS
+            && (address.is_empty() || tab.address == address)
     });
     let found = match (restored, offered) {
         (Some((entry, _)), _) => Recovery::AlreadyRestored(entry.id.clone()),
@@ -228,7 +243,12 @@ mod tests {
     use switchyard_picture::library;
 
     fn entry(id: &str, name: &str, kept_ms: u64) -> SavedRun {
-        SavedRun::new(&RunLink::to(library::builtin(0).unwrap().into()), id.to_owned(), name, kept_ms)
+        SavedRun::new(
+            &RunLink::to(library::builtin(0).unwrap().into()),
+            id.to_owned(),
+            name,
+            kept_ms,
+        )
     }
 
     fn autosave(id: &str, kept_ms: u64, tab: ClosedTab) -> SavedRun {
@@ -265,7 +285,8 @@ mod tests {
 
     #[test]
     fn a_name_that_is_taken_gets_a_number() {
-        let existing = [entry("1", "Run", 0), entry("2", "Run 2", 0), autosave("3", 0, ClosedTab::default())];
+        let existing =
+            [entry("1", "Run", 0), entry("2", "Run 2", 0), autosave("3", 0, ClosedTab::default())];
         assert_eq!(free_name(" Run ", &existing), "Run 3");
         assert_eq!(free_name("Run 2", &existing), "Run 3");
         assert_eq!(free_name("Other", &existing), "Other");
@@ -295,7 +316,10 @@ mod tests {
             autosave("alive", now, ClosedTab::default()),
         ];
         let open_tabs = BTreeSet::from(["alive".to_owned()]);
-        let offered = |entries: &[SavedRun], address: &str| match find_closed_tabs(entries, &open_tabs, address, now).0
+        let offered = |entries: &[SavedRun], address: &str| match find_closed_tabs(
+            entries, &open_tabs, address, now,
+        )
+        .0
         {
             Recovery::Offer(entry) => Some(entry.id),
             _ => None,
@@ -303,14 +327,19 @@ mod tests {
         assert_eq!(offered(&entries, "").as_deref(), Some("newer"));
         assert_eq!(offered(&entries, "v2.1.a"), None, "a link leads where it leads");
         assert_eq!(offered(&[autosave("1", now, declined)], ""), None);
-        assert_eq!(offered(&[autosave("1", now - OFFER_TTL_MS - 1, ClosedTab::default())], ""), None);
+        assert_eq!(
+            offered(&[autosave("1", now - OFFER_TTL_MS - 1, ClosedTab::default())], ""),
+            None
+        );
     }
 
     #[test]
     fn reload_offers_the_autosave_if_the_address_is_outdated() {
         let outdated = ClosedTab { address: "v2.1.a".to_owned(), ..ClosedTab::default() };
         let complete = ClosedTab { is_address_complete: true, ..outdated.clone() };
-        let found = |tab: ClosedTab| find_closed_tabs(&[autosave("1", 5, tab)], &BTreeSet::new(), "v2.1.a", 6).0;
+        let found = |tab: ClosedTab| {
+            find_closed_tabs(&[autosave("1", 5, tab)], &BTreeSet::new(), "v2.1.a", 6).0
+        };
         assert!(matches!(found(outdated), Recovery::Offer(_)));
         assert_eq!(found(complete), Recovery::AlreadyRestored("1".to_owned()));
     }
@@ -318,8 +347,9 @@ mod tests {
     #[test]
     fn old_states_and_too_many_of_them_are_dropped() {
         let now = 100 * CLOSED_TAB_TTL_MS;
-        let mut entries: Vec<_> =
-            (0..7).map(|n| autosave(&n.to_string(), now - 1_000 * n, ClosedTab::default())).collect();
+        let mut entries: Vec<_> = (0..7)
+            .map(|n| autosave(&n.to_string(), now - 1_000 * n, ClosedTab::default()))
+            .collect();
         entries.push(entry("saved", "Mine", 0));
         let (_, expired) = find_closed_tabs(&entries, &BTreeSet::new(), "", now);
         assert_eq!(expired, ["5", "6"]);

@@ -44,11 +44,15 @@ impl EditorState {
     /// Returns the editor state with the draft for `role`, unless the scenario's script differs from the draft's base. Falls back to that script, and then to the role's first example.
     pub fn for_role(scenario: &Scenario, role: Role) -> Self {
         let script = scenario.policies.script(role).map(|script| script.source());
-        let is_applicable = |draft: &Draft| script.is_none_or(|script| script == draft.base && script != draft.text);
+        let is_applicable = |draft: &Draft| {
+            script.is_none_or(|script| script == draft.base && script != draft.text)
+        };
         match (Draft::find(role.key(), is_applicable), script) {
             (Some(draft), _) => Self::untried(role, &draft.text),
             (None, Some(script)) => Self { role, source: script.into(), status: Status::Running },
-            (None, None) => Self::untried(role, role.examples().next().map_or("", |example| example.source)),
+            (None, None) => {
+                Self::untried(role, role.examples().next().map_or("", |example| example.source))
+            }
         }
     }
 

@@ -25,20 +25,29 @@ impl Selection {
 
     /// Returns the CSS rules that highlight every element related to the selection.
     pub fn style(&self) -> String {
-        const OUTLINED: [&str; 7] = [".chip", ".first", ".run", ".crate", ".pod", ".cell", ".reign"];
-        const HIGHLIGHTED: [&str; 6] = [".event", "tr", ".who", ".lane", ".gantt-names span", ".spacetime-names span"];
+        const OUTLINED: [&str; 7] =
+            [".chip", ".first", ".run", ".crate", ".pod", ".cell", ".reign"];
+        const HIGHLIGHTED: [&str; 6] =
+            [".event", "tr", ".who", ".lane", ".gantt-names span", ".spacetime-names span"];
         let mut style = String::new();
         for token in self.tokens() {
             let selector_list = |selectors: &[&str]| {
-                let matching = selectors.iter().map(|selector| format!("{selector}[data-about~=\"{token}\"]"));
+                let matching =
+                    selectors.iter().map(|selector| format!("{selector}[data-about~=\"{token}\"]"));
                 matching.collect::<Vec<_>>().join(",")
             };
             style.push_str(&format!(
                 "{}{{outline:2px solid var(--accent)!important;outline-offset:1px}}",
                 selector_list(&OUTLINED)
             ));
-            style.push_str(&format!("{}{{background:var(--accent-wash)}}", selector_list(&HIGHLIGHTED)));
-            style.push_str(&format!("{}{{stroke:var(--ink);stroke-width:2}}", selector_list(&[".span"])));
+            style.push_str(&format!(
+                "{}{{background:var(--accent-wash)}}",
+                selector_list(&HIGHLIGHTED)
+            ));
+            style.push_str(&format!(
+                "{}{{stroke:var(--ink);stroke-width:2}}",
+                selector_list(&[".span"])
+            ));
         }
         style
     }
@@ -149,8 +158,16 @@ mod tests {
 
     #[test]
     fn about_tokens_round_trip() {
-        for subject in [Selected::Gateway, Selected::Control, Selected::Worker(NodeId(12)), Selected::Task(TaskId(7))] {
-            assert_eq!(about_attribute(subject).and_then(|token| parse_about(&token)), Some(subject));
+        for subject in [
+            Selected::Gateway,
+            Selected::Control,
+            Selected::Worker(NodeId(12)),
+            Selected::Task(TaskId(7)),
+        ] {
+            assert_eq!(
+                about_attribute(subject).and_then(|token| parse_about(&token)),
+                Some(subject)
+            );
         }
         assert_eq!(parse_about("event-3"), None);
         assert_eq!(parse_about("nothing"), None);

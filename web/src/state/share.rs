@@ -27,21 +27,30 @@ pub fn link_of(session: &Session, ui: &Ui) -> RunLink {
     if let Some(race) = &ui.race {
         link.lanes = race.lane_choices.iter().map(|choice| choice.policies.clone()).collect();
         if race.lane_choices.iter().any(|choice| !choice.overrides.is_empty()) {
-            link.lane_sets = race.lane_choices.iter().map(|choice| choice.overrides.clone()).collect();
+            link.lane_sets =
+                race.lane_choices.iter().map(|choice| choice.overrides.clone()).collect();
         }
     }
     let view_params = [
         ("tab", Some(ui.tab.key().to_owned()).filter(|_| ui.tab != Tab::default())),
-        ("stage", ui.prefers_picture.map(|picture| if picture { "subject" } else { "cluster" }.to_owned())),
+        (
+            "stage",
+            ui.prefers_picture
+                .map(|picture| if picture { "subject" } else { "cluster" }.to_owned()),
+        ),
         ("on", about_attribute(ui.selected)),
         ("event", ui.selected_event.map(|event| event.0.to_string())),
         ("present", ui.presentation.map(|present| present.link_token().to_owned())),
         ("knob", ui.knob.as_ref().and_then(KnobState::link_token)),
         ("build", ui.builder.as_ref().map(BuilderState::link_token)),
         ("jobs", ui.jobs.as_ref().map(|jobs| jobs.settings.to_link_word())),
-        ("practice", ui.jobs.as_ref().and_then(|jobs| Some(jobs.practice.as_ref()?.seed.to_string()))),
+        (
+            "practice",
+            ui.jobs.as_ref().and_then(|jobs| Some(jobs.practice.as_ref()?.seed.to_string())),
+        ),
     ];
-    link.view = view_params.into_iter().filter_map(|(key, value)| Some((key.to_owned(), value?))).collect();
+    link.view =
+        view_params.into_iter().filter_map(|(key, value)| Some((key.to_owned(), value?))).collect();
     run_link
 }
 
@@ -65,7 +74,8 @@ impl LoadedLink {
 /// Returns the banner for a replay that diverged from the shared run.
 pub fn divergence_banner(lang: Lang, (divergence, engine): &(Departure, String)) -> Banner {
     let matching_events = divergence.equal.to_string();
-    let until = divergence.until.map_or_else(|| format!("#{matching_events}"), |until| until.to_string());
+    let until =
+        divergence.until.map_or_else(|| format!("#{matching_events}"), |until| until.to_string());
     Banner::error(
         lang.translate(Text::LinkOther).to_owned(),
         lang.fill(Text::LinkParts, &[&until, &matching_events, engine]),
@@ -89,10 +99,14 @@ pub fn ui_for(request: ViewRequest, player: &Player) -> Ui {
     let mut ui = Ui {
         tab: tab.unwrap_or_else(|| panel::initial_tab(Tab::default(), &session)),
         selected: param("on").and_then(parse_about).unwrap_or_default(),
-        prefers_picture: param("stage").filter(|_| request.embed.is_none()).map(|value| value == "subject"),
+        prefers_picture: param("stage")
+            .filter(|_| request.embed.is_none())
+            .map(|value| value == "subject"),
         selected_event: param("event").and_then(|value| value.parse().ok()).map(Seq),
-        presentation: param("present").map(|value| Presentation { dark: value == "dark", blank: false }),
-        jobs: param("jobs").and_then(|rules| JobTable::from_config(session.config(), rules, param("practice"))),
+        presentation: param("present")
+            .map(|value| Presentation { dark: value == "dark", blank: false }),
+        jobs: param("jobs")
+            .and_then(|rules| JobTable::from_config(session.config(), rules, param("practice"))),
         knob: param("knob").and_then(|value| KnobState::from_link_token(value, session.config())),
         builder: param("build")
             .filter(|_| request.embed.is_none())
@@ -147,17 +161,23 @@ mod tests {
         jobs.change(jobs::JobsRequest::LargerFirst(true));
         jobs.change(jobs::JobsRequest::Set(jobs::Field::Levels, "1 SJF".to_owned()));
         jobs.change(jobs::JobsRequest::Set(jobs::Field::ContextSwitch, "0.5".to_owned()));
-        jobs.change(jobs::JobsRequest::Practice(crate::state::practice::PracticeRequest::Begin(7, true)));
+        jobs.change(jobs::JobsRequest::Practice(crate::state::practice::PracticeRequest::Begin(
+            7, true,
+        )));
         let mut player = Player::new(jobs.config()).unwrap();
         player.seek(Time::NEVER);
         let loaded_ui =
-            open_fragment(&fragment_of(&player, &Ui { jobs: Some(jobs.clone()), ..Ui::default() })).unwrap().ui;
+            open_fragment(&fragment_of(&player, &Ui { jobs: Some(jobs.clone()), ..Ui::default() }))
+                .unwrap()
+                .ui;
         assert_eq!(loaded_ui.jobs, Some(JobTable { rows_before_practice: None, ..jobs }));
     }
 
     #[test]
     fn a_figure_opens_on_the_panel_that_it_asks_for() {
-        let options = embed::EmbedOptions::read(|key| (key == "views").then(|| "stage,lanes".to_owned())).unwrap();
+        let options =
+            embed::EmbedOptions::read(|key| (key == "views").then(|| "stage,lanes".to_owned()))
+                .unwrap();
         let (player, request) = options.open().unwrap();
         let ui = ui_for(request, &player);
         assert_eq!(ui.tab, Tab::Lanes);
@@ -168,7 +188,9 @@ mod tests {
     fn a_link_keeps_the_knob_if_that_leads_to_its_run() {
         let index = library::builtins().position(|(key, _)| key == "metastable");
         let knob = KnobState::new(library::builtin(index.unwrap()).unwrap(), index, 1);
-        let player = Player::new(knob.chosen_scenario(&knob.knob(Lang::En).unwrap()).unwrap().unwrap()).unwrap();
+        let player =
+            Player::new(knob.chosen_scenario(&knob.knob(Lang::En).unwrap()).unwrap().unwrap())
+                .unwrap();
         for (choice, expected) in [(1, Some("metastable/1")), (2, None), (99, None)] {
             let ui = Ui { knob: Some(KnobState { choice, ..knob.clone() }), ..Ui::default() };
             let loaded_ui = open_fragment(&fragment_of(&player, &ui)).unwrap().ui;
@@ -195,9 +217,11 @@ mod tests {
         let mut other = original.clone();
         other.policies.queue = switchyard::policy::Policy::new("sjf").unwrap();
         let race = Race::new(vec![original, other]);
-        let race_fragment = |race: &Race| fragment_of(&player, &Ui { race: Some(race.clone()), ..Ui::default() });
+        let race_fragment =
+            |race: &Race| fragment_of(&player, &Ui { race: Some(race.clone()), ..Ui::default() });
         assert_eq!(open_fragment(&race_fragment(&race)).unwrap().ui.race, Some(race));
-        let single_lane = Race::new(vec![LaneChoice::from_scenario(player.session().borrow().scenario())]);
+        let single_lane =
+            Race::new(vec![LaneChoice::from_scenario(player.session().borrow().scenario())]);
         let refused = open_fragment(&race_fragment(&single_lane)).err();
         assert_eq!(refused.as_deref(), Some("a race has 2 to 6 lanes, not 1"));
     }
@@ -212,8 +236,10 @@ mod tests {
         let fragment = fragment_of(&player, &Ui { race: race.clone(), ..Ui::default() });
         assert_eq!(open_fragment(&fragment).unwrap().ui.race, race);
         let link = link::decode(&fragment).unwrap();
-        let names: Vec<_> =
-            switchyard::race::of_link(&link.lanes, &link.lane_sets).into_iter().map(|lane| lane.name).collect();
+        let names: Vec<_> = switchyard::race::of_link(&link.lanes, &link.lane_sets)
+            .into_iter()
+            .map(|lane| lane.name)
+            .collect();
         assert_eq!(names, ["as-is", "target=55", "target=85", "unneeded=10m"]);
     }
 

@@ -87,8 +87,12 @@ mod tests {
             (200.0, 100.0),
             (0, 40),
         );
-        let at = |id| tiles.centre(StageSide::Shown, NodeId(id), bounds).map(|point| (point.x, point.y));
-        assert_eq!([at(0), at(1), at(2), at(3)], [None, Some((110.0, 100.0)), Some((300.0, 50.0)), None]);
+        let at =
+            |id| tiles.centre(StageSide::Shown, NodeId(id), bounds).map(|point| (point.x, point.y));
+        assert_eq!(
+            [at(0), at(1), at(2), at(3)],
+            [None, Some((110.0, 100.0)), Some((300.0, 50.0)), None]
+        );
     }
 
     #[test]
@@ -97,7 +101,12 @@ mod tests {
         let count = Rc::clone(&notifications);
         let tiles = Tiles::new(Callback::from(move |()| *count.borrow_mut() += 1));
         let set_layout = |x, scroll_y| {
-            tiles.set_layout(StageSide::Shown, [(NodeId(0), [x, 1.0])].into_iter(), (200.0, 100.0), (0, scroll_y))
+            tiles.set_layout(
+                StageSide::Shown,
+                [(NodeId(0), [x, 1.0])].into_iter(),
+                (200.0, 100.0),
+                (0, scroll_y),
+            )
         };
         [(1.0, 0), (1.0, 0), (1.0, 8), (2.0, 8), (2.0, 8)]
             .into_iter()

@@ -186,18 +186,23 @@ impl Ui {
 
     /// Returns whether the panels and inspector are shown: on request, or when a selected event or open panel needs them. The script editor and the builder replace them.
     pub fn shows_details(&self) -> bool {
-        let is_requested = self.layout.shows_details || self.selected_event.is_some() || self.pane == Pane::Panel;
+        let is_requested =
+            self.layout.shows_details || self.selected_event.is_some() || self.pane == Pane::Panel;
         is_requested && self.editor.is_none() && self.builder.is_none()
     }
 
     /// Returns whether the timeline grows with the run. That suits the introductory scenario, which is about user actions seconds apart and has no final result to seek to.
     pub fn has_growing_timeline(&self) -> bool {
-        self.is_intro_scenario() && self.embed.is_none() && !self.shows_details() && self.presentation.is_none()
+        self.is_intro_scenario()
+            && self.embed.is_none()
+            && !self.shows_details()
+            && self.presentation.is_none()
     }
 
     /// Returns whether the run is computed ahead of playback. Timeline marks and the result would spoil the question posed by a figure, exercise or lecture.
     pub fn looks_ahead(&self) -> bool {
-        let may_pose_question = self.embed.is_some() || self.exercise.is_some() || self.presentation.is_some();
+        let may_pose_question =
+            self.embed.is_some() || self.exercise.is_some() || self.presentation.is_some();
         let is_hidden = self.cluster.is_some() || self.jobs.is_some();
         !(may_pose_question || is_hidden || self.editor.is_some() || self.is_intro_scenario())
     }
@@ -233,7 +238,9 @@ impl Ui {
 
     /// Returns whether the side-by-side protocol comparison replaces the stage.
     pub fn shows_protocols(&self, frame: &Frame) -> bool {
-        !frame.protocol_frames.is_empty() && frame.compared.is_none() && self.embed.is_none_or(|embed| embed.stage)
+        !frame.protocol_frames.is_empty()
+            && frame.compared.is_none()
+            && self.embed.is_none_or(|embed| embed.stage)
     }
 
     /// Returns whether the stage can show a topic-specific picture. Figures with `views=stage` always expect the whole cluster.
@@ -244,7 +251,8 @@ impl Ui {
 
     /// Returns whether the stage currently shows the topic-specific picture.
     pub fn shows_picture(&self, frame: &Frame) -> bool {
-        self.has_picture(frame) && self.prefers_picture.unwrap_or(self.embed.is_some() || !self.layout.cluster_first)
+        self.has_picture(frame)
+            && self.prefers_picture.unwrap_or(self.embed.is_some() || !self.layout.cluster_first)
     }
 
     /// Returns the effective theme, which presentation mode overrides.

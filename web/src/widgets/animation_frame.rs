@@ -31,8 +31,9 @@ impl AnimationFrame {
         if self.pending.get().is_some() {
             return;
         }
-        let request_id = browser::window()
-            .and_then(|window| window.request_animation_frame(self.closure.as_ref().unchecked_ref()).ok());
+        let request_id = browser::window().and_then(|window| {
+            window.request_animation_frame(self.closure.as_ref().unchecked_ref()).ok()
+        });
         self.pending.set(request_id);
     }
 }

@@ -26,10 +26,13 @@ pub struct Colours {
 impl Colours {
     /// Reads the style sheet.
     pub fn read() -> Self {
-        let style =
-            browser::window().zip(browser::root()).and_then(|(window, root)| window.get_computed_style(&root).ok()?);
+        let style = browser::window()
+            .zip(browser::root())
+            .and_then(|(window, root)| window.get_computed_style(&root).ok()?);
         let Some(style) = style else { return Self::default() };
-        let palette = |name: &str, count: usize| (0..count).map(|n| value(&style, &format!("--{name}-{n}"))).collect();
+        let palette = |name: &str, count: usize| {
+            (0..count).map(|n| value(&style, &format!("--{name}-{n}"))).collect()
+        };
         Self {
             text: value(&style, "--ink"),
             soft: value(&style, "--soft"),

@@ -8,7 +8,11 @@ use web_sys::Element;
 use yew::{Component, Context, Html, NodeRef, Properties, html};
 
 /// Renders a container that `draw` fills. `height` is in pixels and defaults to the style sheet's. Without a `label`, the drawing is hidden from screen readers.
-pub fn drawing(label: Option<String>, height: Option<f64>, draw: impl Fn(&mut SvgBuilder, Area) + 'static) -> Html {
+pub fn drawing(
+    label: Option<String>,
+    height: Option<f64>,
+    draw: impl Fn(&mut SvgBuilder, Area) + 'static,
+) -> Html {
     let draw: Draw = Rc::new(draw);
     html! { <Drawing {label} {height} {draw} /> }
 }
@@ -47,7 +51,8 @@ impl Component for Drawing {
     }
 
     fn update(&mut self, _cx: &Context<Self>, (): ()) -> bool {
-        let size = self.node.cast::<Element>().map(|node| [node.client_width(), node.client_height()]);
+        let size =
+            self.node.cast::<Element>().map(|node| [node.client_width(), node.client_height()]);
         let [width, height] = size.unwrap_or_default().map(f64::from);
         self.area = Area::new(0.0, 0.0, width, height);
         true
@@ -62,7 +67,9 @@ impl Component for Drawing {
     }
 
     fn rendered(&mut self, cx: &Context<Self>, is_first: bool) {
-        let Some((node, document)) = self.node.cast::<Element>().zip(browser::document()) else { return };
+        let Some((node, document)) = self.node.cast::<Element>().zip(browser::document()) else {
+            return;
+        };
         if is_first {
             let link = cx.link().clone();
             self.observer = browser::ResizeWatcher::new(&node, move || link.send_message(()));
@@ -70,7 +77,8 @@ impl Component for Drawing {
         if let Some(svg) = node.first_element_child().filter(|_| self.area.width > 0.0) {
             let mut builder = SvgBuilder::with_palette(Colour::variable);
             (cx.props().draw)(&mut builder, self.area);
-            self.content = mirror(&document, &svg, std::mem::take(&mut self.content), builder.take());
+            self.content =
+                mirror(&document, &svg, std::mem::take(&mut self.content), builder.take());
         }
     }
 }

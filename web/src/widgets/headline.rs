@@ -27,16 +27,22 @@ fn sentence(scene: &Scene, message: String) -> Html {
     let knob = scene.knob_comparison.knob();
     let outcomes = &scene.knob_comparison.outcomes;
     let frame = &scene.frame;
-    let is_known =
-        outcomes.iter().all(Option::is_some) || frame.is_looking_ahead && frame.session().inputs().is_empty();
+    let is_known = outcomes.iter().all(Option::is_some)
+        || frame.is_looking_ahead && frame.session().inputs().is_empty();
     let is_compared = is_known && frame.view.broken.is_none();
-    let Some((knob, chosen)) = knob.filter(|(knob, chosen)| is_compared && *chosen != knob.chosen) else {
+    let Some((knob, chosen)) = knob.filter(|(knob, chosen)| is_compared && *chosen != knob.chosen)
+    else {
         return html! { <p data-testid="lead">{ message }</p> };
     };
     let [setting, baseline_setting] = [chosen, knob.chosen].map(|index| knob.setting_label(index));
     let [message, detail] = match outcomes {
-        [Some(current), Some(baseline)] => current.sentences(baseline, scene.ui.lang, [&setting, &baseline_setting]),
-        _ => [scene.fill(Text::KnobComparing, &[&setting]), scene.fill(Text::KnobAgainst, &[&baseline_setting])],
+        [Some(current), Some(baseline)] => {
+            current.sentences(baseline, scene.ui.lang, [&setting, &baseline_setting])
+        }
+        _ => [
+            scene.fill(Text::KnobComparing, &[&setting]),
+            scene.fill(Text::KnobAgainst, &[&baseline_setting]),
+        ],
     };
     html! { <p data-testid="lead" class="compared">{ message }<small data-testid="lead-more">{ detail }</small></p> }
 }
@@ -57,7 +63,8 @@ pub fn button(scene: &Scene, (label, command): (String, Option<Command>)) -> Htm
 
 /// Returns the label and command for starting a policy race, which is offered when there is no node to crash.
 pub(crate) fn race(scene: &Scene) -> Option<(String, Option<Command>)> {
-    let command = ActionContext::new(&scene.frame, &scene.ui).command(actions::action("race")?).ok()?;
+    let command =
+        ActionContext::new(&scene.frame, &scene.ui).command(actions::action("race")?).ok()?;
     Some((scene.translate(Text::LeadRace).to_owned(), Some(command)))
 }
 
@@ -66,7 +73,8 @@ pub fn summary(scene: &Scene) -> String {
     if has_policy_by_hand(&scene.frame) {
         return scene.fill(Text::PolicyByHand, &[&scene.ui.title(&scene.frame)]);
     }
-    if let Some(headline) = builtin_key(scene).and_then(|key| scenario_headline(scene.ui.lang, key)) {
+    if let Some(headline) = builtin_key(scene).and_then(|key| scenario_headline(scene.ui.lang, key))
+    {
         return headline.to_owned();
     }
     let text = whole_summary(scene);
@@ -94,7 +102,9 @@ pub fn description(scene: &Scene) -> String {
 /// Returns the scenario's full summary, translated if the scenario is built in.
 pub fn whole_summary(scene: &Scene) -> String {
     let untranslated = || scene.frame.session().scenario().summary.clone();
-    builtin_key(scene).and_then(|key| scenario_summary(scene.ui.lang, key)).map_or_else(untranslated, str::to_owned)
+    builtin_key(scene)
+        .and_then(|key| scenario_summary(scene.ui.lang, key))
+        .map_or_else(untranslated, str::to_owned)
 }
 
 fn builtin_key(scene: &Scene) -> Option<&'static str> {

@@ -16,14 +16,22 @@ pub fn knob(scene: &Scene) -> Html {
 
 /// Returns whether the user has changed a policy manually. The knob and headline must then stop naming the scenario's policy.
 pub fn has_policy_by_hand(frame: &Frame) -> bool {
-    frame.session().inputs().iter().any(|step| step.at <= frame.view.now && step.input.sets_policy())
+    frame
+        .session()
+        .inputs()
+        .iter()
+        .any(|step| step.at <= frame.view.now && step.input.sets_policy())
 }
 
 fn control(scene: &Scene) -> Html {
     let Some((knob, chosen)) = scene.knob_comparison.knob() else { return html! {} };
     // In embedded figures and presentations, the knob shares one line with other controls.
     let is_compact = scene.ui.embed.is_some() || scene.ui.presentation.is_some();
-    if knob.is_numeric || is_compact { slider(scene, knob, chosen) } else { segments(scene, knob, chosen) }
+    if knob.is_numeric || is_compact {
+        slider(scene, knob, chosen)
+    } else {
+        segments(scene, knob, chosen)
+    }
 }
 
 fn slider(scene: &Scene, knob: &Knob, chosen: usize) -> Html {
@@ -46,10 +54,14 @@ fn segments(scene: &Scene, knob: &Knob, chosen: usize) -> Html {
     let outcomes = &scene.knob_comparison.outcomes;
     let mut tried = scene.ui.knob.as_ref().map(|state| state.tried.clone()).unwrap_or_default();
     tried.extend(
-        [chosen, knob.chosen].into_iter().zip(outcomes).filter_map(|(index, outcome)| Some((index, outcome.clone()?))),
+        [chosen, knob.chosen]
+            .into_iter()
+            .zip(outcomes)
+            .filter_map(|(index, outcome)| Some((index, outcome.clone()?))),
     );
     // Each segment shows the headline's metric, or else a metric that differs for some tried value.
-    let first_difference = |outcome: &Rc<Outcome>| Some(outcome.differences(tried.get(&knob.chosen)?).first()?.label);
+    let first_difference =
+        |outcome: &Rc<Outcome>| Some(outcome.differences(tried.get(&knob.chosen)?).first()?.label);
     let metric = tried.get(&chosen).into_iter().chain(tried.values()).find_map(first_difference);
     let value = |index| tried.get(&index)?.value(metric?);
     html! {

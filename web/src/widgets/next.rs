@@ -7,13 +7,20 @@ use yew::{Html, html};
 
 /// Renders the button for the suggestion, if there is one.
 pub fn next_button(scene: &Scene) -> Html {
-    let knob =
-        scene.knob_comparison.knob().filter(|(knob, _)| !knob.is_numeric && scene.ui.shows_picture(&scene.frame));
+    let knob = scene
+        .knob_comparison
+        .knob()
+        .filter(|(knob, _)| !knob.is_numeric && scene.ui.shows_picture(&scene.frame));
     let choice = knob.and_then(|(knob, chosen)| {
-        let was_tried = |index: &usize| scene.ui.knob.as_ref().is_some_and(|state| state.tried.contains_key(index));
-        let index =
-            (0..knob.choices.len()).find(|index| ![chosen, knob.chosen].contains(index) && !was_tried(index))?;
-        Some((scene.fill(Text::NextChoice, &[knob.choices[index].short_label()]), Command::SetKnob(index)))
+        let was_tried = |index: &usize| {
+            scene.ui.knob.as_ref().is_some_and(|state| state.tried.contains_key(index))
+        };
+        let index = (0..knob.choices.len())
+            .find(|index| ![chosen, knob.chosen].contains(index) && !was_tried(index))?;
+        Some((
+            scene.fill(Text::NextChoice, &[knob.choices[index].short_label()]),
+            Command::SetKnob(index),
+        ))
     });
     let scenario = || {
         let index = library::next_builtin(scene.ui.base_builtin_index()?)?;

@@ -45,8 +45,7 @@ fn headline(reason: &str) -> String {
 
 /// Renders each note's setting and reason, or nothing if there are no notes.
 pub fn list(lang: Lang, notes: &[Note], testid: &str) -> Html {
-    let item =
-        |note: &Note| html! { <li><code>{ &note.path }</code>{ " " }{ lang.translate_error(&note.reason) }</li> };
+    let item = |note: &Note| html! { <li><code>{ &note.path }</code>{ " " }{ lang.translate_error(&note.reason) }</li> };
     html! {
         if !notes.is_empty() {
             // The list may scroll, so it must be focusable.

@@ -16,22 +16,33 @@ pub struct Mirrored {
 }
 
 fn key(element: &Element) -> Option<&str> {
-    (element.name == "g").then(|| element.attribute("data-key").or_else(|| element.attribute("data-touch")))?
+    (element.name == "g")
+        .then(|| element.attribute("data-key").or_else(|| element.attribute("data-touch")))?
 }
 
 /// Updates the children of `parent` from `old` to `new`, and returns the state for the next call. DOM errors are ignored, because they require malformed names or values, which `SvgBuilder` does not produce.
-pub fn mirror(document: &Document, parent: &Dom, old: Vec<Mirrored>, new: Vec<Element>) -> Vec<Mirrored> {
+pub fn mirror(
+    document: &Document,
+    parent: &Dom,
+    old: Vec<Mirrored>,
+    new: Vec<Element>,
+) -> Vec<Mirrored> {
     let mut old: Vec<_> = old.into_iter().map(Some).collect();
     let mut updated: Vec<Mirrored> = Vec::with_capacity(new.len());
     let mut next_unkeyed = 0;
     let mut next_in_order = 0;
     for mut element in new {
-        let has_same_key = |index: &usize| old[*index].as_ref().is_some_and(|child| key(&child.drawn) == key(&element));
+        let has_same_key = |index: &usize| {
+            old[*index].as_ref().is_some_and(|child| key(&child.drawn) == key(&element))
+        };
         let found = match key(&element) {
             Some(_) => (next_in_order..old.len()).chain(0..next_in_order).find(has_same_key),
-            None => (next_unkeyed..old.len()).find(has_same_key).inspect(|index| next_unkeyed = index + 1),
+            None => (next_unkeyed..old.len())
+                .find(has_same_key)
+                .inspect(|index| next_unkeyed = index + 1),
         };
-        let reused = found.and_then(|index| old[index].take_if(|child| child.drawn.name == element.name));
+        let reused =
+            found.and_then(|index| old[index].take_if(|child| child.drawn.name == element.name));
         // A reused element that already follows the previous ones need not be moved in the DOM.
         let in_order = found.filter(|index| reused.is_some() && *index >= next_in_order);
         let create = || {
@@ -46,7 +57,10 @@ pub fn mirror(document: &Document, parent: &Dom, old: Vec<Mirrored>, new: Vec<El
             None => {
                 _ = parent.insert_before(
                     &dom,
-                    updated.last().map_or_else(|| parent.first_child(), |child| child.dom.next_sibling()).as_ref(),
+                    updated
+                        .last()
+                        .map_or_else(|| parent.first_child(), |child| child.dom.next_sibling())
+                        .as_ref(),
                 )
             }
         }
@@ -61,7 +75,9 @@ fn write(dom: &Dom, old: &Element, new: &Element) {
         for (name, _) in old.attributes.iter().filter(|(name, _)| new.attribute(name).is_none()) {
             let _ = dom.remove_attribute(name);
         }
-        for (name, value) in new.attributes.iter().filter(|(name, value)| old.attribute(name) != Some(value)) {
+        for (name, value) in
+            new.attributes.iter().filter(|(name, value)| old.attribute(name) != Some(value))
+        {
             let _ = dom.set_attribute(name, value);
         }
     }

@@ -92,12 +92,16 @@ mod tests {
 
     #[test]
     fn stream_round_trips_in_pieces_of_any_length() -> io::Result<()> {
-        let content: Vec<u8> = (0..60_000_u32).flat_map(|number| (number * (number % 7)).to_le_bytes()).collect();
+        let content: Vec<u8> =
+            (0..60_000_u32).flat_map(|number| (number * (number % 7)).to_le_bytes()).collect();
         let packed = pack(&content)?;
         assert!(packed.len() < content.len() / 2);
         for length in [1, 1_000, packed.len()] {
             let mut unpacker = Unpacker::default();
-            let pieces = packed.chunks(length).map(|piece| unpacker.unpack(piece)).collect::<io::Result<Vec<_>>>()?;
+            let pieces = packed
+                .chunks(length)
+                .map(|piece| unpacker.unpack(piece))
+                .collect::<io::Result<Vec<_>>>()?;
             assert!(pieces.concat() == content, "pieces of {length} bytes");
         }
         Ok(())

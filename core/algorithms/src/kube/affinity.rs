@@ -43,7 +43,8 @@ impl NodeAffinity {
     pub(super) fn check(&self) -> Result<(), Invalid> {
         let mut preferred = self.preferred.iter().enumerate();
         preferred.try_for_each(|(index, Weighted { weight, .. })| {
-            check_weight(*weight).map_err(|invalid| invalid.with_parent(&format!("preferred[{index}]")))
+            check_weight(*weight)
+                .map_err(|invalid| invalid.with_parent(&format!("preferred[{index}]")))
         })
     }
 }
@@ -62,8 +63,13 @@ pub(super) fn matches_required(pod: &PodTemplate, node: &Node) -> bool {
 
 /// Returns a rejection reason for the first entry of the pod's node selector that `node` does not match.
 pub(super) fn missing_label(pod: &PodTemplate, node: &Node) -> Option<Reason> {
-    let (key, value) = pod.node_selector.iter().find(|(key, value)| node.labels.get(*key) != Some(value))?;
-    Some(Reason::OtherLabel { key: key.clone(), wanted: value.clone(), found: node.labels.get(key).cloned() })
+    let (key, value) =
+        pod.node_selector.iter().find(|(key, value)| node.labels.get(*key) != Some(value))?;
+    Some(Reason::OtherLabel {
+        key: key.clone(),
+        wanted: value.clone(),
+        found: node.labels.get(key).cloned(),
+    })
 }
 
 /// Returns whether the pod has required node affinity and `node` matches none of its terms.
@@ -75,5 +81,8 @@ pub(super) fn is_unmet(pod: &PodTemplate, node: &Node) -> bool {
 /// Returns the total weight of the preferred terms, from `pod` and from `added`, that `node` matches.
 pub(super) fn raw_score(pod: &PodTemplate, added: &[Weighted<NodeTerm>], node: &Node) -> i64 {
     let terms = pod.node_affinity.preferred.iter().chain(added);
-    terms.filter(|preferred| preferred.term.matches(node)).map(|preferred| i64::from(preferred.weight)).sum()
+    terms
+        .filter(|preferred| preferred.term.matches(node))
+        .map(|preferred| i64::from(preferred.weight))
+        .sum()
 }

@@ -41,9 +41,13 @@ impl BrokenLinear {
                 return Err(Invalid::new(format!("points[{}]", index + 1), message));
             }
         }
-        let is_out_of_range = |(x, y): &(i64, i64)| x.unsigned_abs() > 1_000_000 || y.unsigned_abs() > 1_000_000;
+        let is_out_of_range =
+            |(x, y): &(i64, i64)| x.unsigned_abs() > 1_000_000 || y.unsigned_abs() > 1_000_000;
         match points.iter().position(is_out_of_range) {
-            Some(index) => Err(Invalid::new(format!("points[{index}]"), "expected numbers from -1000000 to 1000000")),
+            Some(index) => Err(Invalid::new(
+                format!("points[{index}]"),
+                "expected numbers from -1000000 to 1000000",
+            )),
             None => Ok(Self { points }),
         }
     }
@@ -54,12 +58,16 @@ impl BrokenLinear {
     ///
     /// Returns an error if `points` is empty, the percentages are not strictly increasing, or a number is out of range.
     pub fn shape(points: &[(i64, i64)]) -> Result<Self, Invalid> {
-        let is_out_of_range = |(percent, score): &(i64, i64)| !(0..=100).contains(percent) || !(0..=10).contains(score);
+        let is_out_of_range = |(percent, score): &(i64, i64)| {
+            !(0..=100).contains(percent) || !(0..=10).contains(score)
+        };
         if let Some(index) = points.iter().position(is_out_of_range) {
             let message = "expected a percentage from 0 to 100 and a score from 0 to 10";
             return Err(Invalid::new(format!("points[{index}]"), message));
         }
-        Self::new(points.iter().map(|(percent, score)| (*percent, score * SCORE_MAX / 10)).collect())
+        Self::new(
+            points.iter().map(|(percent, score)| (*percent, score * SCORE_MAX / 10)).collect(),
+        )
     }
 
     /// Returns the value of the curve at `x`. Interpolated values are truncated towards the previous point's value.
@@ -115,7 +123,10 @@ impl ScoredResources {
                 visit(cpu, &capacity.cpu);
                 visit(memory, &capacity.memory);
             }
-            None => self.all.iter().for_each(|scored| visit(scored, cluster.usage(scored.resource, node))),
+            None => self
+                .all
+                .iter()
+                .for_each(|scored| visit(scored, cluster.usage(scored.resource, node))),
         }
     }
 }
@@ -142,16 +153,25 @@ impl<'a> FitScorer<'a> {
             };
             Some(ScoredResource { resource, weight: *weight, requested })
         };
-        Self { strategy, resources: ScoredResources::new(resources.iter().filter_map(to_scored).collect()) }
+        Self {
+            strategy,
+            resources: ScoredResources::new(resources.iter().filter_map(to_scored).collect()),
+        }
     }
 
     /// Returns the node's score from 0 to 100, or 0 if no resource contributes.
     #[inline]
     pub(super) fn score(&self, cluster: &Cluster, node: NodeId, capacity: &NodeCapacity) -> i64 {
         match self.strategy {
-            Strategy::LeastAllocated => self.mean(cluster, node, capacity, |allocatable, total_requested| {
-                if total_requested > allocatable { 0 } else { percent(allocatable - total_requested, allocatable) }
-            }),
+            Strategy::LeastAllocated => {
+                self.mean(cluster, node, capacity, |allocatable, total_requested| {
+                    if total_requested > allocatable {
+                        0
+                    } else {
+                        percent(allocatable - total_requested, allocatable)
+                    }
+                })
+            }
             Strategy::MostAllocated => self.mean(cluster, node, capacity, percentage),
             Strategy::RequestedToCapacityRatio(shape) => self.ratio(cluster, node, capacity, shape),
         }
@@ -159,12 +179,19 @@ impl<'a> FitScorer<'a> {
 
     /// Returns the weighted mean of `score(allocatable, total_requested)` over the resources. Integer division truncates twice: in each resource's score, and in the mean.
     #[inline]
-    fn mean(&self, cluster: &Cluster, node: NodeId, capacity: &NodeCapacity, score: impl Fn(i64, i64) -> i64) -> i64 {
+    fn mean(
+        &self,
+        cluster: &Cluster,
+        node: NodeId,
+        capacity: &NodeCapacity,
+        score: impl Fn(i64, i64) -> i64,
+    ) -> i64 {
         let mut sum = 0;
         let mut weights = 0;
         self.resources.for_each(cluster, node, capacity, |scored, usage| {
             if usage.allocatable != 0 {
-                sum += scored.weight * score(usage.allocatable, usage.nonzero_requested + scored.requested);
+                sum += scored.weight
+                    * score(usage.allocatable, usage.nonzero_requested + scored.requested);
                 weights += scored.weight;
             }
         });
@@ -178,12 +205,19 @@ impl<'a> FitScorer<'a> {
     }
 
     /// Returns the weighted mean of the scores that `shape` gives the resources, rounded half up. Resources that score 0 are left out.
-    fn ratio(&self, cluster: &Cluster, node: NodeId, capacity: &NodeCapacity, shape: &BrokenLinear) -> i64 {
+    fn ratio(
+        &self,
+        cluster: &Cluster,
+        node: NodeId,
+        capacity: &NodeCapacity,
+        shape: &BrokenLinear,
+    ) -> i64 {
         let mut sum = 0;
         let mut weights = 0;
         self.resources.for_each(cluster, node, capacity, |scored, usage| {
             if usage.allocatable != 0 {
-                let score = shape.at(percentage(usage.allocatable, usage.nonzero_requested + scored.requested));
+                let score = shape
+                    .at(percentage(usage.allocatable, usage.nonzero_requested + scored.requested));
                 if score > 0 {
                     sum += scored.weight * score;
                     weights += scored.weight;
@@ -213,7 +247,11 @@ pub(super) struct BalanceScorer {
 
 impl BalanceScorer {
     /// Creates the scorer, or returns `None` if the pod requests none of `resources`, since such pods would all go to one node.
-    pub(super) fn new(cluster: &Cluster, template: &Template, resources: &[String]) -> Option<Self> {
+    pub(super) fn new(
+        cluster: &Cluster,
+        template: &Template,
+        resources: &[String],
+    ) -> Option<Self> {
         let to_scored = |name: &String| {
             let resource = scored_resource(cluster, template, name)?;
             let requested = match resource {
@@ -222,7 +260,8 @@ impl BalanceScorer {
             };
             Some(ScoredResource { resource, weight: 1, requested })
         };
-        let scored_resources: Vec<ScoredResource> = resources.iter().filter_map(to_scored).collect();
+        let scored_resources: Vec<ScoredResource> =
+            resources.iter().filter_map(to_scored).collect();
         scored_resources
             .iter()
             .any(|scored| scored.requested > 0)
@@ -251,13 +290,22 @@ impl BalanceScorer {
     }
 
     /// Returns the population standard deviation of the requested fractions of `count` resources, where `count` exceeds 2.
-    fn deviation(&self, cluster: &Cluster, node: NodeId, capacity: &NodeCapacity, count: f64) -> f64 {
+    fn deviation(
+        &self,
+        cluster: &Cluster,
+        node: NodeId,
+        capacity: &NodeCapacity,
+        count: f64,
+    ) -> f64 {
         let mut sum = 0.0;
         let mut squares = 0.0;
-        self.resources.for_each(cluster, node, capacity, |scored, usage| sum += fraction(scored, usage).unwrap_or(0.0));
+        self.resources.for_each(cluster, node, capacity, |scored, usage| {
+            sum += fraction(scored, usage).unwrap_or(0.0)
+        });
         let mean = sum / count;
         self.resources.for_each(cluster, node, capacity, |scored, usage| {
-            squares += fraction(scored, usage).map_or(0.0, |fraction| (fraction - mean) * (fraction - mean));
+            squares += fraction(scored, usage)
+                .map_or(0.0, |fraction| (fraction - mean) * (fraction - mean));
         });
         (squares / count).sqrt()
     }
@@ -291,8 +339,8 @@ impl FastScores {
     ) -> Option<Self> {
         let fit_resources = fit.resources.cpu_and_memory.as_ref()?;
         let balance_resources = balance.resources.cpu_and_memory.as_ref()?;
-        let is_supported =
-            *fit.strategy == Strategy::LeastAllocated && fit_resources[CPU].weight == fit_resources[MEMORY].weight;
+        let is_supported = *fit.strategy == Strategy::LeastAllocated
+            && fit_resources[CPU].weight == fit_resources[MEMORY].weight;
         let requests = |[cpu, memory]: &[ScoredResource; 2]| [cpu.requested, memory.requested];
         is_supported.then(|| Self {
             requested: requests(balance_resources),
@@ -316,11 +364,13 @@ impl FastScores {
                 percent(usage.allocatable - total_requested, usage.allocatable)
             }
         };
-        let fraction =
-            |usage: &ResourceUsage, request| ((usage.requested + request) as f64 / usage.allocatable as f64).min(1.0);
-        let deviation =
-            ((fraction(&capacity.cpu, self.requested[CPU]) - fraction(&capacity.memory, self.requested[MEMORY])) / 2.0)
-                .abs();
+        let fraction = |usage: &ResourceUsage, request| {
+            ((usage.requested + request) as f64 / usage.allocatable as f64).min(1.0)
+        };
+        let deviation = ((fraction(&capacity.cpu, self.requested[CPU])
+            - fraction(&capacity.memory, self.requested[MEMORY]))
+            / 2.0)
+            .abs();
         let fit = (least_allocated(&capacity.cpu, self.nonzero_requested[CPU])
             + least_allocated(&capacity.memory, self.nonzero_requested[MEMORY]))
             / 2;
@@ -337,7 +387,8 @@ fn score_of(deviation: f64) -> i64 {
 /// Returns the ID of resource `name`, or `None` if the cluster does not know it, or if it is an extended resource that the pod does not request.
 fn scored_resource(cluster: &Cluster, template: &Template, name: &str) -> Option<ResourceId> {
     let resource = cluster.resource_id(name)?;
-    (resource <= EPHEMERAL_STORAGE || template.demand.other_request(resource) > 0).then_some(resource)
+    (resource <= EPHEMERAL_STORAGE || template.demand.other_request(resource) > 0)
+        .then_some(resource)
 }
 
 #[cfg(test)]
@@ -350,7 +401,8 @@ mod tests {
         for (points, values) in [
             (
                 &[(10, 1), (90, 9)][..],
-                &[(-10, 1), (9, 1), (10, 1), (19, 1), (20, 2), (89, 8), (90, 9), (99, 9), (110, 9)][..],
+                &[(-10, 1), (9, 1), (10, 1), (19, 1), (20, 2), (89, 8), (90, 9), (99, 9), (110, 9)]
+                    [..],
             ),
             (
                 &[(0, 2), (40, 10), (100, 0)],
@@ -371,7 +423,10 @@ mod tests {
         for (points, message) in [
             (&[][..], "points: expected at least one point, not 0"),
             (&[(0, 1), (0, 2)], "points[1]: expected more than 0, not 0"),
-            (&[(0, 1), (101, 2)], "points[1]: expected a percentage from 0 to 100 and a score from 0 to 10"),
+            (
+                &[(0, 1), (101, 2)],
+                "points[1]: expected a percentage from 0 to 100 and a score from 0 to 10",
+            ),
             (&[(0, 11)], "points[0]: expected a percentage from 0 to 100 and a score from 0 to 10"),
         ] {
             assert_eq!(BrokenLinear::shape(points).unwrap_err().to_string(), message);

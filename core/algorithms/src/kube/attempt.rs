@@ -92,14 +92,20 @@ impl<'a> Attempt<'a> {
         let is_cordoned = spec.unschedulable && self.template.avoids_unschedulable;
         reject(Filter::NodeUnschedulable, is_cordoned.then_some(Reason::Unschedulable));
         let required_name = pod.node_name.as_ref().filter(|name| **name != spec.name);
-        reject(Filter::NodeName, required_name.map(|name| Reason::OtherNode { wanted: name.clone() }));
+        reject(
+            Filter::NodeName,
+            required_name.map(|name| Reason::OtherNode { wanted: name.clone() }),
+        );
         reject(Filter::TaintToleration, taint::untolerated(pod, spec).map(Reason::from));
         reject(Filter::NodeAffinity, affinity::missing_label(pod, spec));
         reject(Filter::NodeAffinity, affinity::is_unmet(pod, spec).then_some(Reason::NoTermMet));
         for reason in fit::shortages(self.cluster, &self.template.demand, node) {
             reject(Filter::NodeResourcesFit, Some(reason));
         }
-        reject(Filter::PodTopologySpread, self.spread.as_ref().and_then(|spread| spread.rejection(node)));
+        reject(
+            Filter::PodTopologySpread,
+            self.spread.as_ref().and_then(|spread| spread.rejection(node)),
+        );
         reject(
             Filter::InterPodAffinity,
             self.pod_affinity.as_ref().and_then(|pod_affinity| pod_affinity.rejection(node)),
@@ -113,9 +119,13 @@ impl<'a> Attempt<'a> {
         let cluster = self.cluster;
         let template = self.template;
         let can_group = !template.selects_nodes
-            && fit::fits(&template.demand, cluster.capacity_of(node), |resource| cluster.usage(resource, node))
+            && fit::fits(&template.demand, cluster.capacity_of(node), |resource| {
+                cluster.usage(resource, node)
+            })
             && self.pod_affinity.as_ref().is_none_or(|pod_affinity| pod_affinity.admits(node));
-        can_group.then(|| (taint_class, self.spread.as_ref().and_then(|spread| spread.first_violation(node))))
+        can_group.then(|| {
+            (taint_class, self.spread.as_ref().and_then(|spread| spread.first_violation(node)))
+        })
     }
 
     /// Adds (`sign` is 1) or removes (`sign` is -1) a bound pod in the filters that depend on other pods.
@@ -135,7 +145,12 @@ pub(super) fn is_eligible(cluster: &Cluster, template: &Template, node: NodeId) 
 }
 
 #[inline]
-fn is_eligible_row(cluster: &Cluster, template: &Template, node: NodeId, status: NodeStatus) -> bool {
+fn is_eligible_row(
+    cluster: &Cluster,
+    template: &Template,
+    node: NodeId,
+    status: NodeStatus,
+) -> bool {
     match status {
         NodeStatus::Gone => false,
         NodeStatus::Plain if !template.selects_nodes => true,
@@ -166,16 +181,28 @@ pub(super) struct Scorer<'a> {
 
 impl Scorer<'_> {
     /// Adds to `totals` the weighted scores that the plugins which are not node-local give `nodes`. A score that a plugin gives all nodes alike is added to the return value instead. `column` is a scratch buffer for one plugin's scores.
-    pub(super) fn add_relative_scores(&self, nodes: &[NodeId], totals: &mut [i64], column: &mut Vec<i64>) -> i64 {
+    pub(super) fn add_relative_scores(
+        &self,
+        nodes: &[NodeId],
+        totals: &mut [i64],
+        column: &mut Vec<i64>,
+    ) -> i64 {
         let mut score_of_every_node = 0;
-        for (plugin, weight) in self.profile.weights.iter().filter(|(plugin, _)| !plugin.is_node_local()) {
+        for (plugin, weight) in
+            self.profile.weights.iter().filter(|(plugin, _)| !plugin.is_node_local())
+        {
             column.clear();
             match self.raw_scores(*plugin, nodes, column) {
                 RawScores::Skipped => {}
-                RawScores::Same(raw) => score_of_every_node += weight * normalized(*plugin, raw, raw),
+                RawScores::Same(raw) => {
+                    score_of_every_node += weight * normalized(*plugin, raw, raw)
+                }
                 RawScores::PerNode => {
                     normalize(*plugin, column);
-                    totals.iter_mut().zip(&*column).for_each(|(total, score)| *total += weight * score);
+                    totals
+                        .iter_mut()
+                        .zip(&*column)
+                        .for_each(|(total, score)| *total += weight * score);
                 }
             }
         }
@@ -201,7 +228,12 @@ impl Scorer<'_> {
     }
 
     /// Returns the score that `plugin` gives each of `nodes` in order, or `None` if the plugin is skipped.
-    pub(super) fn plugin_scores(&self, plugin: Plugin, weight: i64, nodes: &[NodeId]) -> Option<Vec<PluginScore>> {
+    pub(super) fn plugin_scores(
+        &self,
+        plugin: Plugin,
+        weight: i64,
+        nodes: &[NodeId],
+    ) -> Option<Vec<PluginScore>> {
         let mut column = Vec::new();
         match self.raw_scores(plugin, nodes, &mut column) {
             RawScores::Skipped => return None,
@@ -221,30 +253,52 @@ impl Scorer<'_> {
         let cluster = self.cluster;
         let template = self.template;
         let pod = &*template.pod;
-        let to_outcome = |has_scores| if has_scores { RawScores::PerNode } else { RawScores::Skipped };
+        let to_outcome =
+            |has_scores| if has_scores { RawScores::PerNode } else { RawScores::Skipped };
         match plugin {
             Plugin::TaintToleration if !cluster.has_soft_taints() => return RawScores::Same(0),
             Plugin::TaintToleration => {
-                column.extend(nodes.iter().map(|node| taint::raw_score(pod, cluster.existing_node(*node))));
+                column.extend(
+                    nodes.iter().map(|node| taint::raw_score(pod, cluster.existing_node(*node))),
+                );
             }
             Plugin::NodeAffinity if !self.prefers_nodes() => return RawScores::Skipped,
-            Plugin::NodeAffinity => column.extend(nodes.iter().map(|node| self.node_affinity_score(*node))),
-            Plugin::PodTopologySpread => return to_outcome(spread::raw_scores(cluster, template, nodes, column)),
+            Plugin::NodeAffinity => {
+                column.extend(nodes.iter().map(|node| self.node_affinity_score(*node)))
+            }
+            Plugin::PodTopologySpread => {
+                return to_outcome(spread::raw_scores(cluster, template, nodes, column));
+            }
             Plugin::InterPodAffinity => {
-                return to_outcome(interpod::raw_scores(cluster, template, self.profile, nodes, column));
+                return to_outcome(interpod::raw_scores(
+                    cluster,
+                    template,
+                    self.profile,
+                    nodes,
+                    column,
+                ));
             }
             Plugin::NodeResourcesFit => {
                 let Profile { strategy, fit_resources, .. } = self.profile;
                 let fit = FitScorer::new(cluster, template, strategy, fit_resources);
-                column.extend(nodes.iter().map(|node| fit.score(cluster, *node, cluster.capacity_of(*node))));
+                column.extend(
+                    nodes.iter().map(|node| fit.score(cluster, *node, cluster.capacity_of(*node))),
+                );
             }
             Plugin::NodeResourcesBalancedAllocation => {
-                let balanced = BalanceScorer::new(cluster, template, &self.profile.balanced_resources);
+                let balanced =
+                    BalanceScorer::new(cluster, template, &self.profile.balanced_resources);
                 let Some(balanced) = balanced else { return RawScores::Skipped };
-                column.extend(nodes.iter().map(|node| balanced.score(cluster, *node, cluster.capacity_of(*node))));
+                column.extend(
+                    nodes
+                        .iter()
+                        .map(|node| balanced.score(cluster, *node, cluster.capacity_of(*node))),
+                );
             }
             Plugin::ImageLocality => {
-                let Some(images) = ImageScorer::new(cluster, template) else { return RawScores::Same(0) };
+                let Some(images) = ImageScorer::new(cluster, template) else {
+                    return RawScores::Same(0);
+                };
                 column.extend(nodes.iter().map(|node| images.score(*node)));
             }
         }
@@ -252,11 +306,16 @@ impl Scorer<'_> {
     }
 
     pub(super) fn prefers_nodes(&self) -> bool {
-        !self.template.pod.node_affinity.preferred.is_empty() || !self.profile.added_affinity.is_empty()
+        !self.template.pod.node_affinity.preferred.is_empty()
+            || !self.profile.added_affinity.is_empty()
     }
 
     pub(super) fn node_affinity_score(&self, node: NodeId) -> i64 {
-        affinity::raw_score(&self.template.pod, &self.profile.added_affinity, self.cluster.existing_node(node))
+        affinity::raw_score(
+            &self.template.pod,
+            &self.profile.added_affinity,
+            self.cluster.existing_node(node),
+        )
     }
 }
 
@@ -270,7 +329,9 @@ fn normalize(plugin: Plugin, scores: &mut [i64]) {
         Plugin::NodeAffinity => share_of_max(scores),
         Plugin::PodTopologySpread => spread::normalize(scores),
         Plugin::InterPodAffinity => interpod::normalize(scores),
-        Plugin::NodeResourcesFit | Plugin::NodeResourcesBalancedAllocation | Plugin::ImageLocality => {}
+        Plugin::NodeResourcesFit
+        | Plugin::NodeResourcesBalancedAllocation
+        | Plugin::ImageLocality => {}
     }
 }
 

@@ -123,7 +123,10 @@ impl Default for Cluster {
 impl Cluster {
     /// Returns the existing nodes in ID order.
     pub fn nodes(&self) -> impl Iterator<Item = (NodeId, &Node)> {
-        self.nodes.iter().enumerate().filter_map(|(index, node)| Some((NodeId(index as u32), &**node.as_ref()?)))
+        self.nodes
+            .iter()
+            .enumerate()
+            .filter_map(|(index, node)| Some((NodeId(index as u32), &**node.as_ref()?)))
     }
 
     /// Returns the node with this ID, if it exists.
@@ -148,7 +151,10 @@ impl Cluster {
 
     /// Returns all bound pods in ID order.
     pub fn pods(&self) -> impl Iterator<Item = (PodId, &Bound)> {
-        self.pods.iter().enumerate().filter_map(|(index, pod)| Some((PodId(index as u32), pod.as_ref()?)))
+        self.pods
+            .iter()
+            .enumerate()
+            .filter_map(|(index, pod)| Some((PodId(index as u32), pod.as_ref()?)))
     }
 
     /// Returns the pods on `node`, in the order in which they were bound.
@@ -165,9 +171,13 @@ impl Cluster {
     /// Returns the name and amount of each non-zero resource request of a pod of `template`.
     pub fn requests(&self, template: TemplateId) -> impl Iterator<Item = (&str, i64)> {
         let demand = &self.template(template).demand;
-        let requests =
-            [CPU, MEMORY].map(|id| (id, demand.requested[id])).into_iter().chain(demand.other_requests.iter().copied());
-        requests.filter(|(_, amount)| *amount > 0).map(|(id, amount)| (self.resource_name(id), amount))
+        let requests = [CPU, MEMORY]
+            .map(|id| (id, demand.requested[id]))
+            .into_iter()
+            .chain(demand.other_requests.iter().copied());
+        requests
+            .filter(|(_, amount)| *amount > 0)
+            .map(|(id, amount)| (self.resource_name(id), amount))
     }
 
     /// Adds a node.
@@ -234,10 +244,15 @@ impl Cluster {
             let allocatable = amounts.get(&self.resources[id]).copied().unwrap_or(0);
             self.usage_mut(id, index).allocatable = allocatable;
         }
-        self.capacities[index].pods_max = node.as_ref().map_or(0, |node| node.pods_max.unwrap_or(u32::MAX));
+        self.capacities[index].pods_max =
+            node.as_ref().map_or(0, |node| node.pods_max.unwrap_or(u32::MAX));
         self.statuses[index] = NodeStatus::Gone;
         if let Some(mut node) = node {
-            node.images = node.images.into_iter().map(|(image, size)| (image::with_tag(&image), size)).gather();
+            node.images = node
+                .images
+                .into_iter()
+                .map(|(image, size)| (image::with_tag(&image), size))
+                .gather();
             self.statuses[index] = NodeStatus::from_node(&node);
             self.by_name.insert(node.name.clone(), id);
             self.soft_tainted_count += u32::from(has_soft_taint(&node));
@@ -262,8 +277,9 @@ impl Cluster {
         let demand = Demand::new(&pod, |resource| self.intern_resource(resource))?;
         let containers = pod.init_containers.iter().chain(&pod.containers);
         let images = containers.map(|container| image::with_tag(&container.image)).collect();
-        let selects_nodes =
-            pod.node_name.is_some() || !pod.node_selector.is_empty() || pod.node_affinity.required.is_some();
+        let selects_nodes = pod.node_name.is_some()
+            || !pod.node_selector.is_empty()
+            || pod.node_affinity.required.is_some();
         let id = TemplateId(self.templates.len() as u32);
         Arc::make_mut(&mut self.by_label).add(id, &pod);
         let spread_keys = pod.spread.iter().map(|constraint| &constraint.topology_key);
@@ -274,7 +290,13 @@ impl Cluster {
         let pod = Arc::new(pod);
         self.by_template.insert(pod.clone(), id);
         self.pods_by_template.push(BTreeSet::new());
-        self.templates.push(Arc::new(Template { pod, demand, images, selects_nodes, avoids_unschedulable }));
+        self.templates.push(Arc::new(Template {
+            pod,
+            demand,
+            images,
+            selects_nodes,
+            avoids_unschedulable,
+        }));
         Ok(id)
     }
 
@@ -331,12 +353,15 @@ impl Cluster {
     fn can_add(&self, node: NodeId, demand: &Demand) -> bool {
         let capacity = &self.capacities[node.index()];
         let pairs = [(capacity.cpu, CPU), (capacity.memory, MEMORY)];
-        let cpu_and_memory_in_range = pairs
-            .iter()
-            .all(|(usage, id)| usage.nonzero_requested.checked_add(demand.nonzero_requested[*id]).is_some());
-        let is_in_range =
-            |(id, amount): &(ResourceId, i64)| self.usage(*id, node).requested.checked_add(*amount).is_some();
-        cpu_and_memory_in_range && demand.other_requests.iter().all(is_in_range) && capacity.pods < u32::MAX
+        let cpu_and_memory_in_range = pairs.iter().all(|(usage, id)| {
+            usage.nonzero_requested.checked_add(demand.nonzero_requested[*id]).is_some()
+        });
+        let is_in_range = |(id, amount): &(ResourceId, i64)| {
+            self.usage(*id, node).requested.checked_add(*amount).is_some()
+        };
+        cpu_and_memory_in_range
+            && demand.other_requests.iter().all(is_in_range)
+            && capacity.pods < u32::MAX
     }
 
     fn add_usage(&mut self, node: NodeId, demand: &Demand, sign: i64) {

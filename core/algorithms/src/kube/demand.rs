@@ -37,14 +37,18 @@ pub(super) struct Demand {
 
 impl Demand {
     /// Computes the requests of `pod`. `intern` maps a resource name to its ID.
-    pub(super) fn new(pod: &PodTemplate, mut intern: impl FnMut(&str) -> ResourceId) -> Result<Self, Invalid> {
+    pub(super) fn new(
+        pod: &PodTemplate,
+        mut intern: impl FnMut(&str) -> ResourceId,
+    ) -> Result<Self, Invalid> {
         let mut demand = Self::default();
         for (index, resource) in RESOURCES[..2].iter().enumerate() {
             demand.requested[index] = amount(pod, resource, 0)?;
             demand.nonzero_requested[index] = amount(pod, resource, DEFAULTS[index])?;
         }
         let containers = pod.containers.iter().chain(&pod.init_containers);
-        let named = containers.flat_map(|container| container.requests.keys().chain(container.limits.keys()));
+        let named = containers
+            .flat_map(|container| container.requests.keys().chain(container.limits.keys()));
         let mut names: Vec<&str> = named.chain(pod.overhead.keys()).map(String::as_str).collect();
         names.order_by(Ord::cmp);
         names.dedup();
@@ -64,14 +68,18 @@ impl Demand {
 }
 
 fn amount(pod: &PodTemplate, resource: &str, default: i64) -> Result<i64, Invalid> {
-    let request_of = |container: &Container| i128::from(container.requested(resource).unwrap_or(default));
+    let request_of =
+        |container: &Container| i128::from(container.requested(resource).unwrap_or(default));
     let containers_sum: i128 = pod.containers.iter().map(request_of).sum();
     let init_max = pod.init_containers.iter().map(request_of).max().unwrap_or(0);
     let overhead = i128::from(pod.overhead.get(resource).copied().unwrap_or(0));
     let amount = containers_sum.max(init_max) + overhead;
     let in_range = i64::try_from(amount).ok().filter(|amount| *amount <= QUANTITY_MAX);
     in_range.ok_or_else(|| {
-        Invalid::new(format!("requests.{resource}"), format!("{amount} in all is more than {QUANTITY_MAX}"))
+        Invalid::new(
+            format!("requests.{resource}"),
+            format!("{amount} in all is more than {QUANTITY_MAX}"),
+        )
     })
 }
 
@@ -105,8 +113,14 @@ mod tests {
     #[test]
     fn demand_is_the_sum_of_containers_or_the_largest_init_container() {
         let pod = PodTemplate {
-            containers: vec![container(&[("cpu", 100), ("memory", 30)]), container(&[("cpu", 200), ("gpu", 1)])],
-            init_containers: vec![container(&[("cpu", 250), ("memory", 50)]), container(&[("memory", 40)])],
+            containers: vec![
+                container(&[("cpu", 100), ("memory", 30)]),
+                container(&[("cpu", 200), ("gpu", 1)]),
+            ],
+            init_containers: vec![
+                container(&[("cpu", 250), ("memory", 50)]),
+                container(&[("memory", 40)]),
+            ],
             overhead: quantities(&[("cpu", 5)]),
             ..PodTemplate::default()
         };
@@ -119,10 +133,14 @@ mod tests {
 
     #[test]
     fn missing_requests_use_defaults_and_explicit_zero_stays_zero() {
-        let unspecified = PodTemplate { containers: vec![Container::default()], ..PodTemplate::default() };
+        let unspecified =
+            PodTemplate { containers: vec![Container::default()], ..PodTemplate::default() };
         assert_eq!(demand(&unspecified).requested, [0, 0]);
         assert_eq!(demand(&unspecified).nonzero_requested, [100, 200 << 20]);
-        let zero = PodTemplate { containers: vec![container(&[("cpu", 0), ("memory", 0)])], ..PodTemplate::default() };
+        let zero = PodTemplate {
+            containers: vec![container(&[("cpu", 0), ("memory", 0)])],
+            ..PodTemplate::default()
+        };
         assert_eq!(demand(&zero).nonzero_requested, [0, 0]);
         assert_eq!(demand(&PodTemplate::default()), Demand::default());
         let limited = Container { limits: quantities(&[("cpu", 7)]), ..Container::default() };
@@ -132,10 +150,19 @@ mod tests {
 
     #[test]
     fn oversized_and_negative_quantities_are_errors() {
-        let many = PodTemplate { containers: vec![container(&[("cpu", QUANTITY_MAX)]); 2], ..PodTemplate::default() };
+        let many = PodTemplate {
+            containers: vec![container(&[("cpu", QUANTITY_MAX)]); 2],
+            ..PodTemplate::default()
+        };
         let invalid = Demand::new(&many, |_| 0).unwrap_err();
-        assert_eq!(invalid.to_string(), "requests.cpu: 18014398509481984 in all is more than 9007199254740992");
+        assert_eq!(
+            invalid.to_string(),
+            "requests.cpu: 18014398509481984 in all is more than 9007199254740992"
+        );
         let invalid = check(&quantities(&[("memory", -1)]), "requests").unwrap_err();
-        assert_eq!(invalid.to_string(), "requests.memory: expected a whole number from 0 to 9007199254740992, not -1");
+        assert_eq!(
+            invalid.to_string(),
+            "requests.memory: expected a whole number from 0 to 9007199254740992, not -1"
+        );
     }
 }

@@ -16,7 +16,10 @@ impl Scheduler {
         let template = initial.template(id);
         let mut attempt = Attempt::new(&initial, id);
         let local_plugins = NodeLocalPlugins::new(&initial, template, self.profile());
-        let eligible = initial.nodes().map(|(node, _)| node).filter(|node| is_eligible(&initial, template, *node));
+        let eligible = initial
+            .nodes()
+            .map(|(node, _)| node)
+            .filter(|node| is_eligible(&initial, template, *node));
         let mut candidates: Vec<(NodeId, i32)> =
             eligible.filter_map(|node| Some((node, local_plugins.score_if_fits(node)?))).collect();
         let mut nodes = Vec::new();
@@ -25,20 +28,24 @@ impl Scheduler {
         for _ in 0..max_pods {
             nodes.clear();
             totals.clear();
-            for (node, score) in candidates.iter().filter(|(node, _)| attempt.passes_pod_filters(*node)) {
+            for (node, score) in
+                candidates.iter().filter(|(node, _)| attempt.passes_pod_filters(*node))
+            {
                 nodes.push(*node);
                 totals.push(i64::from(*score));
             }
-            Scorer { cluster: self.cluster(), template, profile: self.profile() }.add_relative_scores(
-                &nodes,
-                &mut totals,
-                &mut column,
-            );
-            let Some((&best, _)) = nodes.iter().zip(&totals).min_by_key(|(_, total)| -**total) else { return };
+            Scorer { cluster: self.cluster(), template, profile: self.profile() }
+                .add_relative_scores(&nodes, &mut totals, &mut column);
+            let Some((&best, _)) = nodes.iter().zip(&totals).min_by_key(|(_, total)| -**total)
+            else {
+                return;
+            };
             let Ok(pod) = self.bind(id, best, 0) else { return };
             attempt.update(self.cluster().pod(pod).expect("it was just bound"), 1);
             let index = candidates.partition_point(|(node, _)| *node < best);
-            match NodeLocalPlugins::new(self.cluster(), template, self.profile()).score_if_fits(best) {
+            match NodeLocalPlugins::new(self.cluster(), template, self.profile())
+                .score_if_fits(best)
+            {
                 Some(score) => candidates[index].1 = score,
                 None => drop(candidates.remove(index)),
             }

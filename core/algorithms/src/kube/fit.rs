@@ -28,7 +28,9 @@ pub(super) fn shortages(cluster: &Cluster, demand: &Demand, node: NodeId) -> Vec
         reasons.push(Reason::TooManyPods { pods: capacity.pods, max: capacity.pods_max });
     }
     let cpu_and_memory = [(CPU, demand.requested[CPU]), (MEMORY, demand.requested[MEMORY])];
-    for (resource, requested) in cpu_and_memory.into_iter().chain(demand.other_requests.iter().copied()) {
+    for (resource, requested) in
+        cpu_and_memory.into_iter().chain(demand.other_requests.iter().copied())
+    {
         let usage = cluster.usage(resource, node);
         if requested > 0 && requested > usage.free() {
             reasons.push(Reason::Insufficient {

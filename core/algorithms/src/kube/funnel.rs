@@ -128,8 +128,12 @@ impl fmt::Display for Reason {
             Self::Unschedulable => write!(f, "takes no new pods"),
             Self::OtherNode { wanted } => write!(f, "the pod names {wanted}"),
             Self::Untolerated { key, value, .. } => write!(f, "untolerated taint {key}={value}"),
-            Self::OtherLabel { key, wanted, found: None } => write!(f, "no label {key}, wanted {wanted}"),
-            Self::OtherLabel { key, wanted, found: Some(found) } => write!(f, "{key} is {found}, wanted {wanted}"),
+            Self::OtherLabel { key, wanted, found: None } => {
+                write!(f, "no label {key}, wanted {wanted}")
+            }
+            Self::OtherLabel { key, wanted, found: Some(found) } => {
+                write!(f, "{key} is {found}, wanted {wanted}")
+            }
             Self::NoTermMet => write!(f, "meets no required term of node affinity"),
             Self::TooManyPods { pods, max } => write!(f, "{pods} pods of {max}"),
             Self::Insufficient { resource, asked: requested, free, .. } => {
@@ -137,11 +141,16 @@ impl fmt::Display for Reason {
             }
             Self::NoTopology { key } => write!(f, "no label {key}"),
             Self::Skew { domain, count, own: self_match, least: min_count, max_skew, .. } => {
-                write!(f, "{count} + {self_match} pods in {domain}, {min_count} elsewhere: a skew above {max_skew}")
+                write!(
+                    f,
+                    "{count} + {self_match} pods in {domain}, {min_count} elsewhere: a skew above {max_skew}"
+                )
             }
             Self::NotMet { key, domain } => write!(f, "no pod to be near to in {key} {domain}"),
             Self::Refused { key, domain } => write!(f, "a pod to be away from in {key} {domain}"),
-            Self::RefusedByOthers { key, domain } => write!(f, "a pod in {key} {domain} wants to be away from it"),
+            Self::RefusedByOthers { key, domain } => {
+                write!(f, "a pod in {key} {domain} wants to be away from it")
+            }
         }
     }
 }
@@ -161,7 +170,9 @@ pub struct Rejection {
 impl Rejection {
     pub(super) fn new(filter: Filter, reason: Reason) -> Self {
         let status = match &reason {
-            Reason::Insufficient { asked: requested, allocatable, .. } if requested > allocatable => {
+            Reason::Insufficient { asked: requested, allocatable, .. }
+                if requested > allocatable =>
+            {
                 Status::UnschedulableAndUnresolvable
             }
             Reason::TooManyPods { .. }
@@ -281,7 +292,8 @@ impl Funnel {
             }
         }
         counts.order_by(Ord::cmp);
-        let counts: Vec<String> = counts.iter().map(|(filter, count)| format!("{count} {filter:?}")).collect();
+        let counts: Vec<String> =
+            counts.iter().map(|(filter, count)| format!("{count} {filter:?}")).collect();
         let nodes = self.nodes.len();
         Some(if counts.is_empty() {
             "there are no nodes".to_owned()

@@ -46,7 +46,12 @@ pub(super) struct History {
 impl History {
     /// Creates a history that retains at most `max_decisions` decisions.
     pub(super) fn new(max_decisions: usize) -> Self {
-        Self { max_decisions, change_count: 0, changes: VecDeque::new(), decisions: VecDeque::new() }
+        Self {
+            max_decisions,
+            change_count: 0,
+            changes: VecDeque::new(),
+            decisions: VecDeque::new(),
+        }
     }
 
     pub(super) fn record_change(&mut self, change: Change) {
@@ -57,7 +62,12 @@ impl History {
         }
     }
 
-    pub(super) fn record_decision(&mut self, template: TemplateId, decision: Decision, start: usize) {
+    pub(super) fn record_decision(
+        &mut self,
+        template: TemplateId,
+        decision: Decision,
+        start: usize,
+    ) {
         let past = PastDecision { changes: self.change_count, template, decision, start };
         push(&mut self.decisions, past, self.max_decisions);
     }

@@ -82,7 +82,10 @@ pub fn by_utilization(
         let usage: i128 = counted.iter().map(|(_, usage)| usage).sum();
         let requests: i128 = counted.iter().map(|(request, _)| i128::from(*request)).sum();
         match requests {
-            0 => Err(Invalid::new("pods", "the pods with metrics request nothing: there is no utilization")),
+            0 => Err(Invalid::new(
+                "pods",
+                "the pods with metrics request nothing: there is no utilization",
+            )),
             requests => Ok((usage * 100 / requests) as f64 / f64::from(target_percent)),
         }
     };
@@ -94,8 +97,14 @@ pub fn by_utilization(
 /// # Errors
 ///
 /// Returns an error if `values` is empty, or no ready pod has a value.
-pub fn by_pod_value(current: u32, target: u64, values: &[Usage], tolerance: Tolerance) -> Result<u32, Invalid> {
-    let pods: Vec<Measured> = values.iter().map(|usage| Measured { request: 0, usage: *usage }).collect();
+pub fn by_pod_value(
+    current: u32,
+    target: u64,
+    values: &[Usage],
+    tolerance: Tolerance,
+) -> Result<u32, Invalid> {
+    let pods: Vec<Measured> =
+        values.iter().map(|usage| Measured { request: 0, usage: *usage }).collect();
     let ratio = |counted: &[(i64, i128)]| {
         let sum: i128 = counted.iter().map(|(_, usage)| usage).sum();
         Ok((sum / counted.len() as i128) as f64 / target as f64)
@@ -117,7 +126,11 @@ pub fn by_value(current: u32, ready: u32, value: u64, target: u64, tolerance: To
 pub fn by_value_per_pod(current: u32, value: u64, target: u64, tolerance: Tolerance) -> u32 {
     let ratio = value as f64 / (target as f64 * f64::from(current));
     // With no pods, the ratio is infinite or NaN.
-    if ratio.is_nan() || tolerance.covers(ratio) { current } else { (value as f64 / target as f64).ceil() as u32 }
+    if ratio.is_nan() || tolerance.covers(ratio) {
+        current
+    } else {
+        (value as f64 / target as f64).ceil() as u32
+    }
 }
 
 /// Implements `by_utilization` and `by_pod_value`. `fallback_usage` maps a request to the usage assumed for a pod without metrics when scaling down. `ratio` computes the usage-to-target ratio from `(request, usage)` pairs.
@@ -164,12 +177,14 @@ fn recommend_by_usage(
         counted.extend(unready);
     }
     let adjusted_ratio = ratio(&counted)?;
-    let is_reversed = (measured_ratio < 1.0 && adjusted_ratio > 1.0) || (measured_ratio > 1.0 && adjusted_ratio < 1.0);
+    let is_reversed = (measured_ratio < 1.0 && adjusted_ratio > 1.0)
+        || (measured_ratio > 1.0 && adjusted_ratio < 1.0);
     if is_reversed || tolerance.covers(adjusted_ratio) {
         return Ok(current);
     }
     let desired = (adjusted_ratio * counted.len() as f64).ceil() as u32;
-    let contradicts_ratio = (adjusted_ratio < 1.0 && desired > current) || (adjusted_ratio > 1.0 && desired < current);
+    let contradicts_ratio =
+        (adjusted_ratio < 1.0 && desired > current) || (adjusted_ratio > 1.0 && desired < current);
     Ok(if contradicts_ratio { current } else { desired })
 }
 
@@ -250,9 +265,13 @@ mod tests {
         ] {
             assert_eq!(by_value(current, ready, value, target, TOLERANCE), expected);
         }
-        for (current, value, target, expected) in
-            [(3, 20_000, 5_000, 4), (4, 20_166, 5_000, 4), (5, 8_600, 2_867, 3), (0, 10, 4, 3), (0, 0, 4, 0)]
-        {
+        for (current, value, target, expected) in [
+            (3, 20_000, 5_000, 4),
+            (4, 20_166, 5_000, 4),
+            (5, 8_600, 2_867, 3),
+            (0, 10, 4, 3),
+            (0, 0, 4, 0),
+        ] {
             assert_eq!(by_value_per_pod(current, value, target, TOLERANCE), expected);
         }
     }

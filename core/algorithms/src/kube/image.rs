@@ -49,7 +49,8 @@ impl<'a> ImageScorer<'a> {
     /// Returns the total size of the pod's images on `node`, each weighted by the fraction of nodes that have it.
     fn bytes(&self, node: NodeId) -> i64 {
         let bytes = |nodes_by_image: &&[(NodeId, i64)]| {
-            let (_, size) = nodes_by_image[nodes_by_image.binary_search_by_key(&node, |(id, _)| *id).ok()?];
+            let (_, size) =
+                nodes_by_image[nodes_by_image.binary_search_by_key(&node, |(id, _)| *id).ok()?];
             Some((size as f64 * (nodes_by_image.len() as f64 / self.node_count as f64)) as i64)
         };
         self.nodes_by_image.iter().filter_map(bytes).sum()

@@ -74,14 +74,16 @@ impl Index {
         }
         self.use_count += 1;
         let scorer = Scorer { cluster, template: prepared, profile };
-        let index = self.entries.iter().position(|entry| entry.template == template).unwrap_or_else(|| {
-            if self.entries.len() == TEMPLATES_MAX {
-                let oldest = (0..self.entries.len()).min_by_key(|index| self.entries[*index].last_used);
-                self.entries.swap_remove(oldest.expect("there are some"));
-            }
-            self.entries.push(TemplateNodes::new(&scorer, template));
-            self.entries.len() - 1
-        });
+        let index =
+            self.entries.iter().position(|entry| entry.template == template).unwrap_or_else(|| {
+                if self.entries.len() == TEMPLATES_MAX {
+                    let oldest =
+                        (0..self.entries.len()).min_by_key(|index| self.entries[*index].last_used);
+                    self.entries.swap_remove(oldest.expect("there are some"));
+                }
+                self.entries.push(TemplateNodes::new(&scorer, template));
+                self.entries.len() - 1
+            });
         let entry = &mut self.entries[index];
         entry.last_used = self.use_count;
         entry.catch_up(&scorer);
@@ -95,10 +97,13 @@ impl TemplateNodes {
         let cluster = scorer.cluster;
         let mut members: Vec<(i64, i64, Vec<NodeId>)> = Vec::new();
         let mut positions = vec![None; cluster.node_id_count()];
-        for (id, node) in cluster.nodes().filter(|(id, _)| is_eligible(cluster, scorer.template, *id)) {
+        for (id, node) in
+            cluster.nodes().filter(|(id, _)| is_eligible(cluster, scorer.template, *id))
+        {
             let affinity = scorer.node_affinity_score(id);
             let taints = taint::raw_score(&scorer.template.pod, node);
-            let existing = members.iter().position(|class| (class.0, class.1) == (affinity, taints));
+            let existing =
+                members.iter().position(|class| (class.0, class.1) == (affinity, taints));
             let class = existing.unwrap_or_else(|| {
                 members.push((affinity, taints, Vec::new()));
                 members.len() - 1
@@ -107,7 +112,8 @@ impl TemplateNodes {
             members[class].2.push(id);
         }
         let class = |(affinity, taints, nodes): (i64, i64, Vec<NodeId>)| {
-            let tournament = Tournament::new(nodes.iter().map(|node| local_plugins.score_if_fits(*node)));
+            let tournament =
+                Tournament::new(nodes.iter().map(|node| local_plugins.score_if_fits(*node)));
             Class { affinity, taints, nodes, tournament }
         };
         let classes = members.into_iter().map(class).collect();
@@ -121,19 +127,23 @@ impl TemplateNodes {
         let local_plugins = NodeLocalPlugins::new(scorer.cluster, scorer.template, scorer.profile);
         for node in self.changed.drain(..) {
             if let Some((class, index)) = self.positions[node.index()] {
-                self.classes[class as usize].tournament.set(index as usize, local_plugins.score_if_fits(node));
+                self.classes[class as usize]
+                    .tournament
+                    .set(index as usize, local_plugins.score_if_fits(node));
             }
         }
     }
 
     fn decide(&self, profile: &Profile, rng: Option<&mut Rng>, prefers_nodes: bool) -> Decision {
-        let feasible_classes = || self.classes.iter().filter_map(|class| Some((class, class.tournament.best()?)));
+        let feasible_classes =
+            || self.classes.iter().filter_map(|class| Some((class, class.tournament.best()?)));
         let max_affinity = feasible_classes().map(|(class, _)| class.affinity).max().unwrap_or(0);
         let max_taints = feasible_classes().map(|(class, _)| class.taints).max().unwrap_or(0);
         let affinity_weight = profile.weight(Plugin::NodeAffinity);
         let taint_weight = profile.weight(Plugin::TaintToleration);
         let total = |(class, (score, _)): (&Class, (i32, usize))| {
-            let taints = taint_weight * normalized(Plugin::TaintToleration, class.taints, max_taints);
+            let taints =
+                taint_weight * normalized(Plugin::TaintToleration, class.taints, max_taints);
             let affinity = if prefers_nodes {
                 affinity_weight * normalized(Plugin::NodeAffinity, class.affinity, max_affinity)
             } else {
@@ -146,7 +156,8 @@ impl TemplateNodes {
         let node = match rng {
             None => winners().map(|(class, (_, first))| class.nodes[first]).min(),
             Some(rng) => {
-                let ties = winners().flat_map(|(class, _)| class.tournament.ties().map(|index| class.nodes[index]));
+                let ties = winners()
+                    .flat_map(|(class, _)| class.tournament.ties().map(|index| class.nodes[index]));
                 let mut ties: Vec<u128> = ties.map(|node| u128::from(node.0)).collect();
                 order::sort(&mut ties);
                 Some(NodeId(ties[rng.below(ties.len() as u64) as usize] as u32))

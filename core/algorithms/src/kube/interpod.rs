@@ -52,8 +52,12 @@ impl PodTerm {
             || self.namespaces.contains(&other.namespace)
             || self.namespace_selector.as_ref().is_some_and(by_labels);
         // Keys that `owner` has no label for are ignored.
-        let differs = |key: &String| owner.labels.get(key).is_some_and(|value| other.labels.get(key) != Some(value));
-        let same = |key: &String| owner.labels.get(key).is_some_and(|value| other.labels.get(key) == Some(value));
+        let differs = |key: &String| {
+            owner.labels.get(key).is_some_and(|value| other.labels.get(key) != Some(value))
+        };
+        let same = |key: &String| {
+            owner.labels.get(key).is_some_and(|value| other.labels.get(key) == Some(value))
+        };
         namespace_matches
             && self.selector.as_ref().is_some_and(|selector| selector.matches(&other.labels))
             && !self.match_label_keys.iter().any(differs)
@@ -74,11 +78,14 @@ impl<'a> DomainCounts<'a> {
 
     /// Adds `amount` to the counter of the node's domain in topology `key`. Returns `false` if the node is in no domain.
     fn add(&mut self, cluster: &'a Cluster, key: &'a str, node: NodeId, amount: i64) -> bool {
-        let index = self.by_topology.iter().position(|(domains, _)| domains.key == key).unwrap_or_else(|| {
-            let domains = cluster.domains(key);
-            self.by_topology.push((domains, vec![0; domains.len()]));
-            self.by_topology.len() - 1
-        });
+        let index =
+            self.by_topology.iter().position(|(domains, _)| domains.key == key).unwrap_or_else(
+                || {
+                    let domains = cluster.domains(key);
+                    self.by_topology.push((domains, vec![0; domains.len()]));
+                    self.by_topology.len() - 1
+                },
+            );
         let (domains, counts) = &mut self.by_topology[index];
         domains.domain_of(node).map(|domain| counts[domain] += amount).is_some()
     }
@@ -93,7 +100,10 @@ impl<'a> DomainCounts<'a> {
     }
 
     fn sum(&self, node: NodeId) -> i64 {
-        self.by_topology.iter().filter_map(|(domains, counts)| Some(counts[domains.domain_of(node)?])).sum()
+        self.by_topology
+            .iter()
+            .filter_map(|(domains, counts)| Some(counts[domains.domain_of(node)?]))
+            .sum()
     }
 }
 
@@ -130,8 +140,10 @@ impl<'a> PodFilter<'a> {
     pub(super) fn new(cluster: &'a Cluster, template: &'a Template) -> Option<Self> {
         let pod = &*template.pod;
         let has_required_terms = !pod.affinity.is_empty() || !pod.anti_affinity.is_empty();
-        let pair_with = |other| Some((other, PairAffinity::new(cluster, pod, cluster.pod_template(other))?));
-        let pairs: Vec<_> = cluster.related_templates(pod).into_iter().filter_map(pair_with).collect();
+        let pair_with =
+            |other| Some((other, PairAffinity::new(cluster, pod, cluster.pod_template(other))?));
+        let pairs: Vec<_> =
+            cluster.related_templates(pod).into_iter().filter_map(pair_with).collect();
         let mut with_bound_pods: Vec<_> =
             pairs.iter().filter_map(|(id, _)| Some((cluster.first_pod_of(*id)?, *id))).collect();
         if !has_required_terms && with_bound_pods.is_empty() {
@@ -142,8 +154,15 @@ impl<'a> PodFilter<'a> {
         let affinity_matches = DomainCounts::new();
         let refused = DomainCounts::new();
         let refusing = DomainCounts::new();
-        let mut filter =
-            Self { cluster, pod, pairs: pairs.into(), affinity_matches, total_affinity_matches: 0, refused, refusing };
+        let mut filter = Self {
+            cluster,
+            pod,
+            pairs: pairs.into(),
+            affinity_matches,
+            total_affinity_matches: 0,
+            refused,
+            refusing,
+        };
         for (_, other) in with_bound_pods {
             cluster.pods_of(other).for_each(|bound| filter.update(bound, 1));
         }
@@ -152,11 +171,14 @@ impl<'a> PodFilter<'a> {
 
     /// Updates the counts as if `bound` were added to (`sign` is 1) or removed from (`sign` is -1) its node.
     pub(super) fn update(&mut self, bound: &Bound, sign: i64) {
-        let Ok(index) = self.pairs.binary_search_by_key(&bound.template, |(id, _)| *id) else { return };
+        let Ok(index) = self.pairs.binary_search_by_key(&bound.template, |(id, _)| *id) else {
+            return;
+        };
         let (_, pair) = &self.pairs[index];
         if pair.meets_affinity {
             for term in &self.pod.affinity {
-                let counted = self.affinity_matches.add(self.cluster, &term.topology_key, bound.node, sign);
+                let counted =
+                    self.affinity_matches.add(self.cluster, &term.topology_key, bound.node, sign);
                 self.total_affinity_matches += if counted { sign } else { 0 };
             }
         }
@@ -171,7 +193,12 @@ impl<'a> PodFilter<'a> {
     /// Returns whether `node` passes the filter. This is cheaper than [`Self::rejection`], which builds strings.
     #[inline]
     pub(super) fn admits(&self, node: NodeId) -> bool {
-        let is_met = || self.pod.affinity.iter().all(|term| self.affinity_matches.get(&term.topology_key, node).0 > 0);
+        let is_met = || {
+            self.pod
+                .affinity
+                .iter()
+                .all(|term| self.affinity_matches.get(&term.topology_key, node).0 > 0)
+        };
         let is_first = || self.total_affinity_matches == 0 && self.unmet_affinity(node).is_none();
         self.refused.sum(node) == 0 && self.refusing.sum(node) == 0 && (is_met() || is_first())
     }
@@ -181,7 +208,10 @@ impl<'a> PodFilter<'a> {
         self.unmet_affinity(node).or_else(|| {
             let refused = self.pod.anti_affinity.iter().find_map(|term| {
                 let (count, domain) = self.refused.get(&term.topology_key, node);
-                (count > 0).then(|| Reason::Refused { key: term.topology_key.clone(), domain: domain.to_owned() })
+                (count > 0).then(|| Reason::Refused {
+                    key: term.topology_key.clone(),
+                    domain: domain.to_owned(),
+                })
             });
             refused.or_else(|| {
                 self.refusing.by_topology.iter().find_map(|(domains, counts)| {
@@ -196,7 +226,8 @@ impl<'a> PodFilter<'a> {
     fn unmet_affinity(&self, node: NodeId) -> Option<Reason> {
         let mut first_unmet = None;
         for term in &self.pod.affinity {
-            let Some(domain) = self.cluster.existing_node(node).labels.get(&term.topology_key) else {
+            let Some(domain) = self.cluster.existing_node(node).labels.get(&term.topology_key)
+            else {
                 return Some(Reason::NoTopology { key: term.topology_key.clone() });
             };
             if self.affinity_matches.get(&term.topology_key, node).0 <= 0 {
@@ -204,7 +235,8 @@ impl<'a> PodFilter<'a> {
             }
         }
         let (key, domain) = first_unmet?;
-        let is_first = self.total_affinity_matches == 0 && meets_all_terms(self.cluster, self.pod, self.pod);
+        let is_first =
+            self.total_affinity_matches == 0 && meets_all_terms(self.cluster, self.pod, self.pod);
         (!is_first).then(|| Reason::NotMet { key: key.clone(), domain: domain.clone() })
     }
 }
@@ -219,7 +251,8 @@ impl<'a> PairAffinity<'a> {
             refused_by: refused_by.map(|term| term.topology_key.as_str()).collect(),
             refuses: refuses.map(|term| term.topology_key.as_str()).collect(),
         };
-        (pair.meets_affinity || !pair.refused_by.is_empty() || !pair.refuses.is_empty()).then_some(pair)
+        (pair.meets_affinity || !pair.refused_by.is_empty() || !pair.refuses.is_empty())
+            .then_some(pair)
     }
 }
 
@@ -240,7 +273,9 @@ pub(super) fn raw_scores(
     let mut has_scores = false;
     for other in cluster.related_templates(pod) {
         for (key, weight) in preferences(cluster, profile, pod, cluster.pod_template(other)) {
-            cluster.pods_of(other).for_each(|bound| has_scores |= totals.add(cluster, key, bound.node, weight));
+            cluster
+                .pods_of(other)
+                .for_each(|bound| has_scores |= totals.add(cluster, key, bound.node, weight));
         }
     }
     if has_scores {
@@ -259,10 +294,13 @@ fn preferences<'a>(
     let covered = |term: &PodTerm, owner, other| term.covers(cluster, owner, other);
     let weighted = |terms: &'a [Weighted<PodTerm>], owner, other, sign: i64| {
         let terms = terms.iter().filter(move |preferred| covered(&preferred.term, owner, other));
-        terms.map(move |preferred| (preferred.term.topology_key.as_str(), sign * i64::from(preferred.weight)))
+        terms.map(move |preferred| {
+            (preferred.term.topology_key.as_str(), sign * i64::from(preferred.weight))
+        })
     };
     let hard_weight = i64::from(profile.hard_pod_affinity_weight);
-    let required = other.affinity.iter().filter(|term| hard_weight > 0 && covered(term, other, pod));
+    let required =
+        other.affinity.iter().filter(|term| hard_weight > 0 && covered(term, other, pod));
     weighted(&pod.preferred_affinity, pod, other, 1)
         .chain(weighted(&pod.preferred_anti_affinity, pod, other, -1))
         .chain(required.map(|term| (term.topology_key.as_str(), hard_weight)))

@@ -63,26 +63,35 @@ impl Requirement {
     /// # Errors
     ///
     /// Returns an error if `key` is empty or `values` is not valid for `operator`.
-    pub fn new(key: impl Into<String>, operator: Operator, mut values: Vec<String>) -> Result<Self, Invalid> {
+    pub fn new(
+        key: impl Into<String>,
+        operator: Operator,
+        mut values: Vec<String>,
+    ) -> Result<Self, Invalid> {
         let key = key.into();
         if key.is_empty() {
             return Err(Invalid::new("key", "expected the name of a label, not an empty text"));
         }
         values.order_by(Ord::cmp);
-        let count_error =
-            |expected: &str| Err(Invalid::new("values", format!("expected {expected}, not {}", values.len())));
+        let count_error = |expected: &str| {
+            Err(Invalid::new("values", format!("expected {expected}, not {}", values.len())))
+        };
         let test = match operator {
-            Operator::In | Operator::NotIn if values.is_empty() => return count_error("at least one value"),
+            Operator::In | Operator::NotIn if values.is_empty() => {
+                return count_error("at least one value");
+            }
             Operator::In => Test::In(values),
             Operator::NotIn => Test::NotIn(values),
-            Operator::Exists | Operator::DoesNotExist if !values.is_empty() => return count_error("no values"),
+            Operator::Exists | Operator::DoesNotExist if !values.is_empty() => {
+                return count_error("no values");
+            }
             Operator::Exists => Test::Exists,
             Operator::DoesNotExist => Test::DoesNotExist,
             Operator::Gt | Operator::Lt => {
                 let [value] = &values[..] else { return count_error("one whole number") };
-                let bound = value
-                    .parse()
-                    .map_err(|_| Invalid::new("values", format!("expected a whole number, not {value:?}")))?;
+                let bound = value.parse().map_err(|_| {
+                    Invalid::new("values", format!("expected a whole number, not {value:?}"))
+                })?;
                 if operator == Operator::Gt { Test::Above(bound) } else { Test::Below(bound) }
             }
         };
@@ -184,7 +193,9 @@ mod tests {
 
     #[test]
     fn each_operator_matches_the_expected_labels() {
-        let labels: Labels = [("zone", "a"), ("cores", "8"), ("empty", "")].map(|(k, v)| (k.into(), v.into())).into();
+        let labels: Labels = [("zone", "a"), ("cores", "8"), ("empty", "")]
+            .map(|(k, v)| (k.into(), v.into()))
+            .into();
         for (key, operator, values, expected) in [
             ("zone", Operator::In, &["b", "a"][..], true),
             ("zone", Operator::In, &["b"], false),

@@ -30,11 +30,13 @@ impl<'a> NodeLocalPlugins<'a> {
         let fit = FitScorer::new(cluster, template, &profile.strategy, &profile.fit_resources);
         let fit = (weight(Plugin::NodeResourcesFit), fit);
         let balanced = BalanceScorer::new(cluster, template, &profile.balanced_resources);
-        let balanced = balanced.map(|balanced| (weight(Plugin::NodeResourcesBalancedAllocation), balanced));
-        let images = ImageScorer::new(cluster, template).map(|images| (weight(Plugin::ImageLocality), images));
+        let balanced =
+            balanced.map(|balanced| (weight(Plugin::NodeResourcesBalancedAllocation), balanced));
+        let images = ImageScorer::new(cluster, template)
+            .map(|images| (weight(Plugin::ImageLocality), images));
         let weighted_balance = balanced.as_ref();
-        let fast =
-            weighted_balance.and_then(|(weight, balanced)| FastScores::new((fit.0, &fit.1), (*weight, balanced)));
+        let fast = weighted_balance
+            .and_then(|(weight, balanced)| FastScores::new((fit.0, &fit.1), (*weight, balanced)));
         Self { cluster, template, fit, balanced, images, fast }
     }
 
@@ -68,19 +70,26 @@ impl<'a> NodeLocalPlugins<'a> {
     pub(super) fn offer_all(&self, attempt: &Attempt, top_nodes: &mut TopNodes) {
         let cluster = self.cluster;
         let demand = &self.template.demand;
-        let is_simple_pod = attempt.needs_only_capacity() && demand.other_requests.is_empty() && self.images.is_none();
+        let is_simple_pod = attempt.needs_only_capacity()
+            && demand.other_requests.is_empty()
+            && self.images.is_none();
         let fast = self.fast.filter(|_| is_simple_pod);
         // A resource that is not requested must pass even if the free amount is negative.
-        let [cpu, memory] = demand.requested.map(|requested| if requested == 0 { i64::MIN } else { requested });
+        let [cpu, memory] =
+            demand.requested.map(|requested| if requested == 0 { i64::MIN } else { requested });
         for (node, status, capacity) in cluster.node_rows(0..cluster.node_id_count()) {
             let fast_score = fast.filter(|_| status == NodeStatus::Plain).and_then(|fast| {
-                if cpu > capacity.cpu.free() || memory > capacity.memory.free() || capacity.pods >= capacity.pods_max {
+                if cpu > capacity.cpu.free()
+                    || memory > capacity.memory.free()
+                    || capacity.pods >= capacity.pods_max
+                {
                     return Some(INFEASIBLE);
                 }
                 fast.score(capacity)
             });
-            let score = fast_score
-                .unwrap_or_else(|| if attempt.admits(node) { self.score(node, capacity) } else { INFEASIBLE });
+            let score = fast_score.unwrap_or_else(|| {
+                if attempt.admits(node) { self.score(node, capacity) } else { INFEASIBLE }
+            });
             if score >= top_nodes.score {
                 top_nodes.offer(node, score);
             }

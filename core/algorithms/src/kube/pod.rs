@@ -83,39 +83,55 @@ impl PodTemplate {
 
     /// Returns all inter-pod affinity and anti-affinity terms, required and preferred.
     pub(super) fn terms(&self) -> Vec<&PodTerm> {
-        let preferred =
-            self.preferred_affinity.iter().chain(&self.preferred_anti_affinity).map(|weighted| &weighted.term);
+        let preferred = self
+            .preferred_affinity
+            .iter()
+            .chain(&self.preferred_anti_affinity)
+            .map(|weighted| &weighted.term);
         self.affinity.iter().chain(&self.anti_affinity).chain(preferred).collect()
     }
 
     /// Returns the selectors of the `DoNotSchedule` spread constraints and of all inter-pod terms.
     pub(super) fn selectors(&self) -> impl Iterator<Item = &Selector> {
-        let hard =
-            self.spread.iter().filter(|constraint| constraint.when_unsatisfiable == WhenUnsatisfiable::DoNotSchedule);
-        hard.map(|constraint| &constraint.selector).chain(self.terms().into_iter().map(|term| &term.selector)).flatten()
+        let hard = self
+            .spread
+            .iter()
+            .filter(|constraint| constraint.when_unsatisfiable == WhenUnsatisfiable::DoNotSchedule);
+        hard.map(|constraint| &constraint.selector)
+            .chain(self.terms().into_iter().map(|term| &term.selector))
+            .flatten()
     }
 
     pub(super) fn check(&self) -> Result<(), Invalid> {
-        for (field, containers) in [("containers", &self.containers), ("init_containers", &self.init_containers)] {
+        for (field, containers) in
+            [("containers", &self.containers), ("init_containers", &self.init_containers)]
+        {
             for (index, container) in containers.iter().enumerate() {
-                for (subfield, quantities) in [("requests", &container.requests), ("limits", &container.limits)] {
+                for (subfield, quantities) in
+                    [("requests", &container.requests), ("limits", &container.limits)]
+                {
                     demand::check(quantities, subfield)
                         .map_err(|invalid| invalid.with_parent(&format!("{field}[{index}]")))?;
                 }
-                if let Some((resource, limit)) = container
-                    .limits
-                    .iter()
-                    .find(|(resource, limit)| container.requests.get(*resource).is_some_and(|request| request > limit))
+                if let Some((resource, limit)) =
+                    container.limits.iter().find(|(resource, limit)| {
+                        container.requests.get(*resource).is_some_and(|request| request > limit)
+                    })
                 {
                     let message = format!("expected at least what is requested, not {limit}");
-                    return Err(Invalid::new(format!("{field}[{index}].limits.{resource}"), message));
+                    return Err(Invalid::new(
+                        format!("{field}[{index}].limits.{resource}"),
+                        message,
+                    ));
                 }
             }
         }
         demand::check(&self.overhead, "overhead")?;
         self.node_affinity.check().map_err(|invalid| invalid.with_parent("node_affinity"))?;
         for (index, constraint) in self.spread.iter().enumerate() {
-            constraint.check().map_err(|invalid| invalid.with_parent(&format!("spread[{index}]")))?;
+            constraint
+                .check()
+                .map_err(|invalid| invalid.with_parent(&format!("spread[{index}]")))?;
         }
         let preferred = [
             ("preferred_affinity", &self.preferred_affinity),
@@ -123,13 +139,17 @@ impl PodTemplate {
         ];
         for (field, terms) in preferred {
             for (index, Weighted { weight, term }) in terms.iter().enumerate() {
-                check_weight(*weight).map_err(|invalid| invalid.with_parent(&format!("{field}[{index}]")))?;
-                term.check().map_err(|invalid| invalid.with_parent(&format!("{field}[{index}]")))?;
+                check_weight(*weight)
+                    .map_err(|invalid| invalid.with_parent(&format!("{field}[{index}]")))?;
+                term.check()
+                    .map_err(|invalid| invalid.with_parent(&format!("{field}[{index}]")))?;
             }
         }
-        for (field, terms) in [("affinity", &self.affinity), ("anti_affinity", &self.anti_affinity)] {
+        for (field, terms) in [("affinity", &self.affinity), ("anti_affinity", &self.anti_affinity)]
+        {
             for (index, term) in terms.iter().enumerate() {
-                term.check().map_err(|invalid| invalid.with_parent(&format!("{field}[{index}]")))?;
+                term.check()
+                    .map_err(|invalid| invalid.with_parent(&format!("{field}[{index}]")))?;
             }
         }
         Ok(())

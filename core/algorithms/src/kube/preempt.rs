@@ -53,10 +53,13 @@ impl Scheduler {
         if cluster.pod_template(template).never_preempts {
             return None;
         }
-        let mut matcher = BudgetMatcher { budgets, budgets_by_template: vec![None; cluster.templates().len()] };
+        let mut matcher =
+            BudgetMatcher { budgets, budgets_by_template: vec![None; cluster.templates().len()] };
         let candidates = cluster.nodes().filter_map(|(node, _)| {
             let is_resolvable = funnel::status(&attempt.rejections(node)) == Status::Unschedulable;
-            is_resolvable.then(|| victims(cluster, &attempt, template, node, &mut matcher)).flatten()
+            is_resolvable
+                .then(|| victims(cluster, &attempt, template, node, &mut matcher))
+                .flatten()
         });
         let keyed = candidates.map(|candidate| (cost(cluster, &candidate), candidate));
         let best = keyed.reduce(|best, next| if next.0 < best.0 { next } else { best });
@@ -69,7 +72,8 @@ fn cost(cluster: &Cluster, candidate: &Preemption) -> (u32, i32, i64, usize, i64
     let bound = |pod: &PodId| cluster.pod(*pod).expect("victims are there");
     let priority = |pod: &PodId| cluster.pod_template(bound(pod).template).priority;
     let highest = candidate.victims.iter().map(priority).max().unwrap_or(i32::MIN);
-    let sum = candidate.victims.iter().map(|pod| i64::from(priority(pod)) - i64::from(i32::MIN)).sum();
+    let sum =
+        candidate.victims.iter().map(|pod| i64::from(priority(pod)) - i64::from(i32::MIN)).sum();
     let top_victims = candidate.victims.iter().filter(|pod| priority(pod) == highest);
     let earliest = top_victims.map(|pod| bound(pod).start).min().unwrap_or(i64::MAX);
     // A later start is better, so `!` reverses the order.
@@ -86,7 +90,8 @@ fn victims(
 ) -> Option<Preemption> {
     let priority = |bound: &Bound| cluster.pod_template(bound.template).priority;
     let incoming_priority = cluster.pod_template(template).priority;
-    let node_pods = cluster.pods_on(node).iter().filter_map(|pod| Some((*pod, *cluster.pod(*pod)?)));
+    let node_pods =
+        cluster.pods_on(node).iter().filter_map(|pod| Some((*pod, *cluster.pod(*pod)?)));
     let mut preemptible: Vec<(PodId, Bound)> =
         node_pods.filter(|(_, bound)| priority(bound) < incoming_priority).collect();
     if preemptible.is_empty() {
@@ -116,8 +121,12 @@ fn victims(
             }
         }
     }
-    let victims =
-        preemptible.iter().zip(is_victim).filter(|(_, is_victim)| *is_victim).map(|((pod, _), _)| *pod).collect();
+    let victims = preemptible
+        .iter()
+        .zip(is_victim)
+        .filter(|(_, is_victim)| *is_victim)
+        .map(|((pod, _), _)| *pod)
+        .collect();
     Some(Preemption { node, victims, violations })
 }
 
@@ -136,12 +145,16 @@ impl BudgetMatcher<'_> {
             let pod = cluster.pod_template(bound.template);
             let selects = |index: &usize| {
                 let Budget { namespace, selector, .. } = &budgets[*index];
-                let selector = selector.as_ref().filter(|selector| !selector.is_empty() && !pod.labels.is_empty());
-                *namespace == pod.namespace && selector.is_some_and(|selector| selector.matches(&pod.labels))
+                let selector = selector
+                    .as_ref()
+                    .filter(|selector| !selector.is_empty() && !pod.labels.is_empty());
+                *namespace == pod.namespace
+                    && selector.is_some_and(|selector| selector.matches(&pod.labels))
             };
             let cached = &mut self.budgets_by_template[bound.template.0 as usize];
             let mut is_violation = false;
-            for index in cached.get_or_insert_with(|| (0..budgets.len()).filter(selects).collect()) {
+            for index in cached.get_or_insert_with(|| (0..budgets.len()).filter(selects).collect())
+            {
                 allowed[*index] -= 1;
                 is_violation |= allowed[*index] < 0;
             }
@@ -165,7 +178,10 @@ struct Trial<'a> {
 impl<'a> Trial<'a> {
     fn new(cluster: &'a Cluster, attempt: Attempt<'a>, template: TemplateId, node: NodeId) -> Self {
         let others = &cluster.template(template).demand.other_requests;
-        let other_usage = others.iter().map(|(resource, _)| (*resource, *cluster.usage(*resource, node))).collect();
+        let other_usage = others
+            .iter()
+            .map(|(resource, _)| (*resource, *cluster.usage(*resource, node)))
+            .collect();
         Self { cluster, attempt, template, node, capacity: *cluster.capacity_of(node), other_usage }
     }
 

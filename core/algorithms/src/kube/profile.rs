@@ -76,7 +76,10 @@ impl Plugin {
 
     /// Returns whether the plugin's score for a node is independent of other nodes and their pods.
     pub(super) fn is_node_local(self) -> bool {
-        matches!(self, Self::NodeResourcesFit | Self::NodeResourcesBalancedAllocation | Self::ImageLocality)
+        matches!(
+            self,
+            Self::NodeResourcesFit | Self::NodeResourcesBalancedAllocation | Self::ImageLocality
+        )
     }
 }
 
@@ -100,9 +103,10 @@ impl Sampling {
         match self {
             Self::All => nodes,
             Self::Percentage(percent) if nodes < NODES_MIN || percent >= 100 => nodes,
-            Self::Percentage(0) => {
-                (nodes * BASE_PERCENT.saturating_sub(nodes / NODES_PER_PERCENT).max(PERCENT_MIN) / 100).max(NODES_MIN)
-            }
+            Self::Percentage(0) => (nodes
+                * BASE_PERCENT.saturating_sub(nodes / NODES_PER_PERCENT).max(PERCENT_MIN)
+                / 100)
+                .max(NODES_MIN),
             Self::Percentage(percent) => (nodes * usize::from(percent) / 100).max(NODES_MIN),
         }
     }
@@ -190,7 +194,9 @@ impl Profile {
         for (index, (_, weight)) in self.weights.iter().enumerate() {
             sum += weight;
             if *weight < 0 || sum > WEIGHTS_MAX {
-                let message = format!("expected weights from 0 up, together at most {WEIGHTS_MAX}, not {weight}");
+                let message = format!(
+                    "expected weights from 0 up, together at most {WEIGHTS_MAX}, not {weight}"
+                );
                 return Err(Invalid::new(format!("weights[{index}]"), message));
             }
         }
@@ -201,7 +207,10 @@ impl Profile {
             }
         }
         if check_weight(self.hard_pod_affinity_weight).is_err() {
-            let message = format!("expected a whole number from 0 to 100, not {}", self.hard_pod_affinity_weight);
+            let message = format!(
+                "expected a whole number from 0 to 100, not {}",
+                self.hard_pod_affinity_weight
+            );
             return Err(Invalid::new("hard_pod_affinity_weight", message));
         }
         let added = NodeAffinity { required: None, preferred: self.added_affinity.clone() };
@@ -216,10 +225,19 @@ mod tests {
     #[test]
     fn sampled_fraction_shrinks_as_the_cluster_grows() {
         // Published with kube-scheduler's tests.
-        for (nodes, percent, expected) in
-            [(10, 0, 10), (10, 40, 10), (1_000, 0, 420), (1_000, 40, 400), (6_000, 0, 300), (6_000, 40, 2_400)]
-        {
-            assert_eq!(Sampling::Percentage(percent).enough(nodes), expected, "{nodes} nodes at {percent} %");
+        for (nodes, percent, expected) in [
+            (10, 0, 10),
+            (10, 40, 10),
+            (1_000, 0, 420),
+            (1_000, 40, 400),
+            (6_000, 0, 300),
+            (6_000, 40, 2_400),
+        ] {
+            assert_eq!(
+                Sampling::Percentage(percent).enough(nodes),
+                expected,
+                "{nodes} nodes at {percent} %"
+            );
         }
         assert_eq!(Sampling::Percentage(100).enough(5_000), 5_000);
         assert_eq!(Sampling::Percentage(1).enough(5_000), 100);

@@ -106,7 +106,9 @@ impl Scheduler {
     pub fn schedule(&mut self, template: TemplateId) -> Decision {
         let start = self.start;
         let index = self.index.as_mut();
-        let decided = index.and_then(|index| index.decide(&self.cluster, template, &self.profile, self.rng.as_mut()));
+        let decided = index.and_then(|index| {
+            index.decide(&self.cluster, template, &self.profile, self.rng.as_mut())
+        });
         let decision = decided.unwrap_or_else(|| self.find_node(template));
         self.history.record_decision(template, decision, start);
         decision
@@ -167,9 +169,17 @@ impl Scheduler {
     }
 
     /// Returns the scores that `plugin` gives `nodes`, whether or not they are feasible. Returns `None` if the plugin is skipped, which counts as 0 for every node.
-    pub fn scores(&self, template: TemplateId, plugin: Plugin, nodes: &[NodeId]) -> Option<Vec<PluginScore>> {
-        let scorer =
-            Scorer { cluster: &self.cluster, template: self.cluster.template(template), profile: &self.profile };
+    pub fn scores(
+        &self,
+        template: TemplateId,
+        plugin: Plugin,
+        nodes: &[NodeId],
+    ) -> Option<Vec<PluginScore>> {
+        let scorer = Scorer {
+            cluster: &self.cluster,
+            template: self.cluster.template(template),
+            profile: &self.profile,
+        };
         scorer.plugin_scores(plugin, self.profile.weight(plugin), nodes)
     }
 
@@ -214,21 +224,32 @@ impl Scheduler {
     }
 }
 
-fn verdicts(cluster: &Cluster, profile: &Profile, template: TemplateId, start: usize) -> Vec<NodeVerdict> {
+fn verdicts(
+    cluster: &Cluster,
+    profile: &Profile,
+    template: TemplateId,
+    start: usize,
+) -> Vec<NodeVerdict> {
     let attempt = Attempt::new(cluster, template);
     let mut feasible = Vec::new();
     let examined = attempt.for_each_feasible(profile, start, |node, _| feasible.push(node));
-    let scores = Scorer { cluster, template: cluster.template(template), profile }.explain(&feasible);
+    let scores =
+        Scorer { cluster, template: cluster.template(template), profile }.explain(&feasible);
     let mut outcomes: Vec<Option<Outcome>> = vec![None; cluster.node_id_count()];
     for (node, plugins) in feasible.into_iter().zip(scores) {
         let total = plugins.iter().map(|plugin| plugin.weighted).sum();
         outcomes[node.index()] = Some(Outcome::Scored { plugins, total });
     }
-    let was_examined =
-        |node: NodeId| (node.index() + cluster.node_id_count() - start) % cluster.node_id_count() < examined;
+    let was_examined = |node: NodeId| {
+        (node.index() + cluster.node_id_count() - start) % cluster.node_id_count() < examined
+    };
     let verdict = |(id, node): (NodeId, &Node)| {
         let outcome = outcomes[id.index()].take().unwrap_or_else(|| {
-            if was_examined(id) { Outcome::Rejected(attempt.rejections(id)) } else { Outcome::NotLookedAt }
+            if was_examined(id) {
+                Outcome::Rejected(attempt.rejections(id))
+            } else {
+                Outcome::NotLookedAt
+            }
         });
         NodeVerdict { node: id, name: node.name.clone(), outcome }
     };
@@ -291,7 +312,12 @@ impl Scheduler {
     /// # Errors
     ///
     /// Returns an error if the node does not exist, or if its total requests would overflow.
-    pub fn bind(&mut self, template: TemplateId, node: NodeId, start: i64) -> Result<PodId, Invalid> {
+    pub fn bind(
+        &mut self,
+        template: TemplateId,
+        node: NodeId,
+        start: i64,
+    ) -> Result<PodId, Invalid> {
         let pod = self.cluster.bind(Bound { template, node, start, terminating: false })?;
         self.pods_changed(node, Change::Bound(pod));
         Ok(pod)

@@ -91,10 +91,15 @@ impl SpreadConstraint {
     fn matches(&self, incoming: &PodTemplate, other: &PodTemplate) -> bool {
         incoming.namespace == other.namespace
             && self.selector.as_ref().is_some_and(|selector| selector.matches(&other.labels))
-            && self.present_label_keys(incoming).all(|key| incoming.labels.get(key) == other.labels.get(key))
+            && self
+                .present_label_keys(incoming)
+                .all(|key| incoming.labels.get(key) == other.labels.get(key))
     }
 
-    fn present_label_keys<'a>(&'a self, incoming: &'a PodTemplate) -> impl Iterator<Item = &'a String> {
+    fn present_label_keys<'a>(
+        &'a self,
+        incoming: &'a PodTemplate,
+    ) -> impl Iterator<Item = &'a String> {
         self.match_label_keys.iter().filter(|key| incoming.labels.contains_key(*key))
     }
 
@@ -111,7 +116,8 @@ impl SpreadConstraint {
         (self.node_affinity_policy == NodePolicy::Ignore
             || !template.selects_nodes
             || affinity::matches_required(pod, node()))
-            && (self.node_taints_policy == NodePolicy::Ignore || taint::untolerated(pod, node()).is_none())
+            && (self.node_taints_policy == NodePolicy::Ignore
+                || taint::untolerated(pod, node()).is_none())
     }
 }
 
@@ -126,11 +132,17 @@ struct Spread<'a> {
 
 impl<'a> Spread<'a> {
     fn all(cluster: &'a Cluster, pod: &'a PodTemplate, when: WhenUnsatisfiable) -> Vec<Self> {
-        let constraints = pod.spread.iter().filter(|constraint| constraint.when_unsatisfiable == when);
+        let constraints =
+            pod.spread.iter().filter(|constraint| constraint.when_unsatisfiable == when);
         let spread = |constraint: &'a SpreadConstraint| {
             let selector = constraint.selector.as_ref().filter(|_| constraint.counts_pods(pod));
-            let candidates = selector.map_or(&[][..], |selector| cluster.candidate_templates(selector)).iter().copied();
-            let counted = candidates.filter(|other| constraint.matches(pod, cluster.pod_template(*other))).collect();
+            let candidates = selector
+                .map_or(&[][..], |selector| cluster.candidate_templates(selector))
+                .iter()
+                .copied();
+            let counted = candidates
+                .filter(|other| constraint.matches(pod, cluster.pod_template(*other)))
+                .collect();
             Self { constraint, domains: cluster.domains(&constraint.topology_key), counted }
         };
         constraints.map(spread).collect()
@@ -138,7 +150,8 @@ impl<'a> Spread<'a> {
 
     /// Returns whether a node that lacks the topology label is still scored.
     fn is_topology_optional(&self) -> bool {
-        self.constraint.optional && self.constraint.when_unsatisfiable == WhenUnsatisfiable::ScheduleAnyway
+        self.constraint.optional
+            && self.constraint.when_unsatisfiable == WhenUnsatisfiable::ScheduleAnyway
     }
 
     fn counts(&self, bound: &Bound) -> bool {
@@ -166,8 +179,10 @@ impl<'a> Spread<'a> {
                 break;
             }
         }
-        for domain in
-            self.hosts(cluster).filter(|node| is_eligible(*node)).filter_map(|node| self.domains.domain_of(node))
+        for domain in self
+            .hosts(cluster)
+            .filter(|node| is_eligible(*node))
+            .filter_map(|node| self.domains.domain_of(node))
         {
             counts[domain] = counts[domain].map(|count| count + 1);
         }
@@ -177,7 +192,9 @@ impl<'a> Spread<'a> {
 
 /// Returns whether `node` has every non-optional topology label of `spreads`.
 fn has_all_topologies(spreads: &[Spread], node: NodeId) -> bool {
-    spreads.iter().all(|spread| spread.is_topology_optional() || spread.domains.domain_of(node).is_some())
+    spreads
+        .iter()
+        .all(|spread| spread.is_topology_optional() || spread.domains.domain_of(node).is_some())
 }
 
 /// The filter state of one `DoNotSchedule` constraint.
@@ -194,7 +211,8 @@ struct HardConstraint<'a> {
 impl HardConstraint<'_> {
     #[inline]
     fn admits(&self, node: NodeId) -> bool {
-        let skew = |domain: usize| self.counts[domain].unwrap_or(0) + self.self_match - self.min_count;
+        let skew =
+            |domain: usize| self.counts[domain].unwrap_or(0) + self.self_match - self.min_count;
         self.spread
             .domains
             .domain_of(node)
@@ -203,7 +221,8 @@ impl HardConstraint<'_> {
 
     fn find_min(&mut self) {
         let counts = self.counts.iter().flatten();
-        let has_min_domains = counts.clone().count() >= self.spread.constraint.min_domains.unwrap_or(1) as usize;
+        let has_min_domains =
+            counts.clone().count() >= self.spread.constraint.min_domains.unwrap_or(1) as usize;
         self.min_count = counts.min().filter(|_| has_min_domains).copied().unwrap_or(0);
     }
 }
@@ -224,12 +243,15 @@ impl<'a> SpreadFilter<'a> {
             return None;
         }
         let hard = |spread: &Spread<'a>| {
-            let is_eligible =
-                |node| has_all_topologies(&spreads, node) && spread.constraint.includes(cluster, template, node);
+            let is_eligible = |node| {
+                has_all_topologies(&spreads, node)
+                    && spread.constraint.includes(cluster, template, node)
+            };
             let mut eligible = cluster.nodes().map(|(id, _)| id).filter(|id| is_eligible(*id));
             let counts = spread.tally(cluster, &mut eligible, &is_eligible);
             let self_match = i64::from(spread.constraint.matches(pod, pod));
-            let mut hard = HardConstraint { spread: spread.clone(), counts, self_match, min_count: 0 };
+            let mut hard =
+                HardConstraint { spread: spread.clone(), counts, self_match, min_count: 0 };
             hard.find_min();
             hard
         };
@@ -238,10 +260,14 @@ impl<'a> SpreadFilter<'a> {
 
     /// Updates the counts as if `bound` were added to (`sign` is 1) or removed from (`sign` is -1) its node.
     pub(super) fn update(&mut self, cluster: &Cluster, bound: &Bound, sign: i64) {
-        let has_all = self.constraints.iter().all(|hard| hard.spread.domains.domain_of(bound.node).is_some());
+        let has_all =
+            self.constraints.iter().all(|hard| hard.spread.domains.domain_of(bound.node).is_some());
         for hard in self.constraints.iter_mut().filter(|_| has_all) {
-            if hard.spread.counts(bound) && hard.spread.constraint.includes(cluster, self.template, bound.node) {
-                let domain = hard.spread.domains.domain_of(bound.node).expect("it has every topology");
+            if hard.spread.counts(bound)
+                && hard.spread.constraint.includes(cluster, self.template, bound.node)
+            {
+                let domain =
+                    hard.spread.domains.domain_of(bound.node).expect("it has every topology");
                 *hard.counts[domain].get_or_insert(0) += sign;
                 hard.find_min();
             }
@@ -282,7 +308,12 @@ impl<'a> SpreadFilter<'a> {
 pub(super) const NO_TOPOLOGY: i64 = -1;
 
 /// Appends the raw score of each of `nodes` to `scores`. Returns `false` and appends nothing if the pod has no `ScheduleAnyway` constraint.
-pub(super) fn raw_scores(cluster: &Cluster, template: &Template, nodes: &[NodeId], scores: &mut Vec<i64>) -> bool {
+pub(super) fn raw_scores(
+    cluster: &Cluster,
+    template: &Template,
+    nodes: &[NodeId],
+    scores: &mut Vec<i64>,
+) -> bool {
     let pod = &*template.pod;
     let spreads = Spread::all(cluster, pod, WhenUnsatisfiable::ScheduleAnyway);
     if spreads.is_empty() {
@@ -301,7 +332,9 @@ pub(super) fn raw_scores(cluster: &Cluster, template: &Template, nodes: &[NodeId
             spread.hosts(cluster).for_each(|node| counts[node.index()] += 1);
             (counts, candidates.len())
         } else {
-            let is_eligible = |node| has_all_topologies(&spreads, node) && constraint.includes(cluster, template, node);
+            let is_eligible = |node| {
+                has_all_topologies(&spreads, node) && constraint.includes(cluster, template, node)
+            };
             let counts = spread.tally(cluster, &mut candidates.iter().copied(), &is_eligible);
             // Nodes without the label form one additional domain.
             let has_unlabelled = candidates.iter().any(|node| domains.domain_of(*node).is_none());
@@ -351,6 +384,9 @@ mod tests {
 
     #[test]
     fn rounded_rounds_half_up() {
-        assert_eq!([0.0, 0.5_f64.next_down(), 0.5, 2.5_f64.next_down(), 2.5, 7.0].map(rounded), [0, 0, 1, 2, 3, 7]);
+        assert_eq!(
+            [0.0, 0.5_f64.next_down(), 0.5, 2.5_f64.next_down(), 2.5, 7.0].map(rounded),
+            [0, 0, 1, 2, 3, 7]
+        );
     }
 }

@@ -72,7 +72,9 @@ pub struct Toleration {
 impl Toleration {
     /// Returns whether this toleration matches `taint`.
     pub fn tolerates(&self, taint: &Taint) -> bool {
-        if self.effect.is_some_and(|effect| effect != taint.effect) || !(self.key.is_empty() || self.key == taint.key) {
+        if self.effect.is_some_and(|effect| effect != taint.effect)
+            || !(self.key.is_empty() || self.key == taint.key)
+        {
             return false;
         }
         let numbers = || Some((taint.value.parse::<i64>().ok()?, self.value.parse::<i64>().ok()?));
@@ -111,7 +113,11 @@ fn is_tolerated(tolerations: &[Toleration], taint: &Taint) -> bool {
 
 impl From<&Taint> for Reason {
     fn from(taint: &Taint) -> Self {
-        Self::Untolerated { key: taint.key.clone(), value: taint.value.clone(), effect: taint.effect }
+        Self::Untolerated {
+            key: taint.key.clone(),
+            value: taint.value.clone(),
+            effect: taint.effect,
+        }
     }
 }
 
@@ -141,7 +147,11 @@ mod tests {
             ("class", Gt, "x", None, false),
         ] {
             let toleration = Toleration { key: key.into(), operator, value: value.into(), effect };
-            assert_eq!(toleration.tolerates(&taint("5", Effect::NoSchedule)), expected, "{toleration:?}");
+            assert_eq!(
+                toleration.tolerates(&taint("5", Effect::NoSchedule)),
+                expected,
+                "{toleration:?}"
+            );
         }
     }
 
@@ -149,7 +159,8 @@ mod tests {
     fn an_unschedulable_node_takes_only_pods_that_tolerate_it() {
         let mut pod = PodTemplate::default();
         assert!(avoids_unschedulable(&pod));
-        pod.tolerations.push(Toleration { operator: TolerationOperator::Exists, ..Toleration::default() });
+        pod.tolerations
+            .push(Toleration { operator: TolerationOperator::Exists, ..Toleration::default() });
         assert!(!avoids_unschedulable(&pod));
     }
 }

@@ -30,9 +30,13 @@ fn pending_pod_has_an_explanation() {
     }
     assert_eq!(scheduler.schedule(template).node, None);
     let funnel = scheduler.funnel(0).unwrap();
-    assert_eq!(funnel.pending().unwrap(), "0/3 nodes are available: 1 TaintToleration, 2 NodeResourcesFit");
+    assert_eq!(
+        funnel.pending().unwrap(),
+        "0/3 nodes are available: 1 TaintToleration, 2 NodeResourcesFit"
+    );
     let Outcome::Rejected(rejections) = &funnel.nodes[0].outcome else { panic!("{funnel:?}") };
-    let messages: Vec<String> = rejections.iter().map(|rejection| rejection.reason.to_string()).collect();
+    let messages: Vec<String> =
+        rejections.iter().map(|rejection| rejection.reason.to_string()).collect();
     assert_eq!(messages, ["untolerated taint gpu=yes", "insufficient cpu: 100 asked, 50 free"]);
     assert_eq!(scheduler.preempt(template, &[]), None);
 }
@@ -52,24 +56,43 @@ fn a_node_that_has_nothing_takes_only_pods_that_ask_for_nothing() {
 fn invalid_fields_are_reported_with_their_path() {
     let mut scheduler = Scheduler::default();
     scheduler.add_node(node("a", 100)).unwrap();
-    assert_eq!(scheduler.add_node(node("a", 100)).unwrap_err().to_string(), r#"name: there is a node "a" already"#);
+    assert_eq!(
+        scheduler.add_node(node("a", 100)).unwrap_err().to_string(),
+        r#"name: there is a node "a" already"#
+    );
     let message = "allocatable.cpu: expected a whole number from 0 to 9007199254740992, not -1";
     assert_eq!(scheduler.add_node(node("b", -1)).unwrap_err().to_string(), message);
-    let message = "containers[0].requests.cpu: expected a whole number from 0 to 9007199254740992, not -1";
+    let message =
+        "containers[0].requests.cpu: expected a whole number from 0 to 9007199254740992, not -1";
     assert_eq!(scheduler.template(pod(-1)).unwrap_err().to_string(), message);
     let mut limited = pod(100);
     limited.containers[0].limits = quantities(99, 10);
     let message = "containers[0].limits.cpu: expected at least what is requested, not 99";
     assert_eq!(scheduler.template(limited).unwrap_err().to_string(), message);
-    let spread = vec![SpreadConstraint { topology_key: "zone".into(), max_skew: 0, ..SpreadConstraint::default() }];
+    let spread = vec![SpreadConstraint {
+        topology_key: "zone".into(),
+        max_skew: 0,
+        ..SpreadConstraint::default()
+    }];
     let message = "spread[0].max_skew: expected a whole number from 1 up, not 0";
-    assert_eq!(scheduler.template(PodTemplate { spread, ..pod(1) }).unwrap_err().to_string(), message);
+    assert_eq!(
+        scheduler.template(PodTemplate { spread, ..pod(1) }).unwrap_err().to_string(),
+        message
+    );
     let preferred_affinity = vec![Weighted { weight: 101, term: PodTerm::default() }];
     let message = "preferred_affinity[0].weight: expected a whole number from 0 to 100, not 101";
-    assert_eq!(scheduler.template(PodTemplate { preferred_affinity, ..pod(1) }).unwrap_err().to_string(), message);
+    assert_eq!(
+        scheduler.template(PodTemplate { preferred_affinity, ..pod(1) }).unwrap_err().to_string(),
+        message
+    );
     let template = scheduler.template(pod(1)).unwrap();
-    assert_eq!(scheduler.bind(template, NodeId(7), 0).unwrap_err().to_string(), "node: there is no node 7");
-    assert!(Scheduler::new(Profile { hard_pod_affinity_weight: 101, ..Profile::default() }).is_err());
+    assert_eq!(
+        scheduler.bind(template, NodeId(7), 0).unwrap_err().to_string(),
+        "node: there is no node 7"
+    );
+    assert!(
+        Scheduler::new(Profile { hard_pod_affinity_weight: 101, ..Profile::default() }).is_err()
+    );
 }
 
 #[test]
@@ -83,7 +106,10 @@ fn remove_node_returns_its_pods() {
     assert_eq!(scheduler.schedule(template).node, Some(b));
     scheduler.bind(template, b, 2).unwrap();
     assert_eq!(scheduler.schedule(template).node, None);
-    assert_eq!(scheduler.remove_node(a), [Bound { template, node: a, start: 1, terminating: false }]);
+    assert_eq!(
+        scheduler.remove_node(a),
+        [Bound { template, node: a, start: 1, terminating: false }]
+    );
     assert_eq!(scheduler.remove_node(a), []);
     assert_eq!(scheduler.schedule(template).node, None);
     scheduler.update_node(b, node("b", 120)).unwrap();
@@ -96,7 +122,8 @@ fn remove_node_returns_its_pods() {
 
 #[test]
 fn ties_go_to_the_first_node_or_are_uniformly_random() {
-    let mut random = Scheduler::new(Profile { tie: Tie::Random { seed: 1 }, ..Profile::default() }).unwrap();
+    let mut random =
+        Scheduler::new(Profile { tie: Tie::Random { seed: 1 }, ..Profile::default() }).unwrap();
     let mut first = Scheduler::default();
     for name in ["a", "b", "c"] {
         random.add_node(node(name, 100)).unwrap();
@@ -115,14 +142,18 @@ fn ties_go_to_the_first_node_or_are_uniformly_random() {
 
 #[test]
 fn sampling_resumes_where_the_last_scan_ended() {
-    let mut scheduler = Scheduler::new(Profile { sampling: Sampling::Percentage(50), ..Profile::default() }).unwrap();
+    let mut scheduler =
+        Scheduler::new(Profile { sampling: Sampling::Percentage(50), ..Profile::default() })
+            .unwrap();
     for index in 0..300 {
         scheduler.add_node(node(&format!("n{index}"), 100)).unwrap();
     }
     let template = scheduler.template(pod(1)).unwrap();
     let winners: Vec<_> = (0..3).map(|_| scheduler.schedule(template).node.unwrap().0).collect();
     assert_eq!(winners, [0, 150, 0]);
-    let examined = |funnel: &Funnel| funnel.nodes.iter().filter(|node| node.outcome != Outcome::NotLookedAt).count();
+    let examined = |funnel: &Funnel| {
+        funnel.nodes.iter().filter(|node| node.outcome != Outcome::NotLookedAt).count()
+    };
     assert_eq!(examined(&scheduler.funnel(1).unwrap()), 150);
     assert_eq!(scheduler.funnel(1).unwrap().nodes[0].outcome, Outcome::NotLookedAt);
 }
@@ -151,11 +182,17 @@ fn images_that_are_too_small_alone_count_together() {
     // Each image is on one of two nodes, so it counts as 20 MiB. Up to 23 MiB scores 0.
     let images = ["a:1", "b:1", "c:1"].map(str::to_owned);
     scheduler.add_node(node("empty", 1_000)).unwrap();
-    let holder = Node { images: images.clone().map(|image| (image, 40 << 20)).into(), ..node("holder", 1_000) };
+    let holder = Node {
+        images: images.clone().map(|image| (image, 40 << 20)).into(),
+        ..node("holder", 1_000)
+    };
     let holder = scheduler.add_node(holder).unwrap();
     let mut score = |count: usize| {
         let container = |image: &String| Container { image: image.clone(), ..Container::default() };
-        let pod = PodTemplate { containers: images[..count].iter().map(container).collect(), ..PodTemplate::default() };
+        let pod = PodTemplate {
+            containers: images[..count].iter().map(container).collect(),
+            ..PodTemplate::default()
+        };
         let template = scheduler.template(pod).unwrap();
         scheduler.scores(template, Plugin::ImageLocality, &[holder]).unwrap()[0].raw
     };
@@ -165,36 +202,50 @@ fn images_that_are_too_small_alone_count_together() {
 #[test]
 fn disruption_budgets_affect_the_choice_of_victims() {
     let mut scheduler = Scheduler::default();
-    let selector = |app: &str| Some([Requirement::equals("app", app)].into_iter().collect::<Selector>());
-    let app_pod = |cpu, app: &str| PodTemplate { labels: labels(&[("app", app)]), priority: 1, ..pod(cpu) };
+    let selector =
+        |app: &str| Some([Requirement::equals("app", app)].into_iter().collect::<Selector>());
+    let app_pod =
+        |cpu, app: &str| PodTemplate { labels: labels(&[("app", app)]), priority: 1, ..pod(cpu) };
     let protected = scheduler.template(app_pod(50, "kept")).unwrap();
     let unprotected = scheduler.template(app_pod(50, "free")).unwrap();
     let node = scheduler.add_node(node("a", 100)).unwrap();
     let first = scheduler.bind(unprotected, node, 0).unwrap();
     let second = scheduler.bind(protected, node, 9).unwrap();
     let urgent = scheduler.template(PodTemplate { priority: 10, ..pod(50) }).unwrap();
-    let victims = |scheduler: &Scheduler, budgets: &[Budget]| scheduler.preempt(urgent, budgets).unwrap();
+    let victims =
+        |scheduler: &Scheduler, budgets: &[Budget]| scheduler.preempt(urgent, budgets).unwrap();
     // The pod that started later is evicted, unless its budget is used up.
     assert_eq!(victims(&scheduler, &[]), Preemption { node, victims: vec![second], violations: 0 });
     let budget = |app: &str| Budget { selector: selector(app), ..Budget::default() };
-    assert_eq!(victims(&scheduler, &[budget("kept")]), Preemption { node, victims: vec![first], violations: 0 });
+    assert_eq!(
+        victims(&scheduler, &[budget("kept")]),
+        Preemption { node, victims: vec![first], violations: 0 }
+    );
     let both = [budget("kept"), budget("free")];
-    assert_eq!(victims(&scheduler, &both), Preemption { node, victims: vec![second], violations: 1 });
+    assert_eq!(
+        victims(&scheduler, &both),
+        Preemption { node, victims: vec![second], violations: 1 }
+    );
     let fills_node = scheduler.template(PodTemplate { priority: 10, ..pod(100) }).unwrap();
     assert_eq!(scheduler.preempt(fills_node, &both).unwrap().violations, 2);
-    let non_preempting = scheduler.template(PodTemplate { priority: 10, never_preempts: true, ..pod(50) }).unwrap();
+    let non_preempting =
+        scheduler.template(PodTemplate { priority: 10, never_preempts: true, ..pod(50) }).unwrap();
     assert_eq!(scheduler.preempt(non_preempting, &[]), None);
 }
 
 #[test]
 fn scheduler_handles_thousands_of_labels() {
     let mut scheduler = Scheduler::default();
-    let many_labels: Labels = (0..5_000).map(|index| (format!("key-{index}"), format!("value-{index}"))).collect();
+    let many_labels: Labels =
+        (0..5_000).map(|index| (format!("key-{index}"), format!("value-{index}"))).collect();
     for index in 0..20 {
-        scheduler.add_node(Node { labels: many_labels.clone(), ..node(&format!("n{index}"), 100) }).unwrap();
+        scheduler
+            .add_node(Node { labels: many_labels.clone(), ..node(&format!("n{index}"), 100) })
+            .unwrap();
     }
-    let template =
-        scheduler.template(PodTemplate { node_selector: many_labels.clone(), labels: many_labels, ..pod(1) }).unwrap();
+    let template = scheduler
+        .template(PodTemplate { node_selector: many_labels.clone(), labels: many_labels, ..pod(1) })
+        .unwrap();
     assert_eq!(scheduler.schedule(template).node, Some(NodeId(0)));
     assert_eq!(scheduler.funnel(0).unwrap().ties, 20);
 }

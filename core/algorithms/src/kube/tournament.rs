@@ -83,7 +83,8 @@ mod tests {
             let mut tournament = Tournament::new(scores.iter().copied());
             for _ in 0..200 {
                 let max = scores.iter().flatten().max().copied();
-                let ties: Vec<usize> = (0..slots).filter(|index| max.is_some() && scores[*index] == max).collect();
+                let ties: Vec<usize> =
+                    (0..slots).filter(|index| max.is_some() && scores[*index] == max).collect();
                 assert_eq!(tournament.best(), max.map(|score| (score, ties[0])));
                 assert!(tournament.ties().eq(ties));
                 if slots > 0 {

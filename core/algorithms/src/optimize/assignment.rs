@@ -31,14 +31,18 @@ pub fn assign(cost: &[Vec<i64>]) -> (Vec<usize>, i64) {
         let mut last_column = None;
         let free_column = loop {
             for column in (0..columns).filter(|&column| !settled[column]) {
-                let path_length = row_distance + cost[row][column] - row_price[row] - column_price[column];
+                let path_length =
+                    row_distance + cost[row][column] - row_price[row] - column_price[column];
                 if path_length < distance[column] {
                     distance[column] = path_length;
                     predecessor[column] = last_column;
                 }
             }
-            let nearest = (0..columns).filter(|&column| !settled[column]).min_by_key(|&column| distance[column]);
-            let column = nearest.expect("some column is free, as there are at least as many as rows");
+            let nearest = (0..columns)
+                .filter(|&column| !settled[column])
+                .min_by_key(|&column| distance[column]);
+            let column =
+                nearest.expect("some column is free, as there are at least as many as rows");
             settled[column] = true;
             row_distance = distance[column];
             last_column = Some(column);

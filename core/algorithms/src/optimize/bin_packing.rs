@@ -27,10 +27,13 @@ type Pattern = Vec<u32>;
 impl ItemKinds {
     /// Groups `items` by size, ignoring those of size 0.
     fn new(capacity: u64, items: &[u64]) -> Self {
-        let unit = items.iter().fold(0, |unit, &item| greatest_common_divisor(unit, item.into())).max(1) as u64;
+        let unit =
+            items.iter().fold(0, |unit, &item| greatest_common_divisor(unit, item.into())).max(1)
+                as u64;
         let mut sorted: Vec<u64> = items.iter().copied().filter(|&item| item > 0).collect();
         sorted.sort_unstable_by(|a, b| b.cmp(a));
-        let mut kinds = Self { capacity: (capacity / unit) as i64, size: Vec::new(), count: Vec::new(), unit };
+        let mut kinds =
+            Self { capacity: (capacity / unit) as i64, size: Vec::new(), count: Vec::new(), unit };
         for size in sorted.into_iter().map(|item| (item / unit) as i64) {
             if kinds.size.last() == Some(&size) {
                 *kinds.count.last_mut().expect("every size has its count") += 1;
@@ -44,7 +47,11 @@ impl ItemKinds {
 
     /// Returns the total size of all items.
     fn total(&self) -> i128 {
-        self.size.iter().zip(&self.count).map(|(&size, &count)| i128::from(size) * i128::from(count)).sum()
+        self.size
+            .iter()
+            .zip(&self.count)
+            .map(|(&size, &count)| i128::from(size) * i128::from(count))
+            .sum()
     }
 
     /// Removes the items in `pattern` from the counts.
@@ -106,11 +113,16 @@ pub fn search(capacity: u64, items: &[u64], budget: Budget) -> Result<Search<Vec
     }
     let mut meter = StepMeter::new(budget);
     let vectors: Vec<Vec<u64>> = items.iter().map(|&item| vec![item]).collect();
-    let heuristics =
-        [(Fit::First, Order::DecreasingSum), (Fit::Best, Order::DecreasingSum), (Fit::First, Order::Given)];
-    let packings =
-        heuristics.map(|(fit, order)| pack(&vectors, &[capacity], fit, order).expect("every item fits a bin"));
-    let mut best = packings.into_iter().min_by_key(|packing| bins(packing)).expect("there are rules");
+    let heuristics = [
+        (Fit::First, Order::DecreasingSum),
+        (Fit::Best, Order::DecreasingSum),
+        (Fit::First, Order::Given),
+    ];
+    let packings = heuristics.map(|(fit, order)| {
+        pack(&vectors, &[capacity], fit, order).expect("every item fits a bin")
+    });
+    let mut best =
+        packings.into_iter().min_by_key(|packing| bins(packing)).expect("there are rules");
     let mut bound = martello_toth_bound(capacity, items);
     if bound < bins(&best) {
         let kinds = ItemKinds::new(capacity, items);
@@ -122,11 +134,21 @@ pub fn search(capacity: u64, items: &[u64], budget: Budget) -> Result<Search<Vec
     }
     let value = bins(&best) as i64;
     let bound = bound as i64;
-    Ok(Search { best: Some(Best { value, answer: best }), bound, proved: value == bound, steps: meter.steps })
+    Ok(Search {
+        best: Some(Best { value, answer: best }),
+        bound,
+        proved: value == bound,
+        steps: meter.steps,
+    })
 }
 
 /// Decides whether `items`, each of which fits in a bin, fit in `bins` bins. Returns `Some(Some(_))` with the bin of each item if they do, `Some(None)` if they provably do not, and `None` if the search gave up.
-pub(super) fn fits(capacity: u64, items: &[u64], bins: usize, meter: &mut StepMeter) -> Option<Option<Vec<usize>>> {
+pub(super) fn fits(
+    capacity: u64,
+    items: &[u64],
+    bins: usize,
+    meter: &mut StepMeter,
+) -> Option<Option<Vec<usize>>> {
     if martello_toth_bound(capacity, items) > bins {
         return Some(None);
     }

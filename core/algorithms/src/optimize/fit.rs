@@ -42,11 +42,14 @@ pub struct Shares {
 impl Shares {
     /// Creates the scale for `capacities`, which must cover all resources of all bins.
     pub fn new(capacities: impl IntoIterator<Item = u64>) -> Self {
-        let multiple = capacities.into_iter().filter(|&capacity| capacity > 0).try_fold(1, |multiple, capacity| {
-            let capacity = u128::from(capacity);
-            let next = multiple / super::greatest_common_divisor(multiple, capacity) * capacity;
-            (next < 1 << 64).then_some(next)
-        });
+        let multiple = capacities.into_iter().filter(|&capacity| capacity > 0).try_fold(
+            1,
+            |multiple, capacity| {
+                let capacity = u128::from(capacity);
+                let next = multiple / super::greatest_common_divisor(multiple, capacity) * capacity;
+                (next < 1 << 64).then_some(next)
+            },
+        );
         Self { unit: multiple.unwrap_or(1 << 64) }
     }
 
@@ -67,7 +70,8 @@ impl Shares {
 
     /// Returns the largest share of any resource.
     pub fn dominant(&self, amounts: &[u64], capacity: &[u64]) -> u128 {
-        let shares = amounts.iter().zip(capacity).map(|(&amount, &capacity)| self.share(amount, capacity));
+        let shares =
+            amounts.iter().zip(capacity).map(|(&amount, &capacity)| self.share(amount, capacity));
         shares.max().unwrap_or(0)
     }
 
@@ -114,8 +118,9 @@ impl Bin {
 pub fn choose(fit: Fit, item: &[u64], bins: &[Bin], shares: &Shares) -> Option<usize> {
     let fitting = bins.iter().enumerate().filter(|(_, bin)| bin.fits(item));
     let free_share = |bin: &Bin| shares.sum(&bin.free, &bin.capacity);
-    let largest =
-        |score: &dyn Fn(&Bin) -> u128| fitting.clone().rev().max_by_key(|(_, bin)| score(bin)).map(|(index, _)| index);
+    let largest = |score: &dyn Fn(&Bin) -> u128| {
+        fitting.clone().rev().max_by_key(|(_, bin)| score(bin)).map(|(index, _)| index)
+    };
     match fit {
         Fit::Next => bins.len().checked_sub(1).filter(|&last| bins[last].fits(item)),
         Fit::First => fitting.clone().next().map(|(index, _)| index),
@@ -138,7 +143,9 @@ pub fn ordered(order: Order, items: &[Vec<u64>], capacity: &[u64], shares: &Shar
     match order {
         Order::Given => {}
         Order::DecreasingSum => sort_by_size(&|item| shares.sum(item, capacity), &mut indices),
-        Order::DecreasingDominant => sort_by_size(&|item| shares.dominant(item, capacity), &mut indices),
+        Order::DecreasingDominant => {
+            sort_by_size(&|item| shares.dominant(item, capacity), &mut indices)
+        }
     }
     indices
 }
@@ -157,7 +164,12 @@ pub fn ordered(order: Order, items: &[Vec<u64>], capacity: &[u64], shares: &Shar
 /// # Errors
 ///
 /// Returns the index of the first item that is larger than a bin, if there is one.
-pub fn pack(items: &[Vec<u64>], capacity: &[u64], fit: Fit, order: Order) -> Result<Vec<usize>, usize> {
+pub fn pack(
+    items: &[Vec<u64>],
+    capacity: &[u64],
+    fit: Fit,
+    order: Order,
+) -> Result<Vec<usize>, usize> {
     let empty = Bin::empty(capacity);
     if let Some(oversized) = items.iter().position(|item| !empty.fits(item)) {
         return Err(oversized);

@@ -31,11 +31,23 @@ const KNAPSACK_BUDGET: Budget = Budget(10_000_000);
 /// assert_eq!(search(&cost, &load, &[4, 2], Budget::SECONDS).optimum().unwrap().value, 7);
 /// assert_eq!(search(&cost, &load, &[2, 2], Budget::SECONDS).best, None);
 /// ```
-pub fn search(cost: &[Vec<i64>], load: &[Vec<u64>], capacity: &[u64], budget: Budget) -> Search<Vec<usize>> {
+pub fn search(
+    cost: &[Vec<i64>],
+    load: &[Vec<u64>],
+    capacity: &[u64],
+    budget: Budget,
+) -> Search<Vec<usize>> {
     let jobs = cost.first().map_or(0, Vec::len);
-    let mut tree = Tree { cost, load, best: None, meter: StepMeter::new(budget), is_truncated: false };
-    let start = Node { agent: vec![None; jobs], free: capacity.to_vec(), assigned_cost: 0, price: vec![0; jobs] };
-    let bound = if tree.meter.is_within_budget() { tree.explore(start, ROOT_PRICE_ROUNDS) } else { 0 };
+    let mut tree =
+        Tree { cost, load, best: None, meter: StepMeter::new(budget), is_truncated: false };
+    let start = Node {
+        agent: vec![None; jobs],
+        free: capacity.to_vec(),
+        assigned_cost: 0,
+        price: vec![0; jobs],
+    };
+    let bound =
+        if tree.meter.is_within_budget() { tree.explore(start, ROOT_PRICE_ROUNDS) } else { 0 };
     let proved = !tree.is_truncated;
     let value = tree.best.as_ref().map(|best| best.value);
     let bound = if proved { value.unwrap_or(bound) } else { bound };
@@ -70,24 +82,27 @@ impl Tree<'_> {
             self.is_truncated = true;
             return node.assigned_cost;
         }
-        let unassigned: Vec<usize> = (0..node.agent.len()).filter(|&job| node.agent[job].is_none()).collect();
+        let unassigned: Vec<usize> =
+            (0..node.agent.len()).filter(|&job| node.agent[job].is_none()).collect();
         if unassigned.is_empty() {
             self.keep_best(node.assigned_cost, node.agent.iter().flatten().copied().collect());
             return node.assigned_cost;
         }
-        let Some((bound, bidders)) = self.bound(&mut node, &unassigned, rounds) else { return i64::MAX };
+        let Some((bound, bidders)) = self.bound(&mut node, &unassigned, rounds) else {
+            return i64::MAX;
+        };
         if self.best.as_ref().is_some_and(|best| bound >= best.value) {
             return bound;
         }
         // Branch on the job whose number of bidders is furthest from 1. Ties go to the job with the fewest feasible agents.
         let disagreement = |job: usize| bidders[job].len().abs_diff(1);
-        let job = unassigned
-            .iter()
-            .copied()
-            .max_by_key(|&job| (disagreement(job), std::cmp::Reverse(self.feasible_agents(&node, job).len())));
+        let job = unassigned.iter().copied().max_by_key(|&job| {
+            (disagreement(job), std::cmp::Reverse(self.feasible_agents(&node, job).len()))
+        });
         let Some(job) = job else { return bound };
         let mut agents = self.feasible_agents(&node, job);
-        agents.order_by_key(|&agent| (!bidders[job].contains(&agent), self.cost[agent][job], agent));
+        agents
+            .order_by_key(|&agent| (!bidders[job].contains(&agent), self.cost[agent][job], agent));
         for agent in agents {
             let mut next = node.clone();
             next.agent[job] = Some(agent);
@@ -104,9 +119,18 @@ impl Tree<'_> {
     }
 
     /// Returns a lower bound for the subtree of `node`, and each job's bidders at the best prices. Returns `None` if some job fits no agent.
-    fn bound(&mut self, node: &mut Node, unassigned: &[usize], rounds: u32) -> Option<(i64, Vec<Vec<usize>>)> {
+    fn bound(
+        &mut self,
+        node: &mut Node,
+        unassigned: &[usize],
+        rounds: u32,
+    ) -> Option<(i64, Vec<Vec<usize>>)> {
         for &job in unassigned {
-            let cheapest = self.feasible_agents(node, job).into_iter().map(|agent| self.cost[agent][job]).min()?;
+            let cheapest = self
+                .feasible_agents(node, job)
+                .into_iter()
+                .map(|agent| self.cost[agent][job])
+                .min()?;
             if node.price[job] == 0 {
                 node.price[job] = cheapest * SCALE;
             }
@@ -119,7 +143,10 @@ impl Tree<'_> {
         for _ in 0..rounds {
             let bidders = self.bidders(node, unassigned);
             let gain = |job: usize| -> i64 {
-                bidders[job].iter().map(|&agent| self.cost[agent][job] * SCALE - node.price[job]).sum()
+                bidders[job]
+                    .iter()
+                    .map(|&agent| self.cost[agent][job] * SCALE - node.price[job])
+                    .sum()
             };
             let value: i64 = unassigned.iter().map(|&job| node.price[job] + gain(job)).sum();
             if value > bound {
@@ -135,16 +162,19 @@ impl Tree<'_> {
             }
             self.repair(node, unassigned, &bidders);
             let best_cost = self.best.as_ref().map(|best| best.value);
-            let squared_norm: i64 = unassigned.iter().map(|&job| (bidders[job].len() as i64 - 1).pow(2)).sum();
+            let squared_norm: i64 =
+                unassigned.iter().map(|&job| (bidders[job].len() as i64 - 1).pow(2)).sum();
             if squared_norm == 0
-                || best_cost.is_some_and(|best_cost| ceil_cost(bound) + node.assigned_cost >= best_cost)
+                || best_cost
+                    .is_some_and(|best_cost| ceil_cost(bound) + node.assigned_cost >= best_cost)
                 || !self.meter.is_within_budget()
             {
                 break;
             }
             // Aim at the best known cost or, if there is none yet, about 5 % above the current value.
-            let target_gap = best_cost
-                .map_or(value.abs() / 20 + SCALE, |best_cost| (best_cost - node.assigned_cost) * SCALE - value);
+            let target_gap = best_cost.map_or(value.abs() / 20 + SCALE, |best_cost| {
+                (best_cost - node.assigned_cost) * SCALE - value
+            });
             let step = step_scale * target_gap.max(1) as f64 / squared_norm as f64;
             for &job in unassigned {
                 node.price[job] += (step * (1 - bidders[job].len() as i64) as f64) as i64;
@@ -159,7 +189,10 @@ impl Tree<'_> {
         let mut bidders = vec![Vec::new(); node.agent.len()];
         for (agent, &free) in node.free.iter().enumerate() {
             let profit = |&job: &usize| node.price[job] - self.cost[agent][job] * SCALE;
-            let jobs = unassigned.iter().copied().filter(|job| profit(job) > 0 && self.load[agent][*job] <= free);
+            let jobs = unassigned
+                .iter()
+                .copied()
+                .filter(|job| profit(job) > 0 && self.load[agent][*job] <= free);
             let jobs: Vec<usize> = jobs.collect();
             let loads: Vec<u64> = jobs.iter().map(|&job| self.load[agent][job]).collect();
             let profits: Vec<u64> = jobs.iter().map(|job| profit(job) as u64).collect();
@@ -192,7 +225,9 @@ impl Tree<'_> {
             }
         }
         // Assign the jobs with the fewest feasible agents first.
-        without_bids.order_by_key(|&job| (0..free.len()).filter(|&agent| self.load[agent][job] <= free[agent]).count());
+        without_bids.order_by_key(|&job| {
+            (0..free.len()).filter(|&agent| self.load[agent][job] <= free[agent]).count()
+        });
         for job in without_bids {
             let feasible = (0..free.len()).filter(|&agent| self.load[agent][job] <= free[agent]);
             let Some(agent) = feasible.min_by_key(|&agent| self.cost[agent][job]) else { return };
@@ -220,7 +255,12 @@ mod tests {
     use super::*;
     use switchyard_base::rng::Rng;
 
-    fn brute_force(cost: &[Vec<i64>], load: &[Vec<u64>], free: &mut [u64], job: usize) -> Option<i64> {
+    fn brute_force(
+        cost: &[Vec<i64>],
+        load: &[Vec<u64>],
+        free: &mut [u64],
+        job: usize,
+    ) -> Option<i64> {
         if job == cost[0].len() {
             return Some(0);
         }
@@ -228,7 +268,8 @@ mod tests {
         for agent in 0..cost.len() {
             if load[agent][job] <= free[agent] {
                 free[agent] -= load[agent][job];
-                let rest = brute_force(cost, load, free, job + 1).map(|rest| rest + cost[agent][job]);
+                let rest =
+                    brute_force(cost, load, free, job + 1).map(|rest| rest + cost[agent][job]);
                 free[agent] += load[agent][job];
                 best = best.into_iter().chain(rest).min();
             }
@@ -246,14 +287,20 @@ mod tests {
             let mut table = |max: u64| -> Vec<Vec<u64>> {
                 (0..agents).map(|_| (0..jobs).map(|_| rng.below(max) + 1).collect()).collect()
             };
-            let cost: Vec<Vec<i64>> =
-                table(20).iter().map(|row| row.iter().map(|&entry| entry as i64).collect()).collect();
+            let cost: Vec<Vec<i64>> = table(20)
+                .iter()
+                .map(|row| row.iter().map(|&entry| entry as i64).collect())
+                .collect();
             let load = table(9);
             let mut capacity: Vec<u64> = (0..agents).map(|_| 4 + rng.below(20)).collect();
             let found = search(&cost, &load, &capacity, Budget::SECONDS);
             assert!(found.proved);
             let expected = brute_force(&cost, &load, &mut capacity, 0);
-            assert_eq!(found.best.as_ref().map(|best| best.value), expected, "{cost:?} {load:?} {capacity:?}");
+            assert_eq!(
+                found.best.as_ref().map(|best| best.value),
+                expected,
+                "{cost:?} {load:?} {capacity:?}"
+            );
             feasible_cases += u32::from(expected.is_some());
         }
         assert!((100..300).contains(&feasible_cases), "{feasible_cases}");

@@ -58,8 +58,10 @@ impl Dag {
             successors[from].push((to, transfer));
             predecessors[to].push((from, transfer));
         }
-        let dependencies: Vec<Vec<usize>> =
-            predecessors.iter().map(|from: &Vec<(usize, u64)>| from.iter().map(|&(task, _)| task).collect()).collect();
+        let dependencies: Vec<Vec<usize>> = predecessors
+            .iter()
+            .map(|from: &Vec<(usize, u64)>| from.iter().map(|&(task, _)| task).collect())
+            .collect();
         let order = start_order(&dependencies)?.order;
         Ok(Self { time, successors, predecessors, order })
     }
@@ -76,7 +78,8 @@ impl Dag {
     pub fn upward_ranks(&self) -> Vec<f64> {
         let mut ranks = vec![0.0; self.time.len()];
         for &task in self.order.iter().rev() {
-            let lengths = self.successors[task].iter().map(|&(next, transfer)| transfer as f64 + ranks[next]);
+            let lengths =
+                self.successors[task].iter().map(|&(next, transfer)| transfer as f64 + ranks[next]);
             ranks[task] = self.mean(task) + lengths.fold(0.0, f64::max);
         }
         ranks
@@ -92,9 +95,14 @@ impl Dag {
     pub fn cpop(&self) -> Schedule {
         let path_lengths = self.path_lengths();
         let path = self.critical_path(&path_lengths);
-        let path_time = |processor: usize| path.iter().map(|&task| self.time[task][processor]).sum::<u64>();
-        let fastest = (0..self.processors()).min_by_key(|&processor| path_time(processor)).unwrap_or(0);
-        self.schedule(|a, b| path_lengths[a].cmp(&path_lengths[b]), |task| path.contains(&task).then_some(fastest))
+        let path_time =
+            |processor: usize| path.iter().map(|&task| self.time[task][processor]).sum::<u64>();
+        let fastest =
+            (0..self.processors()).min_by_key(|&processor| path_time(processor)).unwrap_or(0);
+        self.schedule(
+            |a, b| path_lengths[a].cmp(&path_lengths[b]),
+            |task| path.contains(&task).then_some(fastest),
+        )
     }
 
     /// Returns the length of the longest path through each task, multiplied by the number of processors so that mean times are integers.
@@ -103,15 +111,17 @@ impl Dag {
         let total = |task: usize| u128::from(self.time[task].iter().sum::<u64>());
         let mut upward = vec![0; self.time.len()];
         for &task in self.order.iter().rev() {
-            let lengths =
-                self.successors[task].iter().map(|&(next, transfer)| u128::from(transfer) * scale + upward[next]);
+            let lengths = self.successors[task]
+                .iter()
+                .map(|&(next, transfer)| u128::from(transfer) * scale + upward[next]);
             upward[task] = total(task) + lengths.max().unwrap_or(0);
         }
         let mut downward = vec![0; self.time.len()];
         for &task in &self.order {
             let lengths = self.predecessors[task].iter();
-            let lengths = lengths
-                .map(|&(previous, transfer)| downward[previous] + total(previous) + u128::from(transfer) * scale);
+            let lengths = lengths.map(|&(previous, transfer)| {
+                downward[previous] + total(previous) + u128::from(transfer) * scale
+            });
             downward[task] = lengths.max().unwrap_or(0);
         }
         upward.into_iter().zip(downward).map(|(upward, downward)| upward + downward).collect()
@@ -122,7 +132,9 @@ impl Dag {
         let longest = path_lengths.iter().max();
         let is_critical = |task: &usize| Some(&path_lengths[*task]) == longest;
         let mut path: Vec<usize> = Vec::new();
-        let start = (0..self.time.len()).filter(|&task| self.predecessors[task].is_empty()).find(is_critical);
+        let start = (0..self.time.len())
+            .filter(|&task| self.predecessors[task].is_empty())
+            .find(is_critical);
         let mut current = start;
         while let Some(task) = current {
             path.push(task);
@@ -138,22 +150,27 @@ impl Dag {
         pinned: impl Fn(usize) -> Option<usize>,
     ) -> Schedule {
         let mut in_degree: Vec<usize> = self.predecessors.iter().map(Vec::len).collect();
-        let mut ready: Vec<usize> = (0..self.time.len()).filter(|&task| in_degree[task] == 0).collect();
+        let mut ready: Vec<usize> =
+            (0..self.time.len()).filter(|&task| in_degree[task] == 0).collect();
         let mut busy: Vec<Vec<Slot>> = vec![Vec::new(); self.processors()];
         let mut slots = vec![Slot { start: 0, finish: 0, processor: 0 }; self.time.len()];
         let mut order = Vec::with_capacity(self.time.len());
-        while let Some(index) =
-            (0..ready.len()).max_by(|&a, &b| compare(ready[a], ready[b]).then(ready[b].cmp(&ready[a])))
+        while let Some(index) = (0..ready.len())
+            .max_by(|&a, &b| compare(ready[a], ready[b]).then(ready[b].cmp(&ready[a])))
         {
             let task = ready.swap_remove(index);
-            let slot_on = |processor: usize| self.earliest_slot(task, processor, &slots, &busy[processor]);
+            let slot_on =
+                |processor: usize| self.earliest_slot(task, processor, &slots, &busy[processor]);
             let slot = match pinned(task) {
                 Some(processor) => slot_on(processor),
-                None => (0..busy.len()).map(slot_on).min_by_key(|slot| slot.finish).expect("there is a processor"),
+                None => (0..busy.len())
+                    .map(slot_on)
+                    .min_by_key(|slot| slot.finish)
+                    .expect("there is a processor"),
             };
             slots[task] = slot;
-            let insert_at =
-                busy[slot.processor].partition_point(|other| (other.start, other.finish) <= (slot.start, slot.finish));
+            let insert_at = busy[slot.processor]
+                .partition_point(|other| (other.start, other.finish) <= (slot.start, slot.finish));
             busy[slot.processor].insert(insert_at, slot);
             order.push(task);
             for &(next, _) in &self.successors[task] {

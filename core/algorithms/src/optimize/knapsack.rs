@@ -17,7 +17,12 @@ const NODES_MAX: usize = 1 << 23;
 /// let best = found.optimum().unwrap();
 /// assert_eq!((best.value, &*best.answer), (51, &[false, true, true, true, false][..]));
 /// ```
-pub fn knapsack(capacity: u64, weights: &[u64], profits: &[u64], budget: Budget) -> Search<Vec<bool>> {
+pub fn knapsack(
+    capacity: u64,
+    weights: &[u64],
+    profits: &[u64],
+    budget: Budget,
+) -> Search<Vec<bool>> {
     let mut taken = vec![false; weights.len()];
     let mut items = Vec::new();
     let mut weightless_profit = 0;
@@ -32,10 +37,13 @@ pub fn knapsack(capacity: u64, weights: &[u64], profits: &[u64], budget: Budget)
             items.push(Item { position, weight: weight as i64, profit: profit as i64 });
         }
     }
-    items.order_by(|a, b| b.scaled_profit(a).cmp(&a.scaled_profit(b)).then(a.position.cmp(&b.position)));
+    items.order_by(|a, b| {
+        b.scaled_profit(a).cmp(&a.scaled_profit(b)).then(a.position.cmp(&b.position))
+    });
     // Capacity beyond the total weight makes no difference.
     let total_weight = items.iter().map(|item| item.weight).sum::<i64>();
-    let capacity = i64::try_from(capacity).map_or(total_weight, |capacity| capacity.min(total_weight));
+    let capacity =
+        i64::try_from(capacity).map_or(total_weight, |capacity| capacity.min(total_weight));
 
     let mut core = Core::new(&items, capacity, budget);
     let proved = core.expand();
@@ -108,7 +116,17 @@ impl<'a> Core<'a> {
         let greedy = State { weight, profit, node: 0 };
         let nodes = vec![Node { parent: 0, item: 0 }];
         let meter = StepMeter::new(budget);
-        Self { items, capacity, split, left: split, right: split, states: vec![greedy], nodes, best: greedy, meter }
+        Self {
+            items,
+            capacity,
+            split,
+            left: split,
+            right: split,
+            states: vec![greedy],
+            nodes,
+            best: greedy,
+            meter,
+        }
     }
 
     /// Widens the core until no state can beat the best. Returns `false` if the step or memory limit is reached first.
@@ -152,13 +170,17 @@ impl<'a> Core<'a> {
         let mut changed_index = 0;
         while unchanged_index < count || changed_index < count {
             let unchanged = old.get(unchanged_index);
-            let toggled =
-                old.get(changed_index).map(|state| (state.weight + weight, state.profit + profit, state.node));
+            let toggled = old
+                .get(changed_index)
+                .map(|state| (state.weight + weight, state.profit + profit, state.node));
             let take_unchanged = match (unchanged, toggled) {
-                (Some(state), Some(toggled)) => (state.weight, -state.profit) <= (toggled.0, -toggled.1),
+                (Some(state), Some(toggled)) => {
+                    (state.weight, -state.profit) <= (toggled.0, -toggled.1)
+                }
                 (state, _) => state.is_some(),
             };
-            let is_undominated = |profit: i64| merged.last().is_none_or(|last| last.profit < profit);
+            let is_undominated =
+                |profit: i64| merged.last().is_none_or(|last| last.profit < profit);
             if take_unchanged {
                 let state = old[unchanged_index];
                 unchanged_index += 1;
@@ -186,14 +208,16 @@ impl<'a> Core<'a> {
             }
         }
         let mut states = std::mem::take(&mut self.states);
-        states.retain(|state| self.upper_bound(state).is_some_and(|bound| bound > self.best.profit));
+        states
+            .retain(|state| self.upper_bound(state).is_some_and(|bound| bound > self.best.profit));
         self.states = states;
     }
 
     /// Returns the profit of `state` if fractions of items could be added or removed, or `None` if it can never become feasible.
     fn upper_bound(&self, state: &State) -> Option<i64> {
         let free = i128::from(self.capacity - state.weight);
-        let next = if free >= 0 { self.items.get(self.right) } else { self.items[..self.left].last() };
+        let next =
+            if free >= 0 { self.items.get(self.right) } else { self.items[..self.left].last() };
         match next {
             Some(item) => {
                 let change = (free * i128::from(item.profit)).div_euclid(i128::from(item.weight));
@@ -205,12 +229,16 @@ impl<'a> Core<'a> {
 
     /// Returns an upper bound on the profit of any selection.
     fn bound(&self) -> i64 {
-        self.states.iter().filter_map(|state| self.upper_bound(state)).fold(self.best.profit, i64::max)
+        self.states
+            .iter()
+            .filter_map(|state| self.upper_bound(state))
+            .fold(self.best.profit, i64::max)
     }
 
     /// Returns, for each item, whether the best state includes it.
     fn selection(&self) -> Vec<bool> {
-        let mut taken: Vec<bool> = (0..self.items.len()).map(|position| position < self.split).collect();
+        let mut taken: Vec<bool> =
+            (0..self.items.len()).map(|position| position < self.split).collect();
         let mut node = self.best.node;
         while node != 0 {
             let Node { parent, item } = self.nodes[node as usize];

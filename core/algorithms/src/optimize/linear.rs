@@ -2,7 +2,10 @@
 //!
 //! The solution is a vertex; if several are optimal, any one of them. Numbers are doubles, and a solution that violates a constraint by more than a rounding error is rejected. Integer variables are not supported, because the exact solvers in the sibling modules have their own bounds and are faster.
 
-use good_lp::{Expression, ProblemVariables, ResolutionError, Solution, SolverModel, Variable, microlp, variable};
+use good_lp::{
+    Expression, ProblemVariables, ResolutionError, Solution, SolverModel, Variable, microlp,
+    variable,
+};
 
 /// The allowed violation of a constraint, relative to the magnitude of its terms.
 const TOLERANCE: f64 = 1e-6;
@@ -95,7 +98,11 @@ pub fn solve(program: &Program) -> Result<Answer, Illconditioned> {
     let bounded = program.bounds.iter().map(|&(low, high)| variable().min(low).max(high));
     let handles: Vec<Variable> = bounded.map(|definition| variables.add(definition)).collect();
     let sum = |coefficients: &[f64]| -> Expression {
-        handles.iter().zip(coefficients).map(|(variable, coefficient)| *coefficient * *variable).sum()
+        handles
+            .iter()
+            .zip(coefficients)
+            .map(|(variable, coefficient)| *coefficient * *variable)
+            .sum()
     };
     let objective = sum(&program.objective);
     let mut model = match program.sense {
@@ -113,7 +120,8 @@ pub fn solve(program: &Program) -> Result<Answer, Illconditioned> {
     match model.solve() {
         Ok(solution) => {
             let x: Vec<f64> = handles.iter().map(|&variable| solution.value(variable)).collect();
-            let value = program.objective.iter().zip(&x).map(|(coefficient, x)| coefficient * x).sum();
+            let value =
+                program.objective.iter().zip(&x).map(|(coefficient, x)| coefficient * x).sum();
             if program.is_met(&x) { Ok(Answer::Optimal { value, x }) } else { Err(Illconditioned) }
         }
         Err(ResolutionError::Unbounded) => Ok(Answer::Unbounded),
@@ -131,13 +139,20 @@ impl Program {
         };
         let rows_hold = self.rows.iter().all(|row| {
             let terms = row.coefficients.iter().zip(x).map(|(coefficient, x)| coefficient * x);
-            let (value, magnitude) =
-                terms.fold((0.0, row.limit.abs()), |(sum, magnitude), term| (sum + term, magnitude + term.abs()));
+            let (value, magnitude) = terms
+                .fold((0.0, row.limit.abs()), |(sum, magnitude), term| {
+                    (sum + term, magnitude + term.abs())
+                });
             match row.relation {
                 Relation::AtMost => within(f64::NEG_INFINITY, value, row.limit, magnitude),
                 Relation::Equal => within(row.limit, value, row.limit, magnitude),
             }
         });
-        rows_hold && self.bounds.iter().zip(x).all(|(&(low, high), &x)| x.is_finite() && within(low, x, high, x.abs()))
+        rows_hold
+            && self
+                .bounds
+                .iter()
+                .zip(x)
+                .all(|(&(low, high), &x)| x.is_finite() && within(low, x, high, x.abs()))
     }
 }

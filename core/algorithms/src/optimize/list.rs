@@ -48,14 +48,18 @@ impl Mapping {
 
     /// Returns the earliest finish time of `task`, and the machine that achieves it.
     fn earliest_finish(&self, time: &[Vec<u64>], task: usize) -> (u64, usize) {
-        let machines = (0..self.ready.len()).map(|machine| (self.completion(time, task, machine), machine));
+        let machines =
+            (0..self.ready.len()).map(|machine| (self.completion(time, task, machine), machine));
         machines.min().expect("there is a machine")
     }
 
     /// Returns how much later `task` would finish on its second-best machine.
     fn sufferage(&self, time: &[Vec<u64>], task: usize, (first, chosen): (u64, usize)) -> u64 {
         let others = (0..self.ready.len()).filter(|&machine| machine != chosen);
-        others.map(|machine| self.completion(time, task, machine)).min().map_or(0, |second| second - first)
+        others
+            .map(|machine| self.completion(time, task, machine))
+            .min()
+            .map_or(0, |second| second - first)
     }
 }
 
@@ -70,12 +74,16 @@ impl Mapping {
 /// ```
 pub fn map(rule: Rule, time: &[Vec<u64>], ready: &[u64]) -> Mapping {
     let tasks = time.len();
-    let mut mapping = Mapping { machine: vec![0; tasks], finish: vec![0; tasks], ready: ready.to_vec() };
-    let lowest = |key: &dyn Fn(usize) -> u64| (0..ready.len()).min_by_key(|&machine| key(machine)).unwrap_or(0);
+    let mut mapping =
+        Mapping { machine: vec![0; tasks], finish: vec![0; tasks], ready: ready.to_vec() };
+    let lowest = |key: &dyn Fn(usize) -> u64| {
+        (0..ready.len()).min_by_key(|&machine| key(machine)).unwrap_or(0)
+    };
     match rule {
         Rule::Opportunistic => {
             for task in 0..tasks {
-                let (_, machine) = mapping.ready.iter().copied().zip(0..).min().expect("there is a machine");
+                let (_, machine) =
+                    mapping.ready.iter().copied().zip(0..).min().expect("there is a machine");
                 mapping.assign(time, task, machine);
             }
         }

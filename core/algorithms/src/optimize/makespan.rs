@@ -49,7 +49,13 @@ pub fn search(machines: usize, lengths: &[u64], budget: Budget) -> Search<Vec<us
 }
 
 /// Redistributes the jobs of the most loaded machine and one other machine, as long as that lowers the higher load.
-fn even_out(machines: usize, lengths: &[u64], machine_of: &mut [usize], bound: u64, meter: &mut StepMeter) {
+fn even_out(
+    machines: usize,
+    lengths: &[u64],
+    machine_of: &mut [usize],
+    bound: u64,
+    meter: &mut StepMeter,
+) {
     let mut load = loads(machines, lengths, machine_of);
     let knapsack_budget = Budget(meter.budget / (10 * machines as u64));
     'improve: while let Some((longest, busiest)) =
@@ -58,15 +64,18 @@ fn even_out(machines: usize, lengths: &[u64], machine_of: &mut [usize], bound: u
         let mut others: Vec<usize> = (0..machines).filter(|&other| other != busiest).collect();
         others.order_by_key(|&other| load[other]);
         for other in others {
-            let jobs: Vec<usize> =
-                (0..lengths.len()).filter(|&job| machine_of[job] == busiest || machine_of[job] == other).collect();
+            let jobs: Vec<usize> = (0..lengths.len())
+                .filter(|&job| machine_of[job] == busiest || machine_of[job] == other)
+                .collect();
             let pooled_lengths: Vec<u64> = jobs.iter().map(|&job| lengths[job]).collect();
             let total = load[busiest] + load[other];
             let found = knapsack(total / 2, &pooled_lengths, &pooled_lengths, knapsack_budget);
             if !meter.spend(found.steps + 100) {
                 return;
             }
-            let Some(half) = found.best.filter(|half| total - (half.value as u64) < longest) else { continue };
+            let Some(half) = found.best.filter(|half| total - (half.value as u64) < longest) else {
+                continue;
+            };
             for (&job, is_first) in jobs.iter().zip(half.answer) {
                 machine_of[job] = if is_first { busiest } else { other };
             }

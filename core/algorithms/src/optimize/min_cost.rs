@@ -54,7 +54,12 @@ type Set = u128;
 /// assert_eq!(search(&nodes, &items, &[(0, 1)], Budget::SECONDS).optimum().unwrap().value, 55);
 /// assert_eq!(search(&nodes[..1], &items, &[], Budget::SECONDS).best, None);
 /// ```
-pub fn search(nodes: &[Node], items: &[Vec<u64>], conflicts: &[(usize, usize)], budget: Budget) -> Search<Vec<usize>> {
+pub fn search(
+    nodes: &[Node],
+    items: &[Vec<u64>],
+    conflicts: &[(usize, usize)],
+    budget: Budget,
+) -> Search<Vec<usize>> {
     let mut meter = StepMeter::new(budget);
     let resources = nodes.first().map_or(0, |node| node.capacity.len());
     if nodes.len() > NODES_MAX || items.len() > ITEMS_MAX || resources > RESOURCES_MAX {
@@ -71,12 +76,19 @@ pub fn search(nodes: &[Node], items: &[Vec<u64>], conflicts: &[(usize, usize)], 
 /// Returns `node` with each capacity reduced to the amount that `items` can use on it. A scarce resource limits the use of the others.
 fn tightened(node: &Node, items: &[Vec<u64>], meter: &mut StepMeter) -> Node {
     let mut node = node.clone();
-    let fitting: Vec<&Vec<u64>> =
-        items.iter().filter(|item| item.iter().zip(&node.capacity).all(|(item, capacity)| item <= capacity)).collect();
+    let fitting: Vec<&Vec<u64>> = items
+        .iter()
+        .filter(|item| item.iter().zip(&node.capacity).all(|(item, capacity)| item <= capacity))
+        .collect();
     let amounts = |resource: usize| fitting.iter().map(|item| item[resource]).collect::<Vec<_>>();
     let resources = node.capacity.len();
     for (target, limiting) in (0..resources).flat_map(|a| (0..resources).map(move |b| (a, b))) {
-        let found = knapsack(node.capacity[limiting], &amounts(limiting), &amounts(target), KNAPSACK_BUDGET);
+        let found = knapsack(
+            node.capacity[limiting],
+            &amounts(limiting),
+            &amounts(target),
+            KNAPSACK_BUDGET,
+        );
         meter.spend(found.steps);
         node.capacity[target] = node.capacity[target].min(found.bound as u64);
     }
@@ -113,17 +125,22 @@ struct Candidate {
 impl<'a> NodeSetSearch<'a> {
     fn new(nodes: &'a [Node], items: &[Vec<u64>]) -> Self {
         let resources = nodes.first().map_or(0, |node| node.capacity.len());
-        let (free, mut order): (Vec<usize>, Vec<usize>) = (0..nodes.len()).partition(|&node| nodes[node].cost == 0);
+        let (free, mut order): (Vec<usize>, Vec<usize>) =
+            (0..nodes.len()).partition(|&node| nodes[node].cost == 0);
         order.order_by_key(|&node| (Reverse(nodes[node].cost), node));
         let by_price = |resource: usize| {
             let node = |index: usize| &nodes[order[index]];
             let mut indices: Vec<usize> =
                 (0..order.len()).filter(|&index| node(index).capacity[resource] > 0).collect();
-            let price = |a: usize, b: usize| u128::from(node(a).cost) * u128::from(node(b).capacity[resource]);
+            let price = |a: usize, b: usize| {
+                u128::from(node(a).cost) * u128::from(node(b).capacity[resource])
+            };
             indices.order_by(|&a, &b| price(a, b).cmp(&price(b, a)));
             indices
         };
-        let shape = |node: &Node| nodes.iter().position(|other| other.capacity == node.capacity).unwrap_or(0);
+        let shape = |node: &Node| {
+            nodes.iter().position(|other| other.capacity == node.capacity).unwrap_or(0)
+        };
         let total = |resource: usize| items.iter().map(|item| item[resource]).sum();
         Self {
             nodes,
@@ -138,11 +155,17 @@ impl<'a> NodeSetSearch<'a> {
     }
 
     /// Finds an initial solution: packs onto all nodes, then drops each node, most expensive first, if a packing without it is found quickly.
-    fn first_answer(&mut self, packing: &Packing, meter: &mut StepMeter) -> Option<Best<Vec<usize>>> {
+    fn first_answer(
+        &mut self,
+        packing: &Packing,
+        meter: &mut StepMeter,
+    ) -> Option<Best<Vec<usize>>> {
         let mut set = (0..self.nodes.len()).map(|node| 1 << node).sum::<Set>();
         let mut answer = self.pack(set, packing, FIRST_ANSWER_STEPS, meter)??;
         for node in self.order.clone() {
-            if let Some(Some(packed)) = self.pack(set & !(1 << node), packing, FIRST_ANSWER_STEPS, meter) {
+            if let Some(Some(packed)) =
+                self.pack(set & !(1 << node), packing, FIRST_ANSWER_STEPS, meter)
+            {
                 set &= !(1 << node);
                 answer = packed;
             }
@@ -151,17 +174,26 @@ impl<'a> NodeSetSearch<'a> {
     }
 
     /// Packs the items onto the nodes in `set`, unless the set is already known to be insufficient. Returns `Some(None)` if they do not fit, and `None` if the search gave up.
-    fn pack(&mut self, set: Set, packing: &Packing, steps: u64, meter: &mut StepMeter) -> Option<Option<Vec<usize>>> {
+    fn pack(
+        &mut self,
+        set: Set,
+        packing: &Packing,
+        steps: u64,
+        meter: &mut StepMeter,
+    ) -> Option<Option<Vec<usize>>> {
         let mut shapes = vec![0; self.nodes.len()];
         for node in (0..self.nodes.len()).filter(|node| set >> node & 1 == 1) {
             shapes[self.shape[node]] += 1;
         }
-        let is_subset_of = |refuted: &Vec<u8>| shapes.iter().zip(refuted).all(|(number, refuted)| number <= refuted);
+        let is_subset_of = |refuted: &Vec<u8>| {
+            shapes.iter().zip(refuted).all(|(number, refuted)| number <= refuted)
+        };
         meter.spend((self.refuted.len() * shapes.len()) as u64 / 4);
         if self.refuted.iter().any(is_subset_of) {
             return Some(None);
         }
-        let mut sub_meter = StepMeter::new(Budget(steps.min(meter.budget.saturating_sub(meter.steps))));
+        let mut sub_meter =
+            StepMeter::new(Budget(steps.min(meter.budget.saturating_sub(meter.steps))));
         let packed = packing.pack(set, &mut sub_meter);
         meter.spend(sub_meter.steps);
         if packed == Some(None) {
@@ -172,7 +204,9 @@ impl<'a> NodeSetSearch<'a> {
 
     fn with_cost(&self, answer: Vec<usize>) -> Best<Vec<usize>> {
         let used = |node: &usize| answer.contains(node);
-        let value = (0..self.nodes.len()).filter(used).map(|node| self.nodes[node].cost).sum::<u64>() as i64;
+        let value =
+            (0..self.nodes.len()).filter(used).map(|node| self.nodes[node].cost).sum::<u64>()
+                as i64;
         Best { value, answer }
     }
 
@@ -209,10 +243,16 @@ impl<'a> NodeSetSearch<'a> {
     fn grow(&mut self, parent: Candidate, meter: &mut StepMeter) {
         for index in parent.from..self.order.len() {
             let node = self.order[index];
-            let is_new = !self.order[parent.from..index].iter().any(|&other| self.nodes[other] == self.nodes[node]);
+            let is_new = !self.order[parent.from..index]
+                .iter()
+                .any(|&other| self.nodes[other] == self.nodes[node]);
             if is_new {
                 meter.spend(5 * (self.nodes.len() * self.total.len()) as u64);
-                self.enqueue(parent.set | 1 << node, parent.cost + self.nodes[node].cost, index + 1);
+                self.enqueue(
+                    parent.set | 1 << node,
+                    parent.cost + self.nodes[node].cost,
+                    index + 1,
+                );
             }
         }
     }
@@ -229,7 +269,10 @@ impl<'a> NodeSetSearch<'a> {
     }
 
     fn has_capacity(&self, set: Set) -> bool {
-        self.total.iter().enumerate().all(|(resource, total)| self.capacity(set, resource) >= *total)
+        self.total
+            .iter()
+            .enumerate()
+            .all(|(resource, total)| self.capacity(set, resource) >= *total)
     }
 
     /// Returns a lower bound on the cost of covering the capacity that `set` lacks with nodes from index `from` of `order`. Returns `None` if they cannot cover it.

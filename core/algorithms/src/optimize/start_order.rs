@@ -41,7 +41,8 @@ pub fn start_order(dependencies: &[Vec<usize>]) -> Result<StartOrder, Cycle> {
     }
     let mut wave_of = vec![0; dependencies.len()];
     let mut order = Vec::with_capacity(dependencies.len());
-    let mut ready: BinaryHeap<_> = (0..dependencies.len()).filter(|&item| in_degree[item] == 0).map(Reverse).collect();
+    let mut ready: BinaryHeap<_> =
+        (0..dependencies.len()).filter(|&item| in_degree[item] == 0).map(Reverse).collect();
     while let Some(Reverse(item)) = ready.pop() {
         order.push(item);
         for &next in &dependents[item] {
@@ -76,7 +77,8 @@ fn find_cycle(dependencies: &[Vec<usize>], in_degree: &[usize]) -> Cycle {
             .expect("something that waits is what it waits for");
         if let Some(start) = path.iter().position(|&item| item == next) {
             path.drain(..start);
-            let lowest = (0..path.len()).min_by_key(|&index| path[index]).expect("a cycle is not empty");
+            let lowest =
+                (0..path.len()).min_by_key(|&index| path[index]).expect("a cycle is not empty");
             path.rotate_left(lowest);
             return Cycle(path);
         }
@@ -100,6 +102,9 @@ mod tests {
     #[test]
     fn cycle_excludes_the_items_that_lead_into_it() {
         assert_eq!(start_order(&[vec![0]]), Err(Cycle(vec![0])));
-        assert_eq!(start_order(&[vec![3], vec![], vec![3, 1], vec![4], vec![2]]), Err(Cycle(vec![2, 3, 4])));
+        assert_eq!(
+            start_order(&[vec![3], vec![], vec![3, 1], vec![4], vec![2]]),
+            Err(Cycle(vec![2, 3, 4]))
+        );
     }
 }

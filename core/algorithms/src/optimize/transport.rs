@@ -23,7 +23,12 @@ pub struct Transport {
 /// assert_eq!(found.amount, [[2, 1], [2, 0]]);
 /// assert_eq!(found.cost, 10);
 /// ```
-pub fn transport(supply: &[u64], capacity: &[u64], cost: &[Vec<Option<i64>>], budget: Budget) -> Option<Transport> {
+pub fn transport(
+    supply: &[u64],
+    capacity: &[u64],
+    cost: &[Vec<Option<i64>>],
+    budget: Budget,
+) -> Option<Transport> {
     let mut network = Network {
         cost,
         free: capacity.to_vec(),
@@ -37,8 +42,10 @@ pub fn transport(supply: &[u64], capacity: &[u64], cost: &[Vec<Option<i64>>], bu
     }
     let amount = network.amount;
     let price = |source: usize, sink: usize| cost[source][sink].map_or(0, i128::from);
-    let route_cost = |source: usize, sink: usize| i128::from(amount[source][sink]) * price(source, sink);
-    let cost = (0..supply.len()).flat_map(|source| (0..capacity.len()).map(move |sink| (source, sink)));
+    let route_cost =
+        |source: usize, sink: usize| i128::from(amount[source][sink]) * price(source, sink);
+    let cost =
+        (0..supply.len()).flat_map(|source| (0..capacity.len()).map(move |sink| (source, sink)));
     let cost = cost.map(|(source, sink)| route_cost(source, sink)).sum();
     Some(Transport { amount, cost })
 }
@@ -70,8 +77,9 @@ struct ShortestPaths {
 
 impl Network<'_> {
     fn send(&mut self, source: usize, mut remaining: u64, meter: &mut StepMeter) -> Option<()> {
-        let min_potential =
-            |(sink, cost): (usize, &Option<i64>)| Some(self.sink_potential[sink] - i128::from((*cost)?));
+        let min_potential = |(sink, cost): (usize, &Option<i64>)| {
+            Some(self.sink_potential[sink] - i128::from((*cost)?))
+        };
         self.source_potential[source] =
             self.cost[source].iter().enumerate().filter_map(min_potential).max().unwrap_or(0);
         while remaining > 0 {
@@ -121,8 +129,11 @@ impl Network<'_> {
         paths.source[from] = Some(0);
         loop {
             for current_source in frontier.drain(..) {
-                let reached = paths.source[current_source].unwrap_or(0) + self.source_potential[current_source];
-                for (sink, cost) in self.cost[current_source].iter().enumerate().filter(|(sink, _)| !settled[*sink]) {
+                let reached = paths.source[current_source].unwrap_or(0)
+                    + self.source_potential[current_source];
+                for (sink, cost) in
+                    self.cost[current_source].iter().enumerate().filter(|(sink, _)| !settled[*sink])
+                {
                     let Some(cost) = *cost else { continue };
                     let distance = reached + i128::from(cost) - self.sink_potential[sink];
                     if paths.sink[sink].is_none_or(|best| distance < best) {
@@ -135,7 +146,8 @@ impl Network<'_> {
                 }
             }
             let unsettled = (0..sinks).filter(|&sink| !settled[sink]);
-            let (distance, nearest) = unsettled.filter_map(|sink| Some((paths.sink[sink]?, sink))).min()?;
+            let (distance, nearest) =
+                unsettled.filter_map(|sink| Some((paths.sink[sink]?, sink))).min()?;
             settled[nearest] = true;
             if self.free[nearest] > 0 {
                 paths.nearest = nearest;
@@ -160,7 +172,11 @@ mod tests {
     use switchyard_base::rng::Rng;
 
     /// Returns the minimum cost by trying every sink for every unit. `units` lists the source of each unit.
-    fn brute_force(units: &[usize], capacity: &mut [u64], cost: &[Vec<Option<i64>>]) -> Option<i128> {
+    fn brute_force(
+        units: &[usize],
+        capacity: &mut [u64],
+        cost: &[Vec<Option<i64>>],
+    ) -> Option<i128> {
         let Some((source, rest)) = units.split_first() else { return Some(0) };
         let mut best = None;
         for sink in 0..capacity.len() {
@@ -181,12 +197,18 @@ mod tests {
             let supply: Vec<u64> = (0..1 + rng.below(3)).map(|_| rng.below(4)).collect();
             let mut capacity: Vec<u64> = (0..1 + rng.below(4)).map(|_| rng.below(5)).collect();
             let mut price = || Some(rng.below(12) as i64).filter(|price| *price < 10);
-            let cost: Vec<Vec<_>> = supply.iter().map(|_| capacity.iter().map(|_| price()).collect()).collect();
+            let cost: Vec<Vec<_>> =
+                supply.iter().map(|_| capacity.iter().map(|_| price()).collect()).collect();
             let found = transport(&supply, &capacity, &cost, Budget::SECONDS);
-            let units: Vec<usize> =
-                (0..supply.len()).flat_map(|source| std::iter::repeat_n(source, supply[source] as usize)).collect();
+            let units: Vec<usize> = (0..supply.len())
+                .flat_map(|source| std::iter::repeat_n(source, supply[source] as usize))
+                .collect();
             let expected = brute_force(&units, &mut capacity, &cost);
-            assert_eq!(found.as_ref().map(|found| found.cost), expected, "{supply:?} {capacity:?} {cost:?}");
+            assert_eq!(
+                found.as_ref().map(|found| found.cost),
+                expected,
+                "{supply:?} {capacity:?} {cost:?}"
+            );
             let Some(found) = found else { continue };
             feasible_cases += 1;
             for (row, supply) in found.amount.iter().zip(&supply) {
@@ -202,6 +224,9 @@ mod tests {
     #[test]
     fn transport_with_zero_budget_solves_only_the_empty_problem() {
         assert_eq!(transport(&[1], &[1], &[vec![Some(1)]], Budget(0)), None);
-        assert_eq!(transport(&[], &[], &[], Budget(0)), Some(Transport { amount: vec![], cost: 0 }));
+        assert_eq!(
+            transport(&[], &[], &[], Budget(0)),
+            Some(Transport { amount: vec![], cost: 0 })
+        );
     }
 }

@@ -31,7 +31,11 @@ const FAILURES_MAX: usize = 500_000;
 /// # Errors
 ///
 /// Returns the index of the first item that is larger than a bin, if there is one.
-pub fn search(capacity: &[u64], items: &[Vec<u64>], budget: Budget) -> Result<Search<Vec<usize>>, usize> {
+pub fn search(
+    capacity: &[u64],
+    items: &[Vec<u64>],
+    budget: Budget,
+) -> Result<Search<Vec<usize>>, usize> {
     let fits = [Fit::First, Fit::Best, Fit::DotProduct];
     let orders = [Order::DecreasingSum, Order::DecreasingDominant, Order::Given];
     let mut best = pack(items, capacity, Fit::First, Order::Given)?;
@@ -57,7 +61,12 @@ pub fn search(capacity: &[u64], items: &[Vec<u64>], budget: Budget) -> Result<Se
     }
     let value = bins(&best) as i64;
     let bound = bound as i64;
-    Ok(Search { best: Some(Best { value, answer: best }), bound, proved: value == bound, steps: meter.steps })
+    Ok(Search {
+        best: Some(Best { value, answer: best }),
+        bound,
+        proved: value == bound,
+        steps: meter.steps,
+    })
 }
 
 /// Returns a lower bound on the number of bins. Every item must fit in a bin.
@@ -66,8 +75,9 @@ pub fn bound(capacity: &[u64], items: &[Vec<u64>]) -> usize {
         let sizes: Vec<u64> = items.iter().map(|item| item[resource]).collect();
         martello_toth_bound(capacity, &sizes)
     };
-    let fit_together =
-        |a: &[u64], b: &[u64]| a.iter().zip(b).zip(capacity).all(|((a, b), capacity)| a + b <= *capacity);
+    let fit_together = |a: &[u64], b: &[u64]| {
+        a.iter().zip(b).zip(capacity).all(|((a, b), capacity)| a + b <= *capacity)
+    };
     let shares = Shares::new(capacity.iter().copied());
     let mut largest_first: Vec<&Vec<u64>> = items.iter().collect();
     largest_first.order_by_key(|item| Reverse(shares.dominant(item, capacity)));
@@ -113,9 +123,12 @@ impl Completion {
         input_index.order_by_key(|item| (Reverse(share(item)), *item));
         let share = input_index.iter().map(share).collect();
         let items: Vec<Vec<u64>> = input_index.iter().map(|&item| items[item].clone()).collect();
-        let dominates =
-            |a: usize, b: usize| items[a].iter().zip(&items[b]).all(|(a, b)| a >= b) && (items[a] != items[b] || a < b);
-        let dominators = |b: usize| (0..items.len()).filter(|&a| a != b && dominates(a, b)).map(|a| 1 << a).sum();
+        let dominates = |a: usize, b: usize| {
+            items[a].iter().zip(&items[b]).all(|(a, b)| a >= b) && (items[a] != items[b] || a < b)
+        };
+        let dominators = |b: usize| {
+            (0..items.len()).filter(|&a| a != b && dominates(a, b)).map(|a| 1 << a).sum()
+        };
         let dominators = (0..items.len()).map(dominators).collect();
         let failures = BTreeSet::new();
         Self {
@@ -132,11 +145,16 @@ impl Completion {
 
     /// Decides whether the items fit in `bins` bins. Returns `Some(Some(_))` with the bin of each input item if they do, `Some(None)` if they provably do not, and `None` if the search gave up.
     fn complete(&mut self, bins: usize, meter: &mut StepMeter) -> Option<Option<Vec<usize>>> {
-        let total = |resource: usize| self.items.iter().map(|item| u128::from(item[resource])).sum::<u128>();
-        let allowed_waste = |(resource, &capacity): (usize, &u64)| {
-            (u128::from(capacity) * bins as u128).checked_sub(total(resource)).map(|allowed_waste| allowed_waste as u64)
+        let total = |resource: usize| {
+            self.items.iter().map(|item| u128::from(item[resource])).sum::<u128>()
         };
-        let Some(allowed_waste) = self.capacity.iter().enumerate().map(allowed_waste).collect::<Option<Vec<u64>>>()
+        let allowed_waste = |(resource, &capacity): (usize, &u64)| {
+            (u128::from(capacity) * bins as u128)
+                .checked_sub(total(resource))
+                .map(|allowed_waste| allowed_waste as u64)
+        };
+        let Some(allowed_waste) =
+            self.capacity.iter().enumerate().map(allowed_waste).collect::<Option<Vec<u64>>>()
         else {
             return Some(None);
         };
@@ -153,7 +171,13 @@ impl Completion {
     }
 
     /// Tries to pack `remaining` into `bins_left` bins with at most `allowed_waste` of each resource unused in total. Returns whether it succeeded.
-    fn fill(&mut self, remaining: Set, bins_left: usize, allowed_waste: &[u64], meter: &mut StepMeter) -> bool {
+    fn fill(
+        &mut self,
+        remaining: Set,
+        bins_left: usize,
+        allowed_waste: &[u64],
+        meter: &mut StepMeter,
+    ) -> bool {
         if remaining == 0 {
             return true;
         }
@@ -165,18 +189,25 @@ impl Completion {
             return false;
         }
         let largest = remaining.trailing_zeros() as usize;
-        let mut bin =
-            OpenBin { search: self, remaining: remaining & !(1 << largest), allowed_waste, fillings: Vec::new() };
+        let mut bin = OpenBin {
+            search: self,
+            remaining: remaining & !(1 << largest),
+            allowed_waste,
+            fillings: Vec::new(),
+        };
         let available = bin.subtract_item(&self.capacity, largest);
         bin.extend(1 << largest, largest + 1, available, meter);
         let mut fillings = bin.fillings;
         self.is_complete &= fillings.len() <= FILLINGS_MAX;
         fillings.order_by_key(|&(share, set)| (Reverse(share), Reverse(set.reverse_bits())));
         for (_, set) in fillings {
-            let used = |resource: usize| set_bits(set).map(|item| self.items[item][resource]).sum::<u64>();
+            let used =
+                |resource: usize| set_bits(set).map(|item| self.items[item][resource]).sum::<u64>();
             let allowed_waste = allowed_waste.iter().zip(&self.capacity).enumerate();
             let allowed_waste: Vec<u64> = allowed_waste
-                .map(|(resource, (allowed_waste, capacity))| allowed_waste - (capacity - used(resource)))
+                .map(|(resource, (allowed_waste, capacity))| {
+                    allowed_waste - (capacity - used(resource))
+                })
                 .collect();
             self.bins.push(set);
             if self.fill(remaining & !set, bins_left - 1, &allowed_waste, meter) {
@@ -214,8 +245,10 @@ impl OpenBin<'_> {
         let candidates = self.remaining & u128::MAX.checked_shl(from as u32).unwrap_or(0);
         let fitting = set_bits(candidates).filter(|&item| self.fits(item, &available));
         let Some(next) = fitting.clone().next() else {
-            let wastes_little =
-                available.iter().zip(self.allowed_waste).all(|(available, allowed_waste)| available <= allowed_waste);
+            let wastes_little = available
+                .iter()
+                .zip(self.allowed_waste)
+                .all(|(available, allowed_waste)| available <= allowed_waste);
             if wastes_little && !self.is_dominated(contents, &available) {
                 let share = set_bits(contents).map(|item| self.search.share[item]).sum();
                 self.fillings.push((share, contents));
@@ -223,8 +256,9 @@ impl OpenBin<'_> {
             return;
         };
         // Prune if the waste is too high even with every item that fits individually.
-        let fitting_total =
-            |resource: usize| fitting.clone().map(|item| self.search.items[item][resource]).sum::<u64>();
+        let fitting_total = |resource: usize| {
+            fitting.clone().map(|item| self.search.items[item][resource]).sum::<u64>()
+        };
         let mut capacities = available.iter().zip(self.allowed_waste).enumerate();
         if capacities.any(|(resource, (available, allowed_waste))| {
             available.saturating_sub(fitting_total(resource)) > *allowed_waste
@@ -235,8 +269,9 @@ impl OpenBin<'_> {
         self.extend(contents | 1 << next, next + 1, with_next, meter);
         // Skip identical items too, since choosing one of them instead would be symmetric.
         let is_identical = |&item: &usize| self.search.items[item] == self.search.items[next];
-        let after =
-            (next + 1..self.search.items.len()).find(|item| !is_identical(item)).unwrap_or(self.search.items.len());
+        let after = (next + 1..self.search.items.len())
+            .find(|item| !is_identical(item))
+            .unwrap_or(self.search.items.len());
         self.extend(contents, after, available, meter);
     }
 
@@ -245,7 +280,11 @@ impl OpenBin<'_> {
     }
 
     fn subtract_item(&self, available: &[u64], item: usize) -> Vec<u64> {
-        available.iter().zip(&self.search.items[item]).map(|(available, demand)| available - demand).collect()
+        available
+            .iter()
+            .zip(&self.search.items[item])
+            .map(|(available, demand)| available - demand)
+            .collect()
     }
 
     /// Returns whether a remaining item could be added, or could replace a different item that is no larger in any resource.
@@ -278,7 +317,10 @@ mod tests {
         (0..available.len()).any(|bin| {
             let before = available[bin].clone();
             item.iter().zip(&before).all(|(demand, available)| demand <= available) && {
-                available[bin].iter_mut().zip(item).for_each(|(available, demand)| *available -= demand);
+                available[bin]
+                    .iter_mut()
+                    .zip(item)
+                    .for_each(|(available, demand)| *available -= demand);
                 let fits = fits(rest, available);
                 available[bin] = before;
                 fits
@@ -293,7 +335,9 @@ mod tests {
         let mut outcome_counts = [0; 2];
         for _ in 0..300 {
             let capacity: Vec<u64> = (0..1 + rng.below(3)).map(|_| 5 + rng.below(15)).collect();
-            let mut item = || capacity.iter().map(|&capacity| rng.below(capacity / 2 + 3).min(capacity)).collect();
+            let mut item = || {
+                capacity.iter().map(|&capacity| rng.below(capacity / 2 + 3).min(capacity)).collect()
+            };
             let items: Vec<Vec<u64>> = (0..8).map(|_| item()).collect();
             let mut completion = Completion::new(&capacity, &items);
             for bins in 1..=4 {

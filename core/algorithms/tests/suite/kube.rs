@@ -20,7 +20,8 @@ fn config(cases: u32) -> Config {
 }
 
 fn scheduler(search: Search, tie: Tie, sampling: Sampling) -> Scheduler {
-    Scheduler::new(Profile { search, tie, sampling, ..Profile::default() }).expect("the profile is sound")
+    Scheduler::new(Profile { search, tie, sampling, ..Profile::default() })
+        .expect("the profile is sound")
 }
 
 proptest! {

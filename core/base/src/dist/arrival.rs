@@ -86,7 +86,9 @@ impl ArrivalSampler {
         Ok(Self(match *arrivals {
             Arrivals::Poisson { rate } => Process::Poisson(gaps_with_rate(rate)),
             Arrivals::Deterministic { every } => Process::Deterministic { every },
-            Arrivals::Uniform { low, high } => Process::Uniform { low: low.0, span: high.0 - low.0 + 1 },
+            Arrivals::Uniform { low, high } => {
+                Process::Uniform { low: low.0, span: high.0 - low.0 + 1 }
+            }
             Arrivals::Bursty { rate, on, off } => Process::Bursty {
                 gaps: gaps_with_rate(rate),
                 on: gaps_with_mean(on),
@@ -105,9 +107,15 @@ impl ArrivalSampler {
         match &mut self.0 {
             Process::Poisson(gaps) => gaps.after(now, rng),
             Process::Deterministic { every } => clamp_to_longest(now.0.saturating_add(every.0)),
-            Process::Uniform { low, span } => clamp_to_longest(now.0.saturating_add(*low + rng.below(*span))),
-            Process::Bursty { gaps, on, off, burst_end } => next_in_bursts(gaps, on, off, burst_end, now, rng),
-            Process::Diurnal { gaps, swing, period } => next_by_thinning(gaps, *swing, *period, now, rng),
+            Process::Uniform { low, span } => {
+                clamp_to_longest(now.0.saturating_add(*low + rng.below(*span)))
+            }
+            Process::Bursty { gaps, on, off, burst_end } => {
+                next_in_bursts(gaps, on, off, burst_end, now, rng)
+            }
+            Process::Diurnal { gaps, swing, period } => {
+                next_by_thinning(gaps, *swing, *period, now, rng)
+            }
         }
     }
 }
@@ -139,7 +147,13 @@ fn next_in_bursts(
 }
 
 /// Returns the next arrival by thinning (Lewis and Shedler, 1979). Candidates arrive at the peak rate, and each is accepted with probability current rate / peak rate.
-fn next_by_thinning(gaps: &mut Gaps, swing: f64, period: Duration, now: Time, rng: &mut Rng) -> Time {
+fn next_by_thinning(
+    gaps: &mut Gaps,
+    swing: f64,
+    period: Duration,
+    now: Time,
+    rng: &mut Rng,
+) -> Time {
     let mut next = now;
     loop {
         next = gaps.after(next, rng);
@@ -176,14 +190,22 @@ impl Arrivals {
                 if burst >= BURST_MIN {
                     Ok(())
                 } else {
-                    fault("rate", format!("a mean burst has {burst} tasks (rate × on): expected at least {BURST_MIN}"))
+                    fault(
+                        "rate",
+                        format!(
+                            "a mean burst has {burst} tasks (rate × on): expected at least {BURST_MIN}"
+                        ),
+                    )
                 }
             }
             Self::Diurnal { rate, swing, period } => {
                 check_rate(rate)?;
                 check_positive("period", period)?;
                 if !(0.0..=1.0).contains(&swing) {
-                    return fault("swing", format!("swing is {swing}: expected a number from 0 to 1"));
+                    return fault(
+                        "swing",
+                        format!("swing is {swing}: expected a number from 0 to 1"),
+                    );
                 }
                 let tasks = rate * period.as_secs_f64();
                 if tasks <= PERIOD_TASKS_MAX {
@@ -191,7 +213,9 @@ impl Arrivals {
                 } else {
                     fault(
                         "period",
-                        format!("a period has {tasks} tasks (rate × period): expected at most {PERIOD_TASKS_MAX}"),
+                        format!(
+                            "a period has {tasks} tasks (rate × period): expected at most {PERIOD_TASKS_MAX}"
+                        ),
                     )
                 }
             }
@@ -207,7 +231,9 @@ impl Arrivals {
             Self::Deterministic { every } => Self::Deterministic { every: shorter(every) },
             Self::Uniform { low, high } => Self::Uniform { low: shorter(low), high: shorter(high) },
             Self::Bursty { rate, on, off } => Self::Bursty { rate: rate * factor, on, off },
-            Self::Diurnal { rate, swing, period } => Self::Diurnal { rate: rate * factor, swing, period },
+            Self::Diurnal { rate, swing, period } => {
+                Self::Diurnal { rate: rate * factor, swing, period }
+            }
         }
     }
 
@@ -217,7 +243,9 @@ impl Arrivals {
             Self::Poisson { rate } | Self::Diurnal { rate, .. } => rate,
             Self::Deterministic { every } => 1.0 / every.as_secs_f64(),
             Self::Uniform { low, high } => 2.0 / (low.as_secs_f64() + high.as_secs_f64()),
-            Self::Bursty { rate, on, off } => rate * on.as_secs_f64() / (on.as_secs_f64() + off.as_secs_f64()),
+            Self::Bursty { rate, on, off } => {
+                rate * on.as_secs_f64() / (on.as_secs_f64() + off.as_secs_f64())
+            }
         }
     }
 }
@@ -226,7 +254,12 @@ fn check_rate(rate: f64) -> Result<(), Fault> {
     if rate > 0.0 && rate <= RATE_MAX {
         Ok(())
     } else {
-        fault("rate", format!("rate is {rate}: expected a number of tasks per second above 0 and at most {RATE_MAX}"))
+        fault(
+            "rate",
+            format!(
+                "rate is {rate}: expected a number of tasks per second above 0 and at most {RATE_MAX}"
+            ),
+        )
     }
 }
 
@@ -251,7 +284,11 @@ mod tests {
             Arrivals::Poisson { rate: 5.0 },
             Arrivals::Deterministic { every: Duration::from_millis(200) },
             Arrivals::Uniform { low: Duration::from_millis(100), high: Duration::from_millis(300) },
-            Arrivals::Bursty { rate: 20.0, on: Duration::from_secs(1), off: Duration::from_secs(3) },
+            Arrivals::Bursty {
+                rate: 20.0,
+                on: Duration::from_secs(1),
+                off: Duration::from_secs(3),
+            },
             Arrivals::Diurnal { rate: 5.0, swing: 0.8, period: Duration::from_secs(100) },
         ]
     }
@@ -286,8 +323,10 @@ mod tests {
     #[test]
     fn bursts_leave_silences() {
         let observed = arrivals(&kinds()[3], 20_000);
-        let long_gaps =
-            observed.windows(2).filter(|pair| pair[1].since(pair[0]) > Duration::from_secs(1)).count() as f64;
+        let long_gaps = observed
+            .windows(2)
+            .filter(|pair| pair[1].since(pair[0]) > Duration::from_secs(1))
+            .count() as f64;
         // A cycle of on and off takes 4 s, and a silence longer than 1 s ends about e^(-1/3) of them.
         assert!((long_gaps / (20_000.0 / 4.0 * 0.72) - 1.0).abs() < 0.1, "{long_gaps}");
     }
@@ -307,7 +346,8 @@ mod tests {
 
     #[test]
     fn a_seed_gives_the_same_arrivals_on_every_host() {
-        let first = kinds().map(|kind| arrivals(&kind, 5)[..3].iter().map(|at| at.0).collect::<Vec<_>>());
+        let first =
+            kinds().map(|kind| arrivals(&kind, 5)[..3].iter().map(|at| at.0).collect::<Vec<_>>());
         assert_eq!(first, GOLDEN);
     }
 
@@ -331,7 +371,10 @@ mod tests {
                 Arrivals::Poisson { rate: f64::NAN },
                 "rate is NaN: expected a number of tasks per second above 0 and at most 1000000",
             ),
-            (Arrivals::Deterministic { every: Duration::ZERO }, "every is 0: expected a length of time above 0"),
+            (
+                Arrivals::Deterministic { every: Duration::ZERO },
+                "every is 0: expected a length of time above 0",
+            ),
             (
                 Arrivals::Uniform { low: Duration::ZERO, high: Duration::ZERO },
                 "high is 0: expected a length of time above 0",

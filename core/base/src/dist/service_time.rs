@@ -115,12 +115,16 @@ impl Prepared {
 
     fn mean(&self) -> f64 {
         match self {
-            Self::Normal { mean, deviation } => mean + deviation * density(mean / deviation) / cdf(mean / deviation),
-            Self::Samples(times) => times.iter().map(|time| time.0 as f64).sum::<f64>() / times.len() as f64,
+            Self::Normal { mean, deviation } => {
+                mean + deviation * density(mean / deviation) / cdf(mean / deviation)
+            }
+            Self::Samples(times) => {
+                times.iter().map(|time| time.0 as f64).sum::<f64>() / times.len() as f64
+            }
             Self::Percentiles(quantiles) => {
                 const STEP: f64 = 0.01;
-                let scores =
-                    (0..(2.0 * SCORE_MAX / STEP) as u32).map(|index| (f64::from(index) + 0.5) * STEP - SCORE_MAX);
+                let scores = (0..(2.0 * SCORE_MAX / STEP) as u32)
+                    .map(|index| (f64::from(index) + 0.5) * STEP - SCORE_MAX);
                 scores.map(|score| quantiles.at(score) * density(score) * STEP).sum()
             }
         }
@@ -139,7 +143,10 @@ impl Quantiles {
                 _ => {
                     return Err((
                         "",
-                        format!("{:?} is no percentile: expected one such as p50 or p99.9, min or max", short(key)),
+                        format!(
+                            "{:?} is no percentile: expected one such as p50 or p99.9, min or max",
+                            short(key)
+                        ),
                     ));
                 }
             };
@@ -150,16 +157,25 @@ impl Quantiles {
         let inner = points.iter().filter(|[score, _]| score.is_finite());
         let knots: Vec<_> = inner.map(|&[score, time]| [score, libm::log(time.max(1.0))]).collect();
         if knots.len() < 2
-            || !points.is_sorted_by(|[score, time], [next_score, next_time]| score < next_score && time <= next_time)
+            || !points.is_sorted_by(|[score, time], [next_score, next_time]| {
+                score < next_score && time <= next_time
+            })
         {
-            return Err(("", "expected 2 percentiles or more, and none below an earlier one".to_owned()));
+            return Err((
+                "",
+                "expected 2 percentiles or more, and none below an earlier one".to_owned(),
+            ));
         }
-        let bound = |key, otherwise| times.get(key).map_or(otherwise, |time: &Duration| time.0 as f64);
+        let bound =
+            |key, otherwise| times.get(key).map_or(otherwise, |time: &Duration| time.0 as f64);
         Ok(Self { knots, min: bound("min", 0.0), max: bound("max", f64::MAX) })
     }
 
     fn at(&self, score: f64) -> f64 {
-        let after = self.knots.partition_point(|&[knot_score, _]| knot_score < score).clamp(1, self.knots.len() - 1);
+        let after = self
+            .knots
+            .partition_point(|&[knot_score, _]| knot_score < score)
+            .clamp(1, self.knots.len() - 1);
         let [low, from] = self.knots[after - 1];
         let [high, to] = self.knots[after];
         libm::exp(from + (to - from) * (score - low) / (high - low)).clamp(self.min, self.max)
@@ -178,7 +194,8 @@ fn cdf(score: f64) -> f64 {
 /// Inverts [`cdf`] by bisection.
 fn score_at(probability: f64) -> f64 {
     let halves = std::iter::successors(Some(SCORE_MAX / 2.0), |step| Some(step / 2.0)).take(40);
-    halves.fold(0.0, |score, step| if cdf(score) < probability { score + step } else { score - step })
+    halves
+        .fold(0.0, |score, step| if cdf(score) < probability { score + step } else { score - step })
 }
 
 #[cfg(test)]
@@ -190,7 +207,8 @@ mod tests {
         let time: ServiceTime = serde_json::from_str(json).expect("a service time");
         let sampler = time.sampler().expect("a sound one");
         let mut rng = Rng::stream(1, "service");
-        let mut draws: Vec<_> = (0..100_000).map(|_| sampler.sample(&mut rng).as_secs_f64()).collect();
+        let mut draws: Vec<_> =
+            (0..100_000).map(|_| sampler.sample(&mut rng).as_secs_f64()).collect();
         draws.sort_by(f64::total_cmp);
         (time, draws)
     }
@@ -202,11 +220,15 @@ mod tests {
             (r#"{"normal": {"mean": 0.001, "deviation": 2}}"#, [(0.5, 1.349), (0.95, 3.92)]),
             (r#"{"samples": [1, 1, 1, 5]}"#, [(0.74, 1.0), (0.76, 5.0)]),
             (r#"{"percentiles": {"p50": 2, "p90": 3, "p99": 20}}"#, [(0.5, 2.0), (0.89, 2.95)]),
-            (r#"{"percentiles": {"min": 1.9, "p50": 2, "p95": 9, "max": 10}}"#, [(0.0, 1.9), (0.999, 10.0)]),
+            (
+                r#"{"percentiles": {"min": 1.9, "p50": 2, "p95": 9, "max": 10}}"#,
+                [(0.0, 1.9), (0.999, 10.0)],
+            ),
         ] {
             let (time, draws) = draws(json);
             let mean = (draws.iter().sum::<f64>() / 1e5, time.mean().as_secs_f64());
-            let found = quantiles.map(|(share, expected): (f64, f64)| (draws[(share * 1e5) as usize], expected));
+            let found = quantiles
+                .map(|(share, expected): (f64, f64)| (draws[(share * 1e5) as usize], expected));
             for (found, expected) in found.into_iter().chain([mean]) {
                 assert!((found / expected - 1.0).abs() < 0.03, "{json}: {found} is not {expected}");
             }
@@ -215,10 +237,16 @@ mod tests {
 
     #[test]
     fn invalid_percentiles_are_rejected() {
-        for times in
-            [r#"{"p50": 1}"#, r#"{"p50": 2, "p99": 1}"#, r#"{"p50": 1, "p50.0": 1}"#, r#"{"p5": 1, "p999": 2}"#]
-        {
-            assert!(ServiceTime::Percentiles(serde_json::from_str(times).unwrap()).sampler().is_err(), "{times}");
+        for times in [
+            r#"{"p50": 1}"#,
+            r#"{"p50": 2, "p99": 1}"#,
+            r#"{"p50": 1, "p50.0": 1}"#,
+            r#"{"p5": 1, "p999": 2}"#,
+        ] {
+            assert!(
+                ServiceTime::Percentiles(serde_json::from_str(times).unwrap()).sampler().is_err(),
+                "{times}"
+            );
         }
     }
 }

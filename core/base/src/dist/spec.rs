@@ -112,8 +112,13 @@ pub enum Distribution {
 /// Adds the short form of `fixed` to the schema of [`Distribution`].
 #[cfg(feature = "schema")]
 fn allow_plain_duration(schema: &mut schemars::Schema) {
-    let duration = schema.pointer("/oneOf/0/properties/fixed").cloned().expect("fixed is the first variant");
-    schema.get_mut("oneOf").and_then(|forms| forms.as_array_mut()).expect("an enum lists its forms").push(duration);
+    let duration =
+        schema.pointer("/oneOf/0/properties/fixed").cloned().expect("fixed is the first variant");
+    schema
+        .get_mut("oneOf")
+        .and_then(|forms| forms.as_array_mut())
+        .expect("an enum lists its forms")
+        .push(duration);
 }
 
 impl Arrivals {

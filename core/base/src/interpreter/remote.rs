@@ -33,8 +33,12 @@ pub enum Answer {
 static NEXT_VERSION: AtomicU64 = AtomicU64::new(1);
 
 /// Sends `request` through `send` and returns the reply, or `None` if sending fails.
-pub fn ask(mut request: Request<'_>, mut send: impl FnMut(&Message<'_>) -> Option<Answer>) -> Option<Reply> {
-    let mut state = request.call.as_mut().map(|call| std::mem::take(&mut call.state)).unwrap_or_default();
+pub fn ask(
+    mut request: Request<'_>,
+    mut send: impl FnMut(&Message<'_>) -> Option<Answer>,
+) -> Option<Reply> {
+    let mut state =
+        request.call.as_mut().map(|call| std::mem::take(&mut call.state)).unwrap_or_default();
     let next = NEXT_VERSION.fetch_add(1, Ordering::Relaxed);
     let mut message = Message { request, version: state.version, variables: None, next };
     let mut answer = send(&message)?;

@@ -50,7 +50,11 @@ pub enum Change {
 impl State {
     /// Creates a state from `variables`, given in declaration order.
     pub fn new(variables: Vec<Datum>) -> Self {
-        Self { size: variables.iter().map(Datum::size).sum(), variables: variables.into(), version: 0 }
+        Self {
+            size: variables.iter().map(Datum::size).sum(),
+            variables: variables.into(),
+            version: 0,
+        }
     }
 
     /// Returns the variables' values in declaration order.
@@ -78,23 +82,36 @@ impl State {
         let [Key::Index(variable), keys @ ..] = &path[..] else { return None };
         let variable = Arc::make_mut(&mut self.variables).get_mut(*variable)?;
         let size = |value: &Datum| keys.last().map_or(0, Key::size) + value.size();
-        let added = if let Change::Set(value) | Change::Insert(value) = &change { size(value) } else { 0 };
+        let added =
+            if let Change::Set(value) | Change::Insert(value) = &change { size(value) } else { 0 };
         let old = match (keys.split_last(), change) {
             (None, Change::Set(value)) => Some(std::mem::replace(variable, value)),
             (None, _) => return None,
-            (Some((key, parents)), change) => match (parents.iter().try_fold(variable, entry_mut)?, key, change) {
-                (Datum::Map(map), Key::Name(name), Change::Set(value)) => map.insert(name.clone(), value),
-                (Datum::Map(map), Key::Name(name), Change::Unset) => map.remove(name),
-                (Datum::List(list), Key::Index(index), Change::Unset | Change::Remove) => list.remove(*index),
-                (Datum::List(list), Key::Index(index), Change::Set(value)) if *index < list.len() => {
-                    Some(std::mem::replace(&mut list[*index], value))
+            (Some((key, parents)), change) => {
+                match (parents.iter().try_fold(variable, entry_mut)?, key, change) {
+                    (Datum::Map(map), Key::Name(name), Change::Set(value)) => {
+                        map.insert(name.clone(), value)
+                    }
+                    (Datum::Map(map), Key::Name(name), Change::Unset) => map.remove(name),
+                    (Datum::List(list), Key::Index(index), Change::Unset | Change::Remove) => {
+                        list.remove(*index)
+                    }
+                    (Datum::List(list), Key::Index(index), Change::Set(value))
+                        if *index < list.len() =>
+                    {
+                        Some(std::mem::replace(&mut list[*index], value))
+                    }
+                    (
+                        Datum::List(list),
+                        Key::Index(index),
+                        Change::Set(value) | Change::Insert(value),
+                    ) => {
+                        list.insert(list.len().min(*index), value);
+                        None
+                    }
+                    _ => return None,
                 }
-                (Datum::List(list), Key::Index(index), Change::Set(value) | Change::Insert(value)) => {
-                    list.insert(list.len().min(*index), value);
-                    None
-                }
-                _ => return None,
-            },
+            }
         };
         self.size = self.size + added - old.as_ref().map_or(0, size);
         old
@@ -124,7 +141,9 @@ impl Datum {
     pub fn size(&self) -> u64 {
         match self {
             Self::List(list) => list.iter().map(|entry| 1 + entry.size()).sum(),
-            Self::Map(map) => map.iter().map(|(name, entry)| 2 + name.len() as u64 / 8 + entry.size()).sum(),
+            Self::Map(map) => {
+                map.iter().map(|(name, entry)| 2 + name.len() as u64 / 8 + entry.size()).sum()
+            }
             Self::Text(text) => text.len() as u64 / 8,
             _ => 0,
         }
@@ -140,7 +159,9 @@ pub type CellHash = u64;
 
 /// Returns the cells that a read of `path` depends on. The empty path reads the whole state.
 pub fn cells_read(path: &[Key]) -> impl Iterator<Item = CellHash> {
-    prefix_hashes(path).enumerate().map(|(depth, content)| if depth == path.len() { content } else { !content })
+    prefix_hashes(path)
+        .enumerate()
+        .map(|(depth, content)| if depth == path.len() { content } else { !content })
 }
 
 impl Edit {

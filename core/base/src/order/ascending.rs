@@ -208,7 +208,9 @@ mod tests {
             }
             let other = step / 20 + rng.below(120);
             assert_eq!(map.get(other), reference.get(&other));
-            assert!(map.iter_from(other).eq(reference.range(other..).map(|(key, value)| (*key, value))));
+            assert!(
+                map.iter_from(other).eq(reference.range(other..).map(|(key, value)| (*key, value)))
+            );
             assert_eq!(map.len(), reference.len());
             assert_eq!(map.first_key(), reference.keys().next().copied());
         }

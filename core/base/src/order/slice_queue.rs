@@ -92,7 +92,11 @@ impl<T> SliceQueue<T> {
 
     #[cold]
     fn compact_or_grow(&mut self) {
-        if self.popped_count >= SLACK.max(self.len()) { self.compact() } else { self.items.reserve(1) }
+        if self.popped_count >= SLACK.max(self.len()) {
+            self.compact()
+        } else {
+            self.items.reserve(1)
+        }
     }
 
     fn compact(&mut self) {

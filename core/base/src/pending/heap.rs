@@ -80,9 +80,10 @@ impl<T: Copy> Heap<T> {
         loop {
             let first = index * 4 + 1;
             let (child, child_entry) = match heap.get(first..first + 4) {
-                Some([a, b, c, d]) => {
-                    earlier(earlier((first, a), (first + 1, b)), earlier((first + 2, c), (first + 3, d)))
-                }
+                Some([a, b, c, d]) => earlier(
+                    earlier((first, a), (first + 1, b)),
+                    earlier((first + 2, c), (first + 3, d)),
+                ),
                 _ => match (first..).zip(heap.get(first..).unwrap_or_default()).reduce(earlier) {
                     Some(earliest) => earliest,
                     None => break,
@@ -100,6 +101,9 @@ impl<T: Copy> Heap<T> {
 
 /// Returns the earlier of two `(index, entry)` pairs.
 #[inline]
-fn earlier<'a, T>(left: (usize, &'a Entry<T>), right: (usize, &'a Entry<T>)) -> (usize, &'a Entry<T>) {
+fn earlier<'a, T>(
+    left: (usize, &'a Entry<T>),
+    right: (usize, &'a Entry<T>),
+) -> (usize, &'a Entry<T>) {
     std::hint::select_unpredictable(right.1.is_before(left.1), right, left)
 }

@@ -93,7 +93,8 @@ impl<'a> KeyedValues<'a> {
 mod tests {
     use super::*;
 
-    const PARAMS: &[Param] = &[Param::integer("min", 0, 9, 1, ""), Param::integer("max", 0, 9, 2, "")];
+    const PARAMS: &[Param] =
+        &[Param::integer("min", 0, 9, 1, ""), Param::integer("max", 0, 9, 2, "")];
 
     fn values() -> Values {
         Values(vec![Value::Integer(3), Value::Integer(7)])

@@ -25,18 +25,34 @@ impl Param {
     }
 
     #[doc(hidden)]
-    pub const fn integer(key: &'static str, min: i64, max: i64, default: i64, help: &'static str) -> Self {
+    pub const fn integer(
+        key: &'static str,
+        min: i64,
+        max: i64,
+        default: i64,
+        help: &'static str,
+    ) -> Self {
         Self { key, help, kind: ParamKind::Integer { min, max, default } }
     }
 
     #[doc(hidden)]
-    pub const fn real(key: &'static str, min: f64, max: f64, default: f64, help: &'static str) -> Self {
+    pub const fn real(
+        key: &'static str,
+        min: f64,
+        max: f64,
+        default: f64,
+        help: &'static str,
+    ) -> Self {
         Self { key, help, kind: ParamKind::Real { min, max, default } }
     }
 
     /// Declares a choice parameter whose default is the first option.
     #[doc(hidden)]
-    pub const fn choice(key: &'static str, options: &'static [&'static str], help: &'static str) -> Self {
+    pub const fn choice(
+        key: &'static str,
+        options: &'static [&'static str],
+        help: &'static str,
+    ) -> Self {
         Self { key, help, kind: ParamKind::Choice { options, default: 0 } }
     }
 }
@@ -133,12 +149,18 @@ impl fmt::Display for ParamKind {
     /// Describes the accepted values, for error messages and help.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Duration { min, max, .. } if max.0 >= LONGEST => write!(f, "a length of time from {min} up"),
+            Self::Duration { min, max, .. } if max.0 >= LONGEST => {
+                write!(f, "a length of time from {min} up")
+            }
             Self::Durations { min, max, .. } if max.0 >= LONGEST => {
                 write!(f, "a length of time from {min} up, or a list of them")
             }
-            Self::Durations { min, max, .. } => write!(f, "a length of time from {min} to {max}, or a list of them"),
-            Self::Integers { min, max, .. } => write!(f, "a whole number from {min} to {max}, or a list of them"),
+            Self::Durations { min, max, .. } => {
+                write!(f, "a length of time from {min} to {max}, or a list of them")
+            }
+            Self::Integers { min, max, .. } => {
+                write!(f, "a whole number from {min} to {max}, or a list of them")
+            }
             Self::Duration { min, max, .. } => write!(f, "a length of time from {min} to {max}"),
             Self::Integer { min, max, .. } => write!(f, "a whole number from {min} to {max}"),
             Self::Real { min, max, .. } => write!(f, "a number from {min} to {max}"),
@@ -244,7 +266,10 @@ impl Serialize for Value {
     }
 }
 
-pub(super) fn one_or_many<T: Serialize, S: Serializer>(list: &[T], serializer: S) -> Result<S::Ok, S::Error> {
+pub(super) fn one_or_many<T: Serialize, S: Serializer>(
+    list: &[T],
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
     match list {
         [single] => single.serialize(serializer),
         list => list.serialize(serializer),

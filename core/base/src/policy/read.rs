@@ -4,7 +4,10 @@ use super::script::{self, Script};
 use super::{Entry, Family, LIST_MAX, Param, ParamKind, Policy, Value};
 use crate::clock::Duration;
 use crate::hint::{hint, short};
-use serde::de::{self, Deserialize, DeserializeSeed, Deserializer, IntoDeserializer, MapAccess, SeqAccess, Visitor};
+use serde::de::{
+    self, Deserialize, DeserializeSeed, Deserializer, IntoDeserializer, MapAccess, SeqAccess,
+    Visitor,
+};
 use std::fmt;
 use std::marker::PhantomData;
 
@@ -28,8 +31,14 @@ impl<'de, F: Family> Visitor<'de> for PolicyVisitor<F> {
             return Err(E::custom("a script needs its source: {script: {source: ...}}"));
         }
         let normalized = || Policy::new(&key.to_lowercase().replace(['-', ' '], "_"));
-        let abbreviated =
-            || Policy::new(F::ABBREVIATIONS.iter().find(|(abbreviation, _)| abbreviation.eq_ignore_ascii_case(key))?.1);
+        let abbreviated = || {
+            Policy::new(
+                F::ABBREVIATIONS
+                    .iter()
+                    .find(|(abbreviation, _)| abbreviation.eq_ignore_ascii_case(key))?
+                    .1,
+            )
+        };
         Policy::new(key).or_else(normalized).or_else(abbreviated).ok_or_else(|| {
             let valid_keys: Vec<_> = F::TABLE.iter().map(|entry| entry.key).collect();
             let did_you_mean = suggestion::<F>(key, &valid_keys);
@@ -61,7 +70,8 @@ impl<'de, F: Family> Visitor<'de> for PolicyVisitor<F> {
 }
 
 /// Field names that introduce a policy in other programs' files, as in `type: fcfs`.
-const LABELS: [&str; 8] = ["policy", "name", "type", "kind", "key", "algorithm", "protocol", "discipline"];
+const LABELS: [&str; 8] =
+    ["policy", "name", "type", "kind", "key", "algorithm", "protocol", "discipline"];
 
 /// Returns a "did you mean" hint for the unknown policy key `word`. It suggests a similar key or, if `word` is a parameter name or one of `LABELS`, shows the syntax of a policy with parameters.
 fn suggestion<F: Family>(word: &str, valid_keys: &[&str]) -> String {
@@ -71,11 +81,18 @@ fn suggestion<F: Family>(word: &str, valid_keys: &[&str]) -> String {
     }
     let lower = word.to_ascii_lowercase();
     // Prefer the policy that lists the parameter earliest, since it matters most there.
-    let position = |entry: &Entry<F::Object>| entry.params.iter().position(|param| param.key == lower);
-    let with_param =
-        F::TABLE.iter().filter_map(|entry| Some((position(entry)?, entry))).min_by_key(|(position, _)| *position);
-    let labelled = || F::TABLE.iter().find(|entry| !entry.params.is_empty() && LABELS.contains(&lower.as_str()));
-    let Some((position, entry)) = with_param.or_else(|| Some((0, labelled()?))) else { return String::new() };
+    let position =
+        |entry: &Entry<F::Object>| entry.params.iter().position(|param| param.key == lower);
+    let with_param = F::TABLE
+        .iter()
+        .filter_map(|entry| Some((position(entry)?, entry)))
+        .min_by_key(|(position, _)| *position);
+    let labelled = || {
+        F::TABLE.iter().find(|entry| !entry.params.is_empty() && LABELS.contains(&lower.as_str()))
+    };
+    let Some((position, entry)) = with_param.or_else(|| Some((0, labelled()?))) else {
+        return String::new();
+    };
     let param = &entry.params[position];
     format!(" (did you mean {{{}: {{{}: {}}}}}?)", entry.key, param.key, param.kind.default_text())
 }
@@ -132,7 +149,8 @@ impl<'de, F: Family> Visitor<'de> for Params<F> {
     fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<Policy<F>, A::Error> {
         let mut policy = self.0;
         while let Some(position) = map.next_key_seed(ParamKey(&policy))? {
-            policy.values.0[position] = map.next_value_seed(ParamValue { policy: &policy, position })?;
+            policy.values.0[position] =
+                map.next_value_seed(ParamValue { policy: &policy, position })?;
         }
         Ok(policy)
     }
@@ -170,8 +188,12 @@ impl<'de, F: Family> DeserializeSeed<'de> for ParamValue<'_, F> {
                 // An unknown option gets an index out of range, so the check below rejects it and lists the options.
                 Ok(Value::Choice(position.unwrap_or(options.len())))
             }
-            ParamKind::Durations { .. } => OneOrMany::deserialize(deserializer).map(|list| Value::Durations(list.0)),
-            ParamKind::Integers { .. } => OneOrMany::deserialize(deserializer).map(|list| Value::Integers(list.0)),
+            ParamKind::Durations { .. } => {
+                OneOrMany::deserialize(deserializer).map(|list| Value::Durations(list.0))
+            }
+            ParamKind::Integers { .. } => {
+                OneOrMany::deserialize(deserializer).map(|list| Value::Integers(list.0))
+            }
         }?;
         if kind.allows(&value) {
             Ok(value)

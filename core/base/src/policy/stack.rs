@@ -53,7 +53,11 @@ impl<'de, F: Family> Visitor<'de> for StackVisitor<F> {
     }
 
     fn visit_str<E: de::Error>(self, key: &str) -> Result<Self::Value, E> {
-        Ok(if key == "none" { self.0 } else { vec![Policy::deserialize(StrDeserializer::new(key))?] })
+        Ok(if key == "none" {
+            self.0
+        } else {
+            vec![Policy::deserialize(StrDeserializer::new(key))?]
+        })
     }
 
     fn visit_map<A: MapAccess<'de>>(self, map: A) -> Result<Self::Value, A::Error> {

@@ -72,9 +72,14 @@ impl<'a> Lines<'a> {
         self.advance();
         let is_nested = self.mark.column > key_mark.column;
         let node = match text {
-            "" if self.mark.column >= key_mark.column && self.is_at_item() => return self.list(key_mark, depth),
+            "" if self.mark.column >= key_mark.column && self.is_at_item() => {
+                return self.list(key_mark, depth);
+            }
             "" if is_nested => return self.map(depth),
-            "" => Node { mark: Mark { column: key_mark.column + key_len as u32, ..mark }, value: Value::Null },
+            "" => Node {
+                mark: Mark { column: key_mark.column + key_len as u32, ..mark },
+                value: Value::Null,
+            },
             _ => match simple_value(text).filter(|_| !is_nested) {
                 Some(value) => Node { mark, value },
                 None => self.parsed_text(start, key_mark)?,
@@ -144,7 +149,8 @@ impl<'a> Lines<'a> {
 
     /// Skips `bytes` bytes of ASCII, and the spaces after them.
     fn skip(&mut self, bytes: usize) {
-        let bytes = bytes + self.unread.as_bytes()[bytes..].iter().take_while(|byte| **byte == b' ').count();
+        let bytes = bytes
+            + self.unread.as_bytes()[bytes..].iter().take_while(|byte| **byte == b' ').count();
         self.unread = &self.unread[bytes..];
         self.mark.column += bytes as u32;
     }
@@ -161,7 +167,8 @@ impl<'a> Lines<'a> {
             }
             let line = &rest[..rest.bytes().position(|byte| byte == b'\n').unwrap_or(rest.len())];
             self.next += rest.len().min(line.len() + 1);
-            self.unread = if line.as_bytes().last() == Some(&b'\r') { &line[..line.len() - 1] } else { line };
+            self.unread =
+                if line.as_bytes().last() == Some(&b'\r') { &line[..line.len() - 1] } else { line };
             self.mark = Mark { line: self.mark.line + 1, column: 1 };
             self.skip(0);
         }
@@ -170,8 +177,9 @@ impl<'a> Lines<'a> {
 
 /// Returns the key at the start of `text`, if it is a plain word followed by a colon.
 fn key(text: &str) -> Option<&str> {
-    let end =
-        text.bytes().position(|byte| !byte.is_ascii_alphanumeric() && !matches!(byte, b'.' | b'/' | b'-' | b'_'))?;
+    let end = text.bytes().position(|byte| {
+        !byte.is_ascii_alphanumeric() && !matches!(byte, b'.' | b'/' | b'-' | b'_')
+    })?;
     let has_colon = matches!(text.as_bytes()[end..], [b':'] | [b':', b' ', ..]);
     (has_colon && (1..=KEY_BYTES_MAX).contains(&end)).then(|| &text[..end])
 }
@@ -182,7 +190,9 @@ fn simple_value(text: &str) -> Option<Value<'_>> {
         b"{}" => Some(Value::Map(Vec::new())),
         b"[]" => Some(Value::List(Vec::new())),
         [open @ (b'"' | b'\''), inner @ .., close] if open == close => {
-            let is_literal = inner.iter().all(|byte| matches!(byte, b' '..=b'~') && byte != open && *byte != b'\\');
+            let is_literal = inner
+                .iter()
+                .all(|byte| matches!(byte, b' '..=b'~') && byte != open && *byte != b'\\');
             is_literal.then(|| Value::Text(Cow::Borrowed(&text[1..=inner.len()])))
         }
         [.., b':'] => None,
@@ -259,7 +269,8 @@ last:
 
     #[test]
     fn fast_path_gives_up_at_limits() {
-        let too_deep: String = (0..=DEPTH_MAX as usize).map(|depth| " ".repeat(depth) + "a:\n").collect();
+        let too_deep: String =
+            (0..=DEPTH_MAX as usize).map(|depth| " ".repeat(depth) + "a:\n").collect();
         let too_many_keys: String = (0..=KEYS_MAX).map(|key| format!("{key}:\n")).collect();
         assert!(!check_fast_path(&too_deep));
         assert!(!check_fast_path(&too_many_keys));

@@ -40,14 +40,18 @@ impl Reader<'_, '_> {
     fn number_or_text<'de, V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
         let value = match &self.0.value {
             Value::Text(text) => yaml::lenient_number(text),
-            Value::Real(value) if value.fract() == 0.0 && value.abs() < 1e15 => Some(Value::Real(*value)),
+            Value::Real(value) if value.fract() == 0.0 && value.abs() < 1e15 => {
+                Some(Value::Real(*value))
+            }
             _ => None,
         };
         let value = match value {
             Some(Value::Real(value)) if value.fract() == 0.0 && (0.0..1e15).contains(&value) => {
                 Value::Unsigned(value as u64)
             }
-            Some(Value::Real(value)) if value.fract() == 0.0 && value.abs() < 1e15 => Value::Negative(value as i64),
+            Some(Value::Real(value)) if value.fract() == 0.0 && value.abs() < 1e15 => {
+                Value::Negative(value as i64)
+            }
             Some(value) => value,
             None => return self.number(visitor),
         };
@@ -57,30 +61,34 @@ impl Reader<'_, '_> {
     fn text<'de, V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
         match &self.0.value {
             // A key without a value, such as `title:`, is an empty string.
-            Value::Null => visitor.visit_str("").map_err(|error: ReadError| error.or_at(self.0.mark)),
-            // A name may be a number, such as a node called 1.
-            Value::Unsigned(value) => {
-                visitor.visit_string(value.to_string()).map_err(|error: ReadError| error.or_at(self.0.mark))
+            Value::Null => {
+                visitor.visit_str("").map_err(|error: ReadError| error.or_at(self.0.mark))
             }
-            Value::Text(text) => visitor.visit_str(text).map_err(|error: ReadError| error.or_at(self.0.mark)),
+            // A name may be a number, such as a node called 1.
+            Value::Unsigned(value) => visitor
+                .visit_string(value.to_string())
+                .map_err(|error: ReadError| error.or_at(self.0.mark)),
+            Value::Text(text) => {
+                visitor.visit_str(text).map_err(|error: ReadError| error.or_at(self.0.mark))
+            }
             _ => Err(self.type_error(&visitor)),
         }
     }
 
     fn list<'de, V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
         match &self.0.value {
-            Value::List(items) => {
-                visitor.visit_seq(Items { items: items.iter(), position: 0 }).map_err(|error| error.or_at(self.0.mark))
-            }
+            Value::List(items) => visitor
+                .visit_seq(Items { items: items.iter(), position: 0 })
+                .map_err(|error| error.or_at(self.0.mark)),
             _ => Err(self.type_error(&visitor)),
         }
     }
 
     fn map<'de, V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
         match &self.0.value {
-            Value::Map(pairs) => {
-                visitor.visit_map(Pairs { pairs: pairs.iter(), node: None }).map_err(|error| error.or_at(self.0.mark))
-            }
+            Value::Map(pairs) => visitor
+                .visit_map(Pairs { pairs: pairs.iter(), node: None })
+                .map_err(|error| error.or_at(self.0.mark)),
             _ => Err(self.type_error(&visitor)),
         }
     }
@@ -102,7 +110,9 @@ impl<'de> Deserializer<'de> for Reader<'_, '_> {
         let mark = self.0.mark;
         match &self.0.value {
             Value::Null => visitor.visit_unit().map_err(|error: ReadError| error.or_at(mark)),
-            Value::Bool(value) => visitor.visit_bool(*value).map_err(|error: ReadError| error.or_at(mark)),
+            Value::Bool(value) => {
+                visitor.visit_bool(*value).map_err(|error: ReadError| error.or_at(mark))
+            }
             Value::Unsigned(_) | Value::Negative(_) | Value::Real(_) => self.number(visitor),
             Value::Text(_) => self.text(visitor),
             Value::List(_) => self.list(visitor),
@@ -187,7 +197,9 @@ impl<'de> Deserializer<'de> for Reader<'_, '_> {
         } else {
             self.choice()?
         };
-        if let Some(variant) = variants.iter().find(|variant| variant.eq_ignore_ascii_case(choice.key)) {
+        if let Some(variant) =
+            variants.iter().find(|variant| variant.eq_ignore_ascii_case(choice.key))
+        {
             choice.key = variant;
         }
         visitor.visit_enum(choice).map_err(|error| error.or_at(self.0.mark))
@@ -216,9 +228,10 @@ impl<'n, 'a> Reader<'n, 'a> {
                 let Pair { key, key_mark, node } = &pairs[0];
                 Ok(Choice { key, mark: *key_mark, node: Some(node) })
             }
-            Value::Map(pairs) => {
-                Err(ReadError::at(mark, format!("{} entries where exactly one was expected", pairs.len())))
-            }
+            Value::Map(pairs) => Err(ReadError::at(
+                mark,
+                format!("{} entries where exactly one was expected", pairs.len()),
+            )),
             _ => Err(self.type_error(&"one of its kinds")),
         }
     }
@@ -232,9 +245,14 @@ struct Items<'n, 'a> {
 impl<'de> de::SeqAccess<'de> for Items<'_, '_> {
     type Error = ReadError;
 
-    fn next_element_seed<T: DeserializeSeed<'de>>(&mut self, seed: T) -> Result<Option<T::Value>, ReadError> {
+    fn next_element_seed<T: DeserializeSeed<'de>>(
+        &mut self,
+        seed: T,
+    ) -> Result<Option<T::Value>, ReadError> {
         let Some(item) = self.items.next() else { return Ok(None) };
-        let result = seed.deserialize(Reader(item)).map_err(|error| error.or_at(item.mark).within_list(self.position));
+        let result = seed
+            .deserialize(Reader(item))
+            .map_err(|error| error.or_at(item.mark).within_list(self.position));
         self.position += 1;
         result.map(Some)
     }
@@ -253,7 +271,10 @@ struct Pairs<'n, 'a> {
 impl<'de> de::MapAccess<'de> for Pairs<'_, '_> {
     type Error = ReadError;
 
-    fn next_key_seed<K: DeserializeSeed<'de>>(&mut self, seed: K) -> Result<Option<K::Value>, ReadError> {
+    fn next_key_seed<K: DeserializeSeed<'de>>(
+        &mut self,
+        seed: K,
+    ) -> Result<Option<K::Value>, ReadError> {
         self.node = self.pairs.next();
         let Some(pair) = self.node else { return Ok(None) };
         let key: de::value::StrDeserializer<ReadError> = pair.key.as_ref().into_deserializer();
@@ -262,7 +283,8 @@ impl<'de> de::MapAccess<'de> for Pairs<'_, '_> {
 
     fn next_value_seed<T: DeserializeSeed<'de>>(&mut self, seed: T) -> Result<T::Value, ReadError> {
         let pair = self.node.take().expect("serde asks for a value after its key");
-        seed.deserialize(Reader(&pair.node)).map_err(|error| error.or_at(pair.node.mark).within(&pair.key))
+        seed.deserialize(Reader(&pair.node))
+            .map_err(|error| error.or_at(pair.node.mark).within(&pair.key))
     }
 }
 
@@ -286,8 +308,12 @@ impl<'de, 'n, 'a> de::EnumAccess<'de> for Choice<'n, 'a> {
 
 impl<'n, 'a> Choice<'n, 'a> {
     fn content(&self) -> Result<Reader<'n, 'a>, ReadError> {
-        let missing =
-            || ReadError::at(self.mark, format!("{} needs its parameters: write {{{}: ...}}", self.key, self.key));
+        let missing = || {
+            ReadError::at(
+                self.mark,
+                format!("{} needs its parameters: write {{{}: ...}}", self.key, self.key),
+            )
+        };
         self.node.map(Reader).ok_or_else(missing)
     }
 }
@@ -298,7 +324,9 @@ impl<'de> de::VariantAccess<'de> for Choice<'_, '_> {
     fn unit_variant(self) -> Result<(), ReadError> {
         match self.node {
             None => Ok(()),
-            Some(node) => Err(ReadError::at(node.mark, format!("{} takes no parameters", self.key))),
+            Some(node) => {
+                Err(ReadError::at(node.mark, format!("{} takes no parameters", self.key)))
+            }
         }
     }
 
@@ -306,7 +334,11 @@ impl<'de> de::VariantAccess<'de> for Choice<'_, '_> {
         seed.deserialize(self.content()?).map_err(|error| error.within(self.key))
     }
 
-    fn tuple_variant<V: Visitor<'de>>(self, _len: usize, visitor: V) -> Result<V::Value, ReadError> {
+    fn tuple_variant<V: Visitor<'de>>(
+        self,
+        _len: usize,
+        visitor: V,
+    ) -> Result<V::Value, ReadError> {
         self.content()?.list(visitor).map_err(|error| error.within(self.key))
     }
 
@@ -325,7 +357,11 @@ impl de::Error for ReadError {
     }
 
     fn invalid_type(found: Unexpected, expected: &dyn de::Expected) -> Self {
-        Self::unlocated(format!("{} where {} was expected", describe_found(&found), expectation(expected)))
+        Self::unlocated(format!(
+            "{} where {} was expected",
+            describe_found(&found),
+            expectation(expected)
+        ))
     }
 
     fn invalid_value(found: Unexpected, expected: &dyn de::Expected) -> Self {

@@ -22,7 +22,12 @@ struct Details {
 impl ReadError {
     #[cold]
     pub fn unlocated(message: impl Into<String>) -> Self {
-        Self(Box::new(Details { mark: None, path: Vec::new(), message: message.into(), unknown: None }))
+        Self(Box::new(Details {
+            mark: None,
+            path: Vec::new(),
+            message: message.into(),
+            unknown: None,
+        }))
     }
 
     #[cold]
@@ -40,7 +45,8 @@ impl ReadError {
     /// Adds `extra_fields` to the valid names listed by an unknown-field error.
     pub fn also_expecting(mut self, extra_fields: &[&str]) -> Self {
         if let Some((field, valid_fields)) = &self.0.unknown {
-            self.0.message = unknown_message("field", field, &[valid_fields, extra_fields].concat());
+            self.0.message =
+                unknown_message("field", field, &[valid_fields, extra_fields].concat());
         }
         self
     }
@@ -78,7 +84,8 @@ impl ReadError {
         // No valid scenario is nested deeper than this.
         const SHOWN_MAX: usize = 12;
         let ellipsis = (self.0.path.len() > SHOWN_MAX).then_some("...");
-        let path: Vec<_> = self.0.path.iter().rev().take(SHOWN_MAX).map(String::as_str).chain(ellipsis).collect();
+        let path: Vec<_> =
+            self.0.path.iter().rev().take(SHOWN_MAX).map(String::as_str).chain(ellipsis).collect();
         path.join(".")
     }
 }

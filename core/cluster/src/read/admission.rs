@@ -33,7 +33,12 @@ impl Admission {
     }
 
     /// Admits `spec` and returns the resulting pod, which is not yet bound.
-    pub fn admit(&mut self, scheduler: &mut Scheduler, spec: &Spec, stage: PodStage) -> Result<Pod, ReadError> {
+    pub fn admit(
+        &mut self,
+        scheduler: &mut Scheduler,
+        spec: &Spec,
+        stage: PodStage,
+    ) -> Result<Pod, ReadError> {
         let AdmittedPod { template, charge: quota_charge, unknown_classes, denial } =
             self.api_server.admit(&spec.pod, stage);
         let facts = PodFacts {
@@ -45,7 +50,8 @@ impl Admission {
         pod.add_default_spread();
         unknown_classes.iter().for_each(|(kind, name)| pod.note_unchecked(kind, name));
         let denial = denial.filter(|_| stage == PodStage::New || spec.is_unsubmitted());
-        let mut hold_reason = denial.map(denial_sentence).or(pod.external_hold(scheduler.cluster()));
+        let mut hold_reason =
+            denial.map(denial_sentence).or(pod.external_hold(scheduler.cluster()));
         for claim in &spec.claims {
             hold_reason = hold_reason.or(self.storage.mount(scheduler.cluster(), &mut pod, claim));
         }
@@ -53,7 +59,9 @@ impl Admission {
         template.overhead.extend(spec.pod.ports.clone());
         let containers = template.containers.iter().chain(&template.init_containers);
         self.register_resources(
-            containers.flat_map(|container| container.requests.keys()).chain(template.overhead.keys()),
+            containers
+                .flat_map(|container| container.requests.keys())
+                .chain(template.overhead.keys()),
         )?;
         Ok(Pod {
             name: format!("{}/{}", template.namespace, spec.name),
@@ -80,7 +88,10 @@ impl Admission {
     }
 
     /// Registers resource names, and fails if the total exceeds `RESOURCES_MAX`.
-    pub fn register_resources<'a>(&mut self, names: impl Iterator<Item = &'a String>) -> Result<(), ReadError> {
+    pub fn register_resources<'a>(
+        &mut self,
+        names: impl Iterator<Item = &'a String>,
+    ) -> Result<(), ReadError> {
         for name in names {
             if !self.resources.contains(name) {
                 self.resources.insert(name.clone());
@@ -106,7 +117,9 @@ impl Admission {
             let mut node = node::get(scheduler.cluster(), id).clone();
             self.add_ports_and_volumes(&mut node);
             if node != *node::get(scheduler.cluster(), id) {
-                scheduler.update_node(id, node).expect("its name is the same, and the amounts are small");
+                scheduler
+                    .update_node(id, node)
+                    .expect("its name is the same, and the amounts are small");
             }
         }
     }
@@ -114,7 +127,9 @@ impl Admission {
 
 fn denial_sentence(denial: Denial) -> Sentence {
     match denial {
-        Denial::NoSuchClass { kind, name } => not_created().with_detail(Detail::NoSuchClass, &[&kind, &name]),
+        Denial::NoSuchClass { kind, name } => {
+            not_created().with_detail(Detail::NoSuchClass, &[&kind, &name])
+        }
         Denial::AboveLimit { subject, request, limit } => {
             not_created().with_detail(Detail::AboveLimit, &[&subject, &request, &limit])
         }

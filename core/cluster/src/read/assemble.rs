@@ -18,7 +18,8 @@ use switchyard_import::kubernetes::admission::PodStage;
 use switchyard_import::kubernetes::object::{Key, Object};
 use switchyard_import::kubernetes::quota;
 use switchyard_import::kubernetes::value::{
-    annotation, condition, is_condition_true, metadata_labels, number_at, text_at, timestamp_at, to_read_error,
+    annotation, condition, is_condition_true, metadata_labels, number_at, text_at, timestamp_at,
+    to_read_error,
 };
 
 /// Maximum number of nodes: four times what Kubernetes supports.
@@ -99,9 +100,11 @@ impl Assembly {
     fn add_config_object(&mut self, object: &Object) -> Result<(), ReadError> {
         let snapshot = &mut self.snapshot;
         let node = object.node;
-        let heartbeat = condition(node, "Ready").and_then(|ready| timestamp_at(ready, &["lastHeartbeatTime"]));
-        snapshot.now =
-            snapshot.now.max(heartbeat.max(timestamp_at(node, &["metadata", "creationTimestamp"])).unwrap_or(0));
+        let heartbeat =
+            condition(node, "Ready").and_then(|ready| timestamp_at(ready, &["lastHeartbeatTime"]));
+        snapshot.now = snapshot.now.max(
+            heartbeat.max(timestamp_at(node, &["metadata", "creationTimestamp"])).unwrap_or(0),
+        );
         let namespace = object.namespace()?;
         if snapshot.cluster().namespace(&namespace).is_none() {
             set_namespace(&mut snapshot.scheduler, namespace, Labels::new());
@@ -111,12 +114,19 @@ impl Assembly {
                 let cluster_node = rules::node(object)?;
                 snapshot.admission.register_resources(cluster_node.allocatable.keys())?;
                 let id = snapshot.scheduler.add_node(cluster_node).map_err(to_read_error)?;
-                if [NO_SCALE_DOWN, DO_NOT_DISRUPT].iter().any(|key| annotation(node, key) == Some("true")) {
+                if [NO_SCALE_DOWN, DO_NOT_DISRUPT]
+                    .iter()
+                    .any(|key| annotation(node, key) == Some("true"))
+                {
                     snapshot.protected_nodes.push(id);
                 }
             }
-            "Namespace" => set_namespace(&mut snapshot.scheduler, object.name()?, metadata_labels(node)?),
-            "ReplicaSet" if object.owner()?.is_some() => self.parents.extend(Some(object.key()?).zip(object.owner()?)),
+            "Namespace" => {
+                set_namespace(&mut snapshot.scheduler, object.name()?, metadata_labels(node)?)
+            }
+            "ReplicaSet" if object.owner()?.is_some() => {
+                self.parents.extend(Some(object.key()?).zip(object.owner()?))
+            }
             "Deployment" | "StatefulSet" | "ReplicaSet" | "ReplicationController" => {
                 self.owners.insert(object.key()?, Owner::from_object(object)?);
             }
@@ -130,32 +140,48 @@ impl Assembly {
 
     fn add_pod(&mut self, object: &Object) -> Result<(), ReadError> {
         let node = object.node;
-        if object.kind != "Pod" || matches!(text_at(node, &["status", "phase"]), Some("Succeeded" | "Failed")) {
+        if object.kind != "Pod"
+            || matches!(text_at(node, &["status", "phase"]), Some("Succeeded" | "Failed"))
+        {
             return Ok(());
         }
         let Some(spec) = Spec::from_object(object)? else { return Ok(()) };
         let mut pod = self.read_existing_pod(&spec, node)?;
         let node_name = spec.pod.node_name.clone();
         let is_unsubmitted = spec.is_unsubmitted();
-        let model = ModelPod { spec, is_edited: number_at(node, &["metadata", "generation"]) > Some(1) };
-        pod.workload = self.owner(object)?.filter(|owner| owner.kind != "Node").map(|key| self.builder_index(key));
+        let model =
+            ModelPod { spec, is_edited: number_at(node, &["metadata", "generation"]) > Some(1) };
+        pod.workload = self
+            .owner(object)?
+            .filter(|owner| owner.kind != "Node")
+            .map(|key| self.builder_index(key));
         let mut replacement = match pod.workload {
             Some(index) => self.builders[index].add_pod(&pod, model),
             None => Owner::default().replacement_spec(&model, None),
         };
         // The cause that keeps a pod from being ready may also affect its replacement.
-        replacement
-            .unchecked
-            .extend((pod.phase == Phase::Unready).then(|| format!("Ready=False ({})", replacement.name)));
+        replacement.unchecked.extend(
+            (pod.phase == Phase::Unready).then(|| format!("Ready=False ({})", replacement.name)),
+        );
         pod.replacement = Some(Arc::new(self.admit(replacement, PodStage::New)?));
         match node_name.map(|name| self.snapshot.cluster().node_named(&name)) {
             Some(Some(node_id)) => {
-                let start = timestamp_at(node, &["status", "startTime"]).or(pod.created).unwrap_or(0);
-                let id = self.snapshot.scheduler.bind(pod.template, node_id, start).map_err(to_read_error)?;
+                let start =
+                    timestamp_at(node, &["status", "startTime"]).or(pod.created).unwrap_or(0);
+                let id = self
+                    .snapshot
+                    .scheduler
+                    .bind(pod.template, node_id, start)
+                    .map_err(to_read_error)?;
                 if pod.phase == Phase::Terminating {
                     self.snapshot.scheduler.terminate(id);
                 }
-                self.snapshot.pods.push(Pod { bound_id: Some(id), nominated_node: None, hold_reason: None, ..pod });
+                self.snapshot.pods.push(Pod {
+                    bound_id: Some(id),
+                    nominated_node: None,
+                    hold_reason: None,
+                    ..pod
+                });
             }
             Some(None) => self.orphan_count += 1,
             None if pod.phase == Phase::Terminating => {}
@@ -184,7 +210,8 @@ impl Assembly {
             ordinal: ordinal.filter(|_| pod.controller == Controller::Stateful),
             phase: phase(node),
             created: timestamp_at(node, &["metadata", "creationTimestamp"]),
-            nominated_node: text_at(node, &["status", "nominatedNodeName"]).and_then(|name| cluster.node_named(name)),
+            nominated_node: text_at(node, &["status", "nominatedNodeName"])
+                .and_then(|name| cluster.node_named(name)),
             message: condition(node, "PodScheduled")
                 .and_then(|scheduled| text_at(scheduled, &["message"]))
                 .map(str::to_owned),
@@ -217,7 +244,11 @@ impl Assembly {
         if self.owners.get(&key).is_some_and(|owner| owner.template.is_some()) {
             self.builder_index(key.clone());
         }
-        match self.builder_indices.get(&key).and_then(|index| self.builders[*index].owner.template.as_ref()) {
+        match self
+            .builder_indices
+            .get(&key)
+            .and_then(|index| self.builders[*index].owner.template.as_ref())
+        {
             Some(template) => self.snapshot.admit_new(template).map(drop),
             None => Ok(()),
         }
@@ -258,7 +289,9 @@ impl Assembly {
         for (index, WorkloadBuilder { owner, pod_count, .. }) in self.builders.iter().enumerate() {
             let missing_replicas = snapshot.workloads[index].replicas.saturating_sub(*pod_count);
             let is_short = missing_replicas > 0 || owner.failure_message.is_some();
-            if is_short && !status::add_refused(&mut snapshot, index, owner.failure_message.as_deref()) {
+            if is_short
+                && !status::add_refused(&mut snapshot, index, owner.failure_message.as_deref())
+            {
                 absent = absent.saturating_add(missing_replicas as usize);
             }
         }
@@ -270,9 +303,13 @@ impl Assembly {
             (Phrase::ScopedQuotas, self.scoped_quotas),
             (Phrase::NoBudgets, usize::from(snapshot.budgets.is_empty())),
         ];
-        let notes = notes.iter().filter(|(_, count)| *count > 0).map(|(phrase, count)| phrase.with(&[count]));
-        let limits =
-            storage.has_drivers().then(|| Phrase::UnknownClaims.with(&[&0]).with_detail(Detail::AttachLimits, &[]));
+        let notes = notes
+            .iter()
+            .filter(|(_, count)| *count > 0)
+            .map(|(phrase, count)| phrase.with(&[count]));
+        let limits = storage
+            .has_drivers()
+            .then(|| Phrase::UnknownClaims.with(&[&0]).with_detail(Detail::AttachLimits, &[]));
         snapshot.notes = notes.chain(limits).collect();
         Ok(snapshot)
     }

@@ -4,7 +4,9 @@ use super::pod::Spec;
 use crate::node::{HOSTNAME, ZONES};
 use crate::pod::{PER_POD_LABELS, PodFacts, REVISION_LABEL};
 use crate::sentence::{Phrase, Sentence};
-use switchyard_algorithms::kube::{Cluster, PodTemplate, Quantities, Requirement, SpreadConstraint, WhenUnsatisfiable};
+use switchyard_algorithms::kube::{
+    Cluster, PodTemplate, Quantities, Requirement, SpreadConstraint, WhenUnsatisfiable,
+};
 use switchyard_import::kubernetes::admission::PodStage;
 use switchyard_import::kubernetes::quota::QuotaCharge;
 
@@ -32,16 +34,15 @@ impl PodDraft<'_> {
 
     /// Adds the scheduler's default spread constraints to a ReplicaSet or StatefulSet pod that specifies none. The pod's labels substitute for its owner's selector.
     pub fn add_default_spread(&mut self) {
-        let is_spread =
-            ["Deployment", "ReplicaSet", "ReplicationController", "StatefulSet"].contains(&&*self.spec.owner_kind);
+        let is_spread = ["Deployment", "ReplicaSet", "ReplicationController", "StatefulSet"]
+            .contains(&&*self.spec.owner_kind);
         if !is_spread || !self.template.spread.is_empty() || self.spec.pod.node_name.is_some() {
             return;
         }
-        let shared = self
-            .template
-            .labels
-            .iter()
-            .filter(|(key, _)| *key != REVISION_LABEL && !PER_POD_LABELS.contains(&key.as_str()));
+        let shared =
+            self.template.labels.iter().filter(|(key, _)| {
+                *key != REVISION_LABEL && !PER_POD_LABELS.contains(&key.as_str())
+            });
         let selector = Some(shared.map(|(key, value)| Requirement::equals(key, value)).collect());
         let soft = SpreadConstraint {
             selector,
@@ -50,9 +51,13 @@ impl PodDraft<'_> {
             optional: true,
             ..SpreadConstraint::default()
         };
-        let spread_by =
-            |key: &str, max_skew| SpreadConstraint { topology_key: key.to_owned(), max_skew, ..soft.clone() };
-        self.template.spread = vec![spread_by(HOSTNAME, DEFAULT_NODE_SKEW), spread_by(ZONES[0], DEFAULT_ZONE_SKEW)];
+        let spread_by = |key: &str, max_skew| SpreadConstraint {
+            topology_key: key.to_owned(),
+            max_skew,
+            ..soft.clone()
+        };
+        self.template.spread =
+            vec![spread_by(HOSTNAME, DEFAULT_NODE_SKEW), spread_by(ZONES[0], DEFAULT_ZONE_SKEW)];
     }
 
     /// Returns the reason why a scheduling gate or another scheduler holds an existing pod. Their effect on a new pod is unknown, so they are only recorded as unchecked, as is Pod Security Admission.
@@ -60,13 +65,17 @@ impl PodDraft<'_> {
         let spec = self.spec;
         if self.stage == PodStage::Existing {
             let gated = spec.scheduling_gate.as_ref().map(|gate| Phrase::Gated.with(&[gate]));
-            return gated.or_else(|| Some(Phrase::OtherScheduler.with(&[spec.pod.scheduler.as_ref()?])));
+            return gated
+                .or_else(|| Some(Phrase::OtherScheduler.with(&[spec.pod.scheduler.as_ref()?])));
         }
-        let security =
-            cluster.namespace(&spec.pod.template.namespace).and_then(|labels| labels.get(POD_SECURITY_LABEL));
+        let security = cluster
+            .namespace(&spec.pod.template.namespace)
+            .and_then(|labels| labels.get(POD_SECURITY_LABEL));
         let security = security.filter(|level| *level != "privileged" && !spec.pod.was_admitted);
-        let fields =
-            [("schedulingGates", spec.scheduling_gate.as_ref()), ("schedulerName", spec.pod.scheduler.as_ref())];
+        let fields = [
+            ("schedulingGates", spec.scheduling_gate.as_ref()),
+            ("schedulerName", spec.pod.scheduler.as_ref()),
+        ];
         for (field, value) in fields.into_iter().chain([(POD_SECURITY_LABEL, security)]) {
             value.into_iter().for_each(|value| self.note_unchecked(field, value));
         }

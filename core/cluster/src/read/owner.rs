@@ -61,15 +61,20 @@ impl Owner {
         });
         Ok(Self {
             template: Spec::from_object(object)?,
-            replicas: read(node, "spec", |spec| read(spec, "replicas", |value| whole_number(value, i32::MAX as u32)))?
-                .flatten(),
+            replicas: read(node, "spec", |spec| {
+                read(spec, "replicas", |value| whole_number(value, i32::MAX as u32))
+            })?
+            .flatten(),
             update_strategy: read(node, "spec", |spec| read(spec, "strategy", strategy))?.flatten(),
             is_parallel: text_at(node, &["spec", "podManagementPolicy"]) == Some("Parallel"),
             first_ordinal: number_at(node, &["spec", "ordinals", "start"]).unwrap_or(0),
-            failure_message: failure
-                .map(|condition| text_at(condition, &["message"]).unwrap_or("ReplicaFailure").to_owned()),
-            claims: read(node, "spec", |spec| read_list(spec, "volumeClaimTemplates", claim))?.unwrap_or_default(),
-            partition: number_at(node, &["spec", "updateStrategy", "rollingUpdate", "partition"]).unwrap_or(0),
+            failure_message: failure.map(|condition| {
+                text_at(condition, &["message"]).unwrap_or("ReplicaFailure").to_owned()
+            }),
+            claims: read(node, "spec", |spec| read_list(spec, "volumeClaimTemplates", claim))?
+                .unwrap_or_default(),
+            partition: number_at(node, &["spec", "updateStrategy", "rollingUpdate", "partition"])
+                .unwrap_or(0),
             progress: progress(object),
         })
     }
@@ -80,10 +85,19 @@ impl Owner {
             || ordinal.is_some_and(|ordinal| ordinal < self.partition);
         match &self.template {
             Some(template) if !keeps_revision && !self.is_current(pod) => {
-                let mut spec = self.with_claims(new_revision_spec(template, Some(&pod.spec)), ordinal);
-                let identity_labels =
-                    pod.spec.pod.template.labels.iter().filter(|(key, _)| PER_POD_LABELS[..2].contains(&key.as_str()));
-                spec.pod.template.labels.extend(identity_labels.map(|(key, value)| (key.clone(), value.clone())));
+                let mut spec =
+                    self.with_claims(new_revision_spec(template, Some(&pod.spec)), ordinal);
+                let identity_labels = pod
+                    .spec
+                    .pod
+                    .template
+                    .labels
+                    .iter()
+                    .filter(|(key, _)| PER_POD_LABELS[..2].contains(&key.as_str()));
+                spec.pod
+                    .template
+                    .labels
+                    .extend(identity_labels.map(|(key, value)| (key.clone(), value.clone())));
                 spec
             }
             _ => self.copy(&pod.spec),
@@ -93,15 +107,17 @@ impl Owner {
     /// Returns the spec of one additional replica, or `None` if there is neither a template nor an existing pod.
     pub fn next_spec(&self, newest: Option<&ModelPod>, ordinal: Option<u32>) -> Option<Spec> {
         let Some(ModelPod { spec: pod, .. }) = newest.filter(|pod| self.is_current(pod)) else {
-            return Some(
-                self.with_claims(new_revision_spec(self.template.as_ref()?, newest.map(|model| &model.spec)), ordinal),
-            );
+            return Some(self.with_claims(
+                new_revision_spec(self.template.as_ref()?, newest.map(|model| &model.spec)),
+                ordinal,
+            ));
         };
         let mut spec = self.copy(pod);
         if ordinal.is_some() {
             let shared = self.template.as_ref().map_or(&[][..], |template| &template.claims);
             spec.claims.retain(|claim| {
-                claim.is_ephemeral || shared.iter().any(|shared_claim| shared_claim.name == claim.name)
+                claim.is_ephemeral
+                    || shared.iter().any(|shared_claim| shared_claim.name == claim.name)
             });
             if spec.claims.len() < pod.claims.len() && self.claims.is_empty() {
                 spec.unchecked.push("volumeClaimTemplates".to_owned());
@@ -113,7 +129,9 @@ impl Owner {
 
     /// Returns whether a claim left by an earlier pod exists for `ordinal`.
     pub fn has_retained_claim(&self, storage: &Storage, namespace: &str, ordinal: u32) -> bool {
-        self.claims.iter().any(|(prefix, _)| storage.has_claim(namespace, &format!("{prefix}{ordinal}")))
+        self.claims
+            .iter()
+            .any(|(prefix, _)| storage.has_claim(namespace, &format!("{prefix}{ordinal}")))
     }
 
     fn is_current(&self, ModelPod { spec, is_edited }: &ModelPod) -> bool {
@@ -129,14 +147,19 @@ impl Owner {
     /// Copies a pod's spec without the node that the scheduler chose. A node named by the template is kept.
     fn copy(&self, pod: &Spec) -> Spec {
         let mut copy = pod.clone();
-        copy.pod.node_name = self.template.as_ref().and_then(|template| template.pod.node_name.clone());
+        copy.pod.node_name =
+            self.template.as_ref().and_then(|template| template.pod.node_name.clone());
         copy
     }
 
     fn with_claims(&self, mut spec: Spec, ordinal: Option<u32>) -> Spec {
         for (ordinal, (prefix, claim)) in ordinal.into_iter().cycle().zip(&self.claims) {
             let template = Some(claim.clone());
-            spec.claims.push(MountedClaim { name: format!("{prefix}{ordinal}"), template, is_ephemeral: false });
+            spec.claims.push(MountedClaim {
+                name: format!("{prefix}{ordinal}"),
+                template,
+                is_ephemeral: false,
+            });
         }
         spec
     }
@@ -156,19 +179,24 @@ fn new_revision_spec(template: &Spec, older: Option<&Spec>) -> Spec {
         spec.pod.template.labels.insert(REVISION_LABEL.to_owned(), "next".to_owned());
     }
     let containers = older.into_iter().flat_map(|older| &older.pod.amounts.containers);
-    let added = containers
-        .filter(|container| template.pod.amounts.containers.iter().all(|declared| declared.name != container.name));
+    let added = containers.filter(|container| {
+        template.pod.amounts.containers.iter().all(|declared| declared.name != container.name)
+    });
     spec.unchecked.extend(added.map(|container| format!("MutatingWebhook ({})", container.name)));
     spec
 }
 
 fn strategy(node: &Node) -> Result<UpdateStrategy, ReadError> {
     if text_at(node, &["type"]) == Some("Recreate") {
-        return Ok(UpdateStrategy::Rolling { surge: IntOrPercent::Pods(0), unavailable: IntOrPercent::Percent(100) });
+        return Ok(UpdateStrategy::Rolling {
+            surge: IntOrPercent::Pods(0),
+            unavailable: IntOrPercent::Percent(100),
+        });
     }
     // A surge may be above 100 %, which starts no more pods than 100 % does.
     let bound = |key| {
-        at(node, &["rollingUpdate", key]).map(|value| int_or_percent(value).unwrap_or(IntOrPercent::Percent(100)))
+        at(node, &["rollingUpdate", key])
+            .map(|value| int_or_percent(value).unwrap_or(IntOrPercent::Percent(100)))
     };
     let [surge, unavailable] =
         ["maxSurge", "maxUnavailable"].map(|key| bound(key).unwrap_or(IntOrPercent::Percent(25)));
@@ -178,8 +206,14 @@ fn strategy(node: &Node) -> Result<UpdateStrategy, ReadError> {
 fn progress(object: &Object) -> Progress {
     let status = |key| number_at(object.node, &["status", key]);
     let updated = status("updatedReplicas").unwrap_or(0);
-    match (object.kind.as_str(), status("replicas"), text_at(object.node, &["status", "updateRevision"])) {
-        _ if status("observedGeneration") < number_at(object.node, &["metadata", "generation"]) => Progress::Unknown,
+    match (
+        object.kind.as_str(),
+        status("replicas"),
+        text_at(object.node, &["status", "updateRevision"]),
+    ) {
+        _ if status("observedGeneration") < number_at(object.node, &["metadata", "generation"]) => {
+            Progress::Unknown
+        }
         ("StatefulSet", _, Some(revision)) => Progress::Revision(revision.to_owned()),
         ("Deployment", Some(replicas), _) if updated < replicas => Progress::Rolling { updated },
         ("Deployment", Some(_), _) => Progress::Done,

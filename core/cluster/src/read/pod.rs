@@ -47,7 +47,9 @@ impl Spec {
             return Self::read(object, object.node, owner).map(Some);
         }
         let Some(node) = at(object.node, &["spec", "template"]) else { return Ok(None) };
-        Self::read(object, node, object.kind.clone()).map(Some).map_err(|error| error.within("template").within("spec"))
+        Self::read(object, node, object.kind.clone())
+            .map(Some)
+            .map_err(|error| error.within("template").within("spec"))
     }
 
     fn read(object: &Object, node: &Node, owner_kind: String) -> Result<Self, ReadError> {
@@ -60,10 +62,12 @@ impl Spec {
         required(node, "spec", |spec| {
             let has_devices = !list_at(spec, &["resourceClaims"]).is_empty();
             Ok(Self {
-                claims: read_list(spec, "volumes", |volume| MountedClaim::from_volume(&name, volume))?
-                    .into_iter()
-                    .flatten()
-                    .collect(),
+                claims: read_list(spec, "volumes", |volume| {
+                    MountedClaim::from_volume(&name, volume)
+                })?
+                .into_iter()
+                .flatten()
+                .collect(),
                 scheduling_gate: list_at(spec, &["schedulingGates"])
                     .iter()
                     .find_map(|gate| text_at(gate, &["name"]))
@@ -71,7 +75,8 @@ impl Spec {
                 unchecked: has_devices.then(|| "resourceClaims".to_owned()).into_iter().collect(),
                 was_bound: object.kind == "Pod" && pod.node_name.is_some(),
                 startup_seconds: startup(node),
-                grace_seconds: read(spec, "terminationGracePeriodSeconds", seconds)?.unwrap_or(GRACE_SECONDS_DEFAULT),
+                grace_seconds: read(spec, "terminationGracePeriodSeconds", seconds)?
+                    .unwrap_or(GRACE_SECONDS_DEFAULT),
                 has_local_data: list_at(spec, &["volumes"]).iter().any(is_local),
                 safe_to_evict: safe_to_evict(node),
                 name,
@@ -83,8 +88,9 @@ impl Spec {
 
     /// Returns whether this pod has everything that `template` specifies, including its claims.
     pub fn covers(&self, template: &Self) -> bool {
-        let is_mounted =
-            |claim: &MountedClaim| claim.is_ephemeral || self.claims.iter().any(|mounted| mounted.name == claim.name);
+        let is_mounted = |claim: &MountedClaim| {
+            claim.is_ephemeral || self.claims.iter().any(|mounted| mounted.name == claim.name)
+        };
         self.pod.covers(&template.pod) && template.claims.iter().all(is_mounted)
     }
 
@@ -105,7 +111,9 @@ pub fn controller(kind: &str) -> Controller {
 
 fn is_local(volume: &Node) -> bool {
     volume.get("hostPath").is_some()
-        || volume.get("emptyDir").is_some_and(|empty_dir| text_at(empty_dir, &["medium"]) != Some("Memory"))
+        || volume
+            .get("emptyDir")
+            .is_some_and(|empty_dir| text_at(empty_dir, &["medium"]) != Some("Memory"))
 }
 
 fn safe_to_evict(pod: &Node) -> Option<bool> {
@@ -118,7 +126,9 @@ fn safe_to_evict(pod: &Node) -> Option<bool> {
 pub fn phase(pod: &Node) -> Phase {
     if at(pod, &["metadata", "deletionTimestamp"]).is_some() {
         Phase::Terminating
-    } else if text_at(pod, &["status", "phase"]) == Some("Pending") || at(pod, &["spec", "nodeName"]).is_none() {
+    } else if text_at(pod, &["status", "phase"]) == Some("Pending")
+        || at(pod, &["spec", "nodeName"]).is_none()
+    {
         Phase::Pending
     } else if condition(pod, "Ready").is_none_or(is_condition_true) {
         Phase::Ready
@@ -131,12 +141,16 @@ fn startup(pod: &Node) -> u32 {
     let ready = condition(pod, "Ready")
         .filter(|ready| is_condition_true(ready))
         .and_then(|ready| timestamp_at(ready, &["lastTransitionTime"]));
-    match ready.zip(timestamp_at(pod, &["status", "startTime"])).map(|(ready, start)| ready - start) {
+    match ready.zip(timestamp_at(pod, &["status", "startTime"])).map(|(ready, start)| ready - start)
+    {
         Some(elapsed @ 0..=STARTUP_MAX) => elapsed.max(1) as u32,
         _ => {
-            let delay = |container| seconds(at(container, &["readinessProbe", "initialDelaySeconds"])?).ok();
-            STARTUP_DEFAULT
-                .saturating_add(list_at(pod, &["spec", "containers"]).iter().filter_map(delay).max().unwrap_or(0))
+            let delay = |container| {
+                seconds(at(container, &["readinessProbe", "initialDelaySeconds"])?).ok()
+            };
+            STARTUP_DEFAULT.saturating_add(
+                list_at(pod, &["spec", "containers"]).iter().filter_map(delay).max().unwrap_or(0),
+            )
         }
     }
 }

@@ -12,7 +12,9 @@ const VALUES_MAX: u32 = 16_000_000;
 
 /// Blanks the lines of unused fields in kubectl's block-style YAML, so that errors keep their line numbers. Returns `None` if `text` does not begin in that style.
 pub fn yaml(text: &str) -> Option<String> {
-    text.lines().find(|line| !line.trim().is_empty() && !line.starts_with(['#', '-']))?.strip_prefix("apiVersion:")?;
+    text.lines()
+        .find(|line| !line.trim().is_empty() && !line.starts_with(['#', '-']))?
+        .strip_prefix("apiVersion:")?;
     let mut output = String::with_capacity(text.len());
     // The keys that enclose the current line: each key's column, and its shape (`None` if dropped).
     let mut ancestors: Vec<(usize, Option<Shape>)> = Vec::new();
@@ -54,8 +56,9 @@ pub fn yaml(text: &str) -> Option<String> {
 
 /// Splits `entry` into its leading unquoted key and the text after the colon.
 fn plain_key(entry: &str) -> Option<(&str, &str)> {
-    let end =
-        entry.bytes().position(|byte| !byte.is_ascii_alphanumeric() && !matches!(byte, b'.' | b'/' | b'-' | b'_'))?;
+    let end = entry.bytes().position(|byte| {
+        !byte.is_ascii_alphanumeric() && !matches!(byte, b'.' | b'/' | b'-' | b'_')
+    })?;
     let rest = entry[end..].strip_prefix(':')?;
     (rest.is_empty() || rest.starts_with(' ')).then_some((&entry[..end], rest))
 }
@@ -66,7 +69,8 @@ pub fn json(text: &str) -> Option<Vec<Node<'_>>> {
     let mut documents = Vec::new();
     let remaining = Cell::new(VALUES_MAX);
     while parser.end().is_err() {
-        documents.push(Pruned { shape: OBJECT, remaining: &remaining }.deserialize(&mut parser).ok()?);
+        documents
+            .push(Pruned { shape: OBJECT, remaining: &remaining }.deserialize(&mut parser).ok()?);
     }
     Some(documents)
 }
@@ -145,7 +149,11 @@ impl<'a> Visitor<'a> for Pruned<'_> {
         while let Some(Node { value: Value::Text(key), mark }) = map.next_key_seed(self)? {
             if let Some(shape) = self.shape.field(&key) {
                 self.count()?;
-                pairs.push(Pair { key, key_mark: mark, node: map.next_value_seed(Self { shape, ..self })? });
+                pairs.push(Pair {
+                    key,
+                    key_mark: mark,
+                    node: map.next_value_seed(Self { shape, ..self })?,
+                });
             } else {
                 map.next_value::<IgnoredAny>()?;
             }

@@ -29,19 +29,28 @@ pub fn node(object: &Object) -> Result<kube::Node, ReadError> {
 pub fn budget(object: &Object) -> Result<Budget, ReadError> {
     let namespace = object.namespace()?;
     let name = object.name()?;
-    let reported_status = number_at(object.node, &["status", "disruptionsAllowed"]).map(|allowed| {
-        let message =
-            condition(object.node, "DisruptionAllowed").and_then(|condition| text_at(condition, &["message"]));
-        let message = message.filter(|text| !text.is_empty()).map(|text| format!(", {text}")).unwrap_or_default();
-        (i64::from(allowed), format!("PodDisruptionBudget {name}: disruptionsAllowed={allowed}{message}"))
-    });
+    let reported_status =
+        number_at(object.node, &["status", "disruptionsAllowed"]).map(|allowed| {
+            let message = condition(object.node, "DisruptionAllowed")
+                .and_then(|condition| text_at(condition, &["message"]));
+            let message = message
+                .filter(|text| !text.is_empty())
+                .map(|text| format!(", {text}"))
+                .unwrap_or_default();
+            (
+                i64::from(allowed),
+                format!("PodDisruptionBudget {name}: disruptionsAllowed={allowed}{message}"),
+            )
+        });
     required(object.node, "spec", |spec| {
-        let min_available = read(spec, "minAvailable", int_or_percent)?.map_or(Rule::Neither, Rule::MinAvailable);
+        let min_available =
+            read(spec, "minAvailable", int_or_percent)?.map_or(Rule::Neither, Rule::MinAvailable);
         Ok(Budget {
             namespace,
             name,
             selector: read(spec, "selector", selector)?,
-            rule: read(spec, "maxUnavailable", int_or_percent)?.map_or(min_available, Rule::MaxUnavailable),
+            rule: read(spec, "maxUnavailable", int_or_percent)?
+                .map_or(min_available, Rule::MaxUnavailable),
             allows_unready: text_at(spec, &["unhealthyPodEvictionPolicy"]) == Some("AlwaysAllow"),
             expected_pods: 0,
             unscalable_workload: None,

@@ -25,7 +25,9 @@ impl Shape {
     /// Returns the shape of the field `key`, or `None` if that field is not used.
     pub fn field(self, key: &str) -> Option<Self> {
         match self {
-            Fields(fields) => fields.iter().find(|(name, _)| *name == key).map(|(_, shape)| **shape),
+            Fields(fields) => {
+                fields.iter().find(|(name, _)| *name == key).map(|(_, shape)| **shape)
+            }
             Labels => Some(Name),
             Quantities => Some(Plain),
             Plain | Name | Image | Text => None,
@@ -90,7 +92,14 @@ static SPEC: Shape = Fields(&[
     ("nodeSelector", &Labels),
     ("tolerations", &TAINT),
     ("topologySpreadConstraints", &SPREAD),
-    ("affinity", &Fields(&[("nodeAffinity", &AFFINITY), ("podAffinity", &AFFINITY), ("podAntiAffinity", &AFFINITY)])),
+    (
+        "affinity",
+        &Fields(&[
+            ("nodeAffinity", &AFFINITY),
+            ("podAffinity", &AFFINITY),
+            ("podAntiAffinity", &AFFINITY),
+        ]),
+    ),
     ("priority", &Plain),
     ("priorityClassName", &Name),
     ("preemptionPolicy", &Plain),
@@ -135,7 +144,10 @@ static SPEC: Shape = Fields(&[
 
 static STRATEGY: Shape = Fields(&[
     ("type", &Plain),
-    ("rollingUpdate", &Fields(&[("maxSurge", &Plain), ("maxUnavailable", &Plain), ("partition", &Plain)])),
+    (
+        "rollingUpdate",
+        &Fields(&[("maxSurge", &Plain), ("maxUnavailable", &Plain), ("partition", &Plain)]),
+    ),
 ]);
 
 static LIMIT: Shape = Fields(&[
@@ -186,7 +198,15 @@ static CONTAINER: Shape = Fields(&[
     ("image", &Image),
     ("resources", &RESOURCES),
     ("restartPolicy", &Plain),
-    ("ports", &Fields(&[("hostPort", &Plain), ("containerPort", &Plain), ("protocol", &Plain), ("hostIP", &Name)])),
+    (
+        "ports",
+        &Fields(&[
+            ("hostPort", &Plain),
+            ("containerPort", &Plain),
+            ("protocol", &Plain),
+            ("hostIP", &Name),
+        ]),
+    ),
     ("readinessProbe", &Fields(&[("initialDelaySeconds", &Plain)])),
 ]);
 
@@ -210,7 +230,10 @@ static TAINT: Shape = Fields(&[
 
 static AFFINITY: Shape = Fields(&[
     (REQUIRED_AFFINITY, &TERM),
-    (PREFERRED_AFFINITY, &Fields(&[("weight", &Plain), ("preference", &SELECTOR), ("podAffinityTerm", &TERM)])),
+    (
+        PREFERRED_AFFINITY,
+        &Fields(&[("weight", &Plain), ("preference", &SELECTOR), ("podAffinityTerm", &TERM)]),
+    ),
 ]);
 
 static TERM: Shape = Fields(&[
@@ -234,7 +257,11 @@ static SPREAD: Shape = Fields(&[
     ("nodeTaintsPolicy", &Plain),
 ]);
 
-static SELECTOR: Shape =
-    Fields(&[("matchLabels", &Labels), ("matchExpressions", &EXPRESSION), ("matchFields", &EXPRESSION)]);
+static SELECTOR: Shape = Fields(&[
+    ("matchLabels", &Labels),
+    ("matchExpressions", &EXPRESSION),
+    ("matchFields", &EXPRESSION),
+]);
 
-static EXPRESSION: Shape = Fields(&[("key", &Name), ("scopeName", &Plain), ("operator", &Plain), ("values", &Name)]);
+static EXPRESSION: Shape =
+    Fields(&[("key", &Name), ("scopeName", &Plain), ("operator", &Plain), ("values", &Name)]);

@@ -23,11 +23,13 @@ pub fn select_budgets(snapshot: &mut Snapshot) {
     let mut by_template = BTreeMap::new();
     let mut select = |pod: &mut Pod| {
         let labels = &scheduler.cluster().pod_template(pod.template).labels;
-        let selects =
-            |index: &usize| budgets[*index].selector.as_ref().is_some_and(|selector| selector.matches(labels));
+        let selects = |index: &usize| {
+            budgets[*index].selector.as_ref().is_some_and(|selector| selector.matches(labels))
+        };
         let in_namespace = by_namespace.get(pod.namespace()).into_iter().flatten().copied();
-        let selecting: &Vec<usize> =
-            by_template.entry(pod.template).or_insert_with(|| in_namespace.filter(selects).collect());
+        let selecting: &Vec<usize> = by_template
+            .entry(pod.template)
+            .or_insert_with(|| in_namespace.filter(selects).collect());
         pod.budgets.clone_from(selecting);
     };
     for pod in pods {
@@ -43,11 +45,15 @@ pub fn select_budgets(snapshot: &mut Snapshot) {
 pub fn count_budgets(snapshot: &mut Snapshot) {
     let Snapshot { pods, workloads, budgets, .. } = snapshot;
     let mut counted = BTreeSet::new();
-    for (pod, index) in pods.iter().flat_map(|pod| pod.budgets.iter().map(move |index| (pod, *index))) {
+    for (pod, index) in
+        pods.iter().flat_map(|pod| pod.budgets.iter().map(move |index| (pod, *index)))
+    {
         let budget = &mut budgets[index];
         budget.healthy_pods += i64::from(pod.phase == Phase::Ready);
-        if let Some(workload) =
-            pod.workload.filter(|workload| counted.insert((index, *workload))).map(|workload| &workloads[workload])
+        if let Some(workload) = pod
+            .workload
+            .filter(|workload| counted.insert((index, *workload)))
+            .map(|workload| &workloads[workload])
         {
             budget.expected_pods = budget.expected_pods.saturating_add(workload.replicas as usize);
             if ["/job/", "/daemonset/"].iter().any(|kind| workload.name.contains(kind)) {
@@ -61,11 +67,16 @@ pub fn count_budgets(snapshot: &mut Snapshot) {
 /// Charges the pods to their quotas. `unsubmitted` holds the ascending indices of the pods that quotas have yet to admit.
 pub fn count_quotas(snapshot: &mut Snapshot, unsubmitted: &[usize]) {
     let Snapshot { pods, quotas, .. } = snapshot;
-    let existing = pods.iter().enumerate().filter(|(index, _)| unsubmitted.binary_search(index).is_err());
+    let existing =
+        pods.iter().enumerate().filter(|(index, _)| unsubmitted.binary_search(index).is_err());
     quota::charge_existing(quotas, existing.map(|(_, pod)| (&*pod.quota_charge, 1)));
     for index in unsubmitted {
         let pod = &mut pods[*index];
-        if pod.hold_reason.as_ref().is_some_and(|hold| hold.values.starts_with(&not_created().values)) {
+        if pod
+            .hold_reason
+            .as_ref()
+            .is_some_and(|hold| hold.values.starts_with(&not_created().values))
+        {
             continue;
         }
         match quota::first_refusal(quotas, pod) {
@@ -77,7 +88,8 @@ pub fn count_quotas(snapshot: &mut Snapshot, unsubmitted: &[usize]) {
 
 /// Sets a hold reason on the `rejected` pods (`PodScheduled=False`) that would fit according to the input files.
 pub fn hold_unschedulable(snapshot: &mut Snapshot, rejected: &[usize]) {
-    let feasible_count = |snapshot: &Snapshot, template| snapshot.scheduler.feasible_nodes(template).count();
+    let feasible_count =
+        |snapshot: &Snapshot, template| snapshot.scheduler.feasible_nodes(template).count();
     let mut explained: BTreeSet<TemplateId> = BTreeSet::new();
     let mut cached_count: Option<(TemplateId, usize)> = None;
     for index in rejected {
@@ -91,7 +103,11 @@ pub fn hold_unschedulable(snapshot: &mut Snapshot, rejected: &[usize]) {
             let fits = snapshot.scheduler.schedule(template).node.is_some();
             cached_count = Some((
                 template,
-                if fits { feasible_count(&snapshot.with_nominated_bound(&snapshot.pods[*index]), template) } else { 0 },
+                if fits {
+                    feasible_count(&snapshot.with_nominated_bound(&snapshot.pods[*index]), template)
+                } else {
+                    0
+                },
             ));
         }
         let Some((_, nodes @ 1..)) = cached_count else {
@@ -114,7 +130,11 @@ pub fn hold_unschedulable(snapshot: &mut Snapshot, rejected: &[usize]) {
 pub fn add_refused(snapshot: &mut Snapshot, workload: usize, failure: Option<&str>) -> bool {
     let next = &snapshot.workloads[workload].next_pod;
     let over_quota = quota::first_refusal(&snapshot.quotas, next);
-    let explained = next.hold_reason.clone().filter(|hold_reason| hold_reason.phrase == Phrase::Gated).or(over_quota);
+    let explained = next
+        .hold_reason
+        .clone()
+        .filter(|hold_reason| hold_reason.phrase == Phrase::Gated)
+        .or(over_quota);
     let pod = next.clone();
     let message = failure.map(str::to_owned);
     let hold_reason = explained.or_else(|| {
@@ -133,7 +153,11 @@ fn hold_workload(snapshot: &mut Snapshot, index: usize, hold: &Sentence) {
     for pod in workload.later_pods.iter_mut().chain([&mut workload.next_pod]) {
         pod.hold_reason.get_or_insert_with(|| hold.clone());
     }
-    snapshot.pods.iter_mut().filter(|pod| pod.workload == Some(index)).for_each(|pod| hold_replacement(pod, hold));
+    snapshot
+        .pods
+        .iter_mut()
+        .filter(|pod| pod.workload == Some(index))
+        .for_each(|pod| hold_replacement(pod, hold));
 }
 
 fn hold_replacement(pod: &mut Pod, hold: &Sentence) {

@@ -42,10 +42,14 @@ impl Storage {
     pub fn add_object(&mut self, object: &Object) -> Result<(), ReadError> {
         match object.kind.as_str() {
             "PersistentVolumeClaim" => {
-                self.claims
-                    .insert(format!("{}/{}", object.namespace()?, object.name()?), Claim::from_yaml(object.node)?);
+                self.claims.insert(
+                    format!("{}/{}", object.namespace()?, object.name()?),
+                    Claim::from_yaml(object.node)?,
+                );
             }
-            "PersistentVolume" => drop(self.volumes.insert(object.name()?, Volume::from_yaml(object.node)?)),
+            "PersistentVolume" => {
+                drop(self.volumes.insert(object.name()?, Volume::from_yaml(object.node)?))
+            }
             "StorageClass" => self.classes.push(StorageClass::from_object(object)?),
             _ => {}
         }
@@ -62,14 +66,24 @@ impl Storage {
     }
 
     /// Restricts `pod` to the nodes on which the claim has or can get a volume. Returns a reason if the claim holds the pod back.
-    pub fn mount(&mut self, cluster: &Cluster, pod: &mut PodDraft, mounted: &MountedClaim) -> Option<Sentence> {
+    pub fn mount(
+        &mut self,
+        cluster: &Cluster,
+        pod: &mut PodDraft,
+        mounted: &MountedClaim,
+    ) -> Option<Sentence> {
         let name = &mounted.name;
         let key = format!("{}/{}", pod.template.namespace, mounted.name);
         let unbound = || Phrase::ClaimUnbound.with(&[name]);
-        let existing = self.claims.get(&key).filter(|_| !mounted.is_ephemeral || pod.stage == PodStage::Existing);
+        let existing = self
+            .claims
+            .get(&key)
+            .filter(|_| !mounted.is_ephemeral || pod.stage == PodStage::Existing);
         let Some(claim) = existing.or(mounted.template.as_ref()).cloned() else {
             // If there are no storage objects at all, the dump was made without those kinds.
-            if pod.spec.was_bound || self.claims.is_empty() && self.volumes.is_empty() && self.classes.is_empty() {
+            if pod.spec.was_bound
+                || self.claims.is_empty() && self.volumes.is_empty() && self.classes.is_empty()
+            {
                 pod.note_unchecked("PersistentVolumeClaim", name);
                 self.unknown_claims.insert(key);
                 return None;
@@ -80,17 +94,25 @@ impl Storage {
             pod.charge_claim(self.class_of(&claim), claim.size);
         } else if claim.has_only_mode("ReadWriteOncePod") {
             self.exclude_others(pod, name);
-        } else if mounted.template.is_none() && (claim.has_only_mode("ReadWriteOnce") || claim.volume.is_empty()) {
-            pod.facts.unchecked_if_shared.push(format!("PersistentVolumeClaim {name} ({})", claim.modes.join(", ")));
+        } else if mounted.template.is_none()
+            && (claim.has_only_mode("ReadWriteOnce") || claim.volume.is_empty())
+        {
+            pod.facts
+                .unchecked_if_shared
+                .push(format!("PersistentVolumeClaim {name} ({})", claim.modes.join(", ")));
         }
         match self.volumes.get(&claim.volume) {
             _ if claim.is_deleted => Some(unbound().with_detail(Detail::ClaimDeleted, &[name])),
             _ if claim.volume.is_empty() => self.bind(cluster, pod, mounted, &claim),
-            _ if !claim.is_bound => Some(unbound().with_detail(Detail::VolumeNotBound, &[&claim.volume])),
+            _ if !claim.is_bound => {
+                Some(unbound().with_detail(Detail::VolumeNotBound, &[&claim.volume]))
+            }
             Some(volume) => {
                 for terms in [volume.affinity.clone(), volume.zones.clone()].into_iter().flatten() {
-                    let binding =
-                        ClaimBinding::Volume { name: claim.volume.clone(), terms: node::format_terms(&terms) };
+                    let binding = ClaimBinding::Volume {
+                        name: claim.volume.clone(),
+                        terms: node::format_terms(&terms),
+                    };
                     self.confine(cluster, pod, (name, binding), vec![(terms, UNLIMITED)]);
                 }
                 None
@@ -105,7 +127,8 @@ impl Storage {
 
     /// Returns the storage class of `claim`, or the default class if it names none.
     fn class_of<'a>(&'a self, claim: &'a Claim) -> &'a str {
-        let default = || self.classes.iter().rfind(|class| class.is_default).map_or("", |class| &class.name);
+        let default =
+            || self.classes.iter().rfind(|class| class.is_default).map_or("", |class| &class.name);
         claim.class.as_deref().unwrap_or_else(default)
     }
 
@@ -120,20 +143,32 @@ impl Storage {
         let name = &mounted.name;
         let class_name = self.class_of(claim).to_owned();
         let class = self.classes.iter().rfind(|class| class.name == class_name);
-        if self.classes.is_empty() && (!class_name.is_empty() || claim.class.is_none() && !claim.exists) {
+        if self.classes.is_empty()
+            && (!class_name.is_empty() || claim.class.is_none() && !claim.exists)
+        {
             pod.note_unchecked("StorageClass", &class_name);
             return None;
         }
-        let source = self.volume_source(&format!("{}/{name}", pod.template.namespace), claim, class, mounted);
+        let source = self.volume_source(
+            &format!("{}/{name}", pod.template.namespace),
+            claim,
+            class,
+            mounted,
+        );
         if !class.is_some_and(|class| class.waits_for_consumer) {
             // The volume controller binds the claim before scheduling, and the volume's location cannot be predicted.
             let unbound = Phrase::ClaimUnbound.with(&[name]);
             return match class {
                 _ if !claim.exists && !source.is_empty() => {
-                    pod.note_unchecked("PersistentVolume", &format!("({name}, volumeBindingMode: Immediate)"));
+                    pod.note_unchecked(
+                        "PersistentVolume",
+                        &format!("({name}, volumeBindingMode: Immediate)"),
+                    );
                     None
                 }
-                None if !class_name.is_empty() => Some(unbound.with_detail(Detail::ClassMissing, &[&class_name])),
+                None if !class_name.is_empty() => {
+                    Some(unbound.with_detail(Detail::ClassMissing, &[&class_name]))
+                }
                 _ => Some(unbound),
             };
         }
@@ -165,15 +200,19 @@ impl Storage {
         mounted: &MountedClaim,
     ) -> VolumeSource {
         let node_terms = |volume: &Volume| volume.affinity.clone().unwrap_or_else(everywhere);
-        let suitable = || self.volumes.values().filter(|volume| volume.suits(claim, self.class_of(claim)));
+        let suitable =
+            || self.volumes.values().filter(|volume| volume.suits(claim, self.class_of(claim)));
         if let Some(reserved) = suitable().find(|volume| volume.claim.as_deref() == Some(key)) {
             return vec![(node_terms(reserved), UNLIMITED)];
         }
         // Pods that name one claim share its volume.
         let pods_per_volume = if mounted.template.is_some() { 1 } else { UNLIMITED };
-        let free = suitable().filter(|volume| volume.claim.is_none() && claim.selected_node.is_none());
-        let provisioned = class.filter(|class| class.can_provision).map(|class| class.topologies.clone());
-        let provisioned = provisioned.map(|terms| (if terms.is_empty() { everywhere() } else { terms }, UNLIMITED));
+        let free =
+            suitable().filter(|volume| volume.claim.is_none() && claim.selected_node.is_none());
+        let provisioned =
+            class.filter(|class| class.can_provision).map(|class| class.topologies.clone());
+        let provisioned = provisioned
+            .map(|terms| (if terms.is_empty() { everywhere() } else { terms }, UNLIMITED));
         free.map(|volume| (node_terms(volume), pods_per_volume)).chain(provisioned).collect()
     }
 
@@ -194,7 +233,11 @@ impl Storage {
             && volume_count(&source, &node::healthy_copy(only_node)) == 0
         {
             pod.template.node_name = Some(only_node.name.clone());
-            return pod.facts.mounts.push(Mount { claim: claim.to_owned(), binding, resource: None });
+            return pod.facts.mounts.push(Mount {
+                claim: claim.to_owned(),
+                binding,
+                resource: None,
+            });
         }
         let resource = format!("{VOLUME}{}", existing_index.unwrap_or(self.sources.len()));
         *pod.template.overhead.entry(resource.clone()).or_default() += 1;
@@ -207,7 +250,11 @@ impl Storage {
         self.has_exclusive = true;
         let label = format!("{VOLUME}{claim}");
         let selector = Some([Requirement::equals(&label, "")].into_iter().collect());
-        pod.template.anti_affinity.push(PodTerm { selector, topology_key: VOLUME.to_owned(), ..PodTerm::default() });
+        pod.template.anti_affinity.push(PodTerm {
+            selector,
+            topology_key: VOLUME.to_owned(),
+            ..PodTerm::default()
+        });
         pod.template.labels.insert(label, String::new());
     }
 
@@ -229,5 +276,8 @@ fn volume_count(source: &VolumeSource, node: &Node) -> i64 {
 
 /// Returns terms that match every node, by requiring a non-empty name.
 fn everywhere() -> Vec<NodeTerm> {
-    vec![NodeTerm { fields: [Requirement::differs("metadata.name", "")].into_iter().collect(), ..NodeTerm::default() }]
+    vec![NodeTerm {
+        fields: [Requirement::differs("metadata.name", "")].into_iter().collect(),
+        ..NodeTerm::default()
+    }]
 }

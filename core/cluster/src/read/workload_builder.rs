@@ -37,7 +37,8 @@ impl WorkloadBuilder {
             self.ordinals.extend(pod.ordinal);
         }
         if self.newest.as_ref().is_none_or(|(created, _)| pod.created > *created) {
-            self.startup = Some(pod.startup_seconds).filter(|_| pod.phase == Phase::Ready).or(self.startup);
+            self.startup =
+                Some(pod.startup_seconds).filter(|_| pod.phase == Phase::Ready).or(self.startup);
             self.newest = Some((pod.created, model));
         }
         replacement
@@ -50,7 +51,10 @@ impl WorkloadBuilder {
         let name = format!("{}/{}/{}", key.namespace, key.kind.to_lowercase(), key.name);
         let is_stateful = controller(&key.kind) == Controller::Stateful;
         for ordinal in (owner.first_ordinal..).filter(|ordinal| !self.ordinals.contains(ordinal)) {
-            let spec = owner.next_spec(self.newest.as_ref().map(|(_, model)| model), is_stateful.then_some(ordinal));
+            let spec = owner.next_spec(
+                self.newest.as_ref().map(|(_, model)| model),
+                is_stateful.then_some(ordinal),
+            );
             let pod = snapshot.admit_new(&spec.expect("a workload has a pod or a template"))?;
             let workload = Some(snapshot.workloads.len());
             let startup_seconds = self.startup.unwrap_or(pod.startup_seconds);
@@ -67,14 +71,15 @@ impl WorkloadBuilder {
         }
         let quarter = IntOrPercent::Percent(25);
         let update_strategy = match key.kind.as_str() {
-            "Deployment" => {
-                owner.update_strategy.unwrap_or(UpdateStrategy::Rolling { surge: quarter, unavailable: quarter })
-            }
+            "Deployment" => owner
+                .update_strategy
+                .unwrap_or(UpdateStrategy::Rolling { surge: quarter, unavailable: quarter }),
             "StatefulSet" => UpdateStrategy::ByOrdinal,
             "DaemonSet" => UpdateStrategy::ByNode,
             _ => UpdateStrategy::None,
         };
-        let replicas = owner.replicas.unwrap_or(self.pod_count.max(u32::from(owner.template.is_some())));
+        let replicas =
+            owner.replicas.unwrap_or(self.pod_count.max(u32::from(owner.template.is_some())));
         let is_ordered = is_stateful && !owner.is_parallel;
         Ok(Workload {
             name,

@@ -18,15 +18,19 @@ impl<'a> Trial<'a> {
         let is_new_kind = |verdict: &&Verdict| {
             let node = snapshot.node(verdict.node);
             let is_per_node = |key: &String| key == node::HOSTNAME;
-            let copy_would_reject = verdict.rejections.iter().any(|rejection| match &rejection.reason {
-                Reason::Skew { key, .. } | Reason::Refused { key, .. } | Reason::RefusedByOthers { key, .. } => {
-                    !is_per_node(key)
-                }
-                Reason::NotMet { .. } | Reason::NoTopology { .. } => true,
-                Reason::Untolerated { key, .. } => !node::is_condition(&node::taint(key, Effect::NoSchedule)),
-                _ => matches!(Gate::from_rejection(rejection), Gate::Labels | Gate::Volume),
-            });
-            !copy_would_reject && seen.insert((node::zone(node), node::pool(node), &node.allocatable))
+            let copy_would_reject =
+                verdict.rejections.iter().any(|rejection| match &rejection.reason {
+                    Reason::Skew { key, .. }
+                    | Reason::Refused { key, .. }
+                    | Reason::RefusedByOthers { key, .. } => !is_per_node(key),
+                    Reason::NotMet { .. } | Reason::NoTopology { .. } => true,
+                    Reason::Untolerated { key, .. } => {
+                        !node::is_condition(&node::taint(key, Effect::NoSchedule))
+                    }
+                    _ => matches!(Gate::from_rejection(rejection), Gate::Labels | Gate::Volume),
+                });
+            !copy_would_reject
+                && seen.insert((node::zone(node), node::pool(node), &node.allocatable))
         };
         let mut models: Vec<_> = self
             .verdicts
@@ -35,26 +39,39 @@ impl<'a> Trial<'a> {
             .map(|verdict| (verdict.node, self.needed_on(verdict.node)))
             .collect();
         let is_too_small = |(id, needed): &(NodeId, Quantities)| {
-            needed.iter().any(|(name, amount)| node::allocatable(snapshot.node(*id), name) < *amount)
+            needed
+                .iter()
+                .any(|(name, amount)| node::allocatable(snapshot.node(*id), name) < *amount)
         };
         // Nodes that are large enough come first; ties are ordered by CPU, then by memory.
         order::sort_by_key(&mut models, |model| {
             let size = |resource| node::allocatable(snapshot.node(model.0), resource) as u64;
             (u64::from(is_too_small(model)) << 63 | size(CPU), (size(MEMORY) >> 22) as u32)
         });
-        let model = models.iter().take(TRIALS_MAX).find(|(id, needed)| self.fits_on_copy(*id, needed).is_some())?;
+        let model = models
+            .iter()
+            .take(TRIALS_MAX)
+            .find(|(id, needed)| self.fits_on_copy(*id, needed).is_some())?;
         let model_node = snapshot.node(model.0);
-        let sizes: Vec<String> =
-            model.1.iter().map(|(name, needed)| format!("{} {name}", format_rounded_up(name, *needed))).collect();
+        let sizes: Vec<String> = model
+            .1
+            .iter()
+            .map(|(name, needed)| format!("{} {name}", format_rounded_up(name, *needed)))
+            .collect();
         let change = if is_too_small(model) { Phrase::AddLargerNode } else { Phrase::AddNode };
-        let labels: Vec<&str> = node::pool(model_node).into_iter().chain(node::zone(model_node)).collect();
+        let labels: Vec<&str> =
+            node::pool(model_node).into_iter().chain(node::zone(model_node)).collect();
         let description = if labels.is_empty() {
             model_node.name.clone()
         } else {
             format!("{} ({})", model_node.name, labels.join(", "))
         };
         let effect = if sizes.is_empty() { Phrase::TouchesNothing } else { Phrase::NodeNeeds };
-        Some(Remedy { change: change.with(&[&description]), effect: effect.with(&[&sizes.join(", ")]), node: None })
+        Some(Remedy {
+            change: change.with(&[&description]),
+            effect: effect.with(&[&sizes.join(", ")]),
+            node: None,
+        })
     }
 
     fn daemons(&self, node: NodeId) -> impl Iterator<Item = &'a Pod> + use<'a> {
@@ -64,10 +81,15 @@ impl<'a> Trial<'a> {
     /// Returns the combined requests of the pending pod and the daemon pods of `node`.
     fn needed_on(&self, node: NodeId) -> Quantities {
         let mut needed = Quantities::new();
-        let requests =
-            self.daemons(node).chain([self.pod]).flat_map(|pod| self.snapshot.cluster().requests(pod.template));
+        let requests = self
+            .daemons(node)
+            .chain([self.pod])
+            .flat_map(|pod| self.snapshot.cluster().requests(pod.template));
         for (name, requested) in requests.filter(|(name, _)| is_physical(name)) {
-            needed.entry(name.to_owned()).and_modify(|sum| *sum = sum.saturating_add(requested)).or_insert(requested);
+            needed
+                .entry(name.to_owned())
+                .and_modify(|sum| *sum = sum.saturating_add(requested))
+                .or_insert(requested);
         }
         needed
     }
@@ -78,7 +100,9 @@ impl<'a> Trial<'a> {
         new_node.allocatable.extend(needed.clone());
         self.snapshot.admission.add_ports_and_volumes(&mut new_node);
         let id = scheduler.add_node(new_node).ok()?;
-        self.daemons(model).try_for_each(|daemon| scheduler.bind(daemon.template, id, 0).map(drop)).ok()?;
+        self.daemons(model)
+            .try_for_each(|daemon| scheduler.bind(daemon.template, id, 0).map(drop))
+            .ok()?;
         scheduler.rejections(self.pod.template, id).is_empty().then_some(id)
     }
 }

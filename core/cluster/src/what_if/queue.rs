@@ -3,7 +3,9 @@
 use crate::node;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet, BinaryHeap, VecDeque};
-use switchyard_algorithms::kube::{Cluster, NodeId, PodTemplate, Selector, TemplateId, WhenUnsatisfiable};
+use switchyard_algorithms::kube::{
+    Cluster, NodeId, PodTemplate, Selector, TemplateId, WhenUnsatisfiable,
+};
 
 /// The pods that wait for a node. Pods with the same template fail for the same reasons, so each template has one FIFO queue.
 #[derive(Default)]
@@ -64,7 +66,10 @@ impl Queue {
             return;
         }
         let bound_pods = cluster.pods_on(id).iter().filter_map(|pod| cluster.pod(*pod));
-        let lowest = bound_pods.map(|bound| cluster.pod_template(bound.template).priority).min().unwrap_or(i32::MAX);
+        let lowest = bound_pods
+            .map(|bound| cluster.pod_template(bound.template).priority)
+            .min()
+            .unwrap_or(i32::MAX);
         self.wake(cluster, &|template, pod| {
             node::get(cluster, id).suits(pod)
                 && (pod.priority > lowest || node::pod_capacity(cluster, id, template) > 0)
@@ -74,9 +79,9 @@ impl Queue {
     /// Handles a change of a node's taints: wakes the pods whose spread constraints honour taints, because their domains change.
     pub fn on_taints(&mut self, cluster: &Cluster) {
         self.wake(cluster, &|_, pod| {
-            pod.spread
-                .iter()
-                .any(|constraint| constraint.node_taints_policy == switchyard_algorithms::kube::NodePolicy::Honor)
+            pod.spread.iter().any(|constraint| {
+                constraint.node_taints_policy == switchyard_algorithms::kube::NodePolicy::Honor
+            })
         });
     }
 
@@ -104,8 +109,10 @@ impl Queue {
 
 /// Returns the pod selectors of `pod`'s required spread, affinity and anti-affinity constraints.
 fn selectors(pod: &PodTemplate) -> impl Iterator<Item = &Selector> {
-    let spreads =
-        pod.spread.iter().filter(|constraint| constraint.when_unsatisfiable == WhenUnsatisfiable::DoNotSchedule);
+    let spreads = pod
+        .spread
+        .iter()
+        .filter(|constraint| constraint.when_unsatisfiable == WhenUnsatisfiable::DoNotSchedule);
     spreads
         .map(|constraint| &constraint.selector)
         .chain(pod.affinity.iter().chain(&pod.anti_affinity).map(|constraint| &constraint.selector))

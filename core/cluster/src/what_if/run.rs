@@ -79,13 +79,20 @@ pub struct Run<'a> {
 impl<'a> Run<'a> {
     pub fn new(snapshot: &'a Snapshot) -> Self {
         let cluster = snapshot.cluster();
-        let priorities = snapshot.pods.iter().map(|pod| cluster.pod_template(pod.template).priority);
-        let sampling =
-            if cluster.nodes().count() > UNSAMPLED_NODES_MAX { Sampling::Percentage(0) } else { Sampling::All };
+        let priorities =
+            snapshot.pods.iter().map(|pod| cluster.pod_template(pod.template).priority);
+        let sampling = if cluster.nodes().count() > UNSAMPLED_NODES_MAX {
+            Sampling::Percentage(0)
+        } else {
+            Sampling::All
+        };
         let profile = Profile { sampling, ..snapshot.scheduler.profile().clone() };
         let mut run = Self {
             snapshot,
-            scheduler: snapshot.scheduler.with_profile(profile).expect("the weights are those of a scheduler"),
+            scheduler: snapshot
+                .scheduler
+                .with_profile(profile)
+                .expect("the weights are those of a scheduler"),
             pods: Vec::new(),
             pod_indices: (0..snapshot.bound().count()).collect(),
             budgets: snapshot.budgets.clone(),
@@ -115,7 +122,14 @@ impl<'a> Run<'a> {
     }
 
     fn track(&mut self, pod: Pod) -> usize {
-        self.pods.push(TrackedPod { pod, from: None, note: None, gone_at: 0, successor: None, is_unreachable: false });
+        self.pods.push(TrackedPod {
+            pod,
+            from: None,
+            note: None,
+            gone_at: 0,
+            successor: None,
+            is_unreachable: false,
+        });
         let pod_index = self.pods.len() - 1;
         if self.pods[pod_index].pod.phase != Phase::Terminating {
             self.note_readiness(pod_index);
@@ -125,7 +139,8 @@ impl<'a> Run<'a> {
 
     fn note_readiness(&mut self, pod_index: usize) {
         let pod = &self.pods[pod_index].pod;
-        let workload = pod.workload.filter(|workload| self.snapshot.workloads[*workload].is_ordered);
+        let workload =
+            pod.workload.filter(|workload| self.snapshot.workloads[*workload].is_ordered);
         if let Some((workload, ordinal)) = workload.zip(pod.ordinal) {
             match pod.phase {
                 Phase::Ready => self.unready[workload].remove(&ordinal),
@@ -143,7 +158,9 @@ impl<'a> Run<'a> {
     /// Advances the simulation until `is_done` holds. Returns `false` if the events run out first.
     fn advance(&mut self, is_done: &dyn Fn(&Self) -> bool) -> bool {
         loop {
-            while let Some(Reverse((_, event))) = self.events.peek().copied().filter(|next| next.0.0 <= self.now) {
+            while let Some(Reverse((_, event))) =
+                self.events.peek().copied().filter(|next| next.0.0 <= self.now)
+            {
                 self.events.pop();
                 self.on_event(event);
             }
@@ -170,8 +187,11 @@ impl<'a> Run<'a> {
                 quota::charge(&mut self.quotas, &tracked.pod.quota_charge, -1);
                 self.uncreated.extend(tracked.successor.take());
                 let is_confirmed = !tracked.is_unreachable;
-                if let Some(bound) =
-                    tracked.pod.bound_id.take_if(|_| is_confirmed).and_then(|id| self.scheduler.unbind(id))
+                if let Some(bound) = tracked
+                    .pod
+                    .bound_id
+                    .take_if(|_| is_confirmed)
+                    .and_then(|id| self.scheduler.unbind(id))
                 {
                     self.queue.on_pod(self.scheduler.cluster(), bound.template);
                     self.queue.on_capacity(self.scheduler.cluster(), bound.node);
@@ -200,7 +220,9 @@ impl<'a> Run<'a> {
                 self.replace(eviction.pod_index, note);
             } else {
                 let budget = pod.budgets[0];
-                note.get_or_insert_with(|| Phrase::WaitedForBudget.with(&[&self.budgets[budget].name]));
+                note.get_or_insert_with(|| {
+                    Phrase::WaitedForBudget.with(&[&self.budgets[budget].name])
+                });
                 self.evictions.refuse(eviction, budget);
             }
         }
@@ -221,18 +243,28 @@ impl<'a> Run<'a> {
     /// Deletes a bound pod, and lets its controller replace it.
     fn replace(&mut self, pod_index: usize, note: Option<Sentence>) {
         let TrackedPod { ref pod, is_unreachable, .. } = self.pods[pod_index];
-        let bound =
-            pod.bound_id.filter(|_| pod.phase != Phase::Terminating).and_then(|id| self.scheduler.cluster().pod(id));
+        let bound = pod
+            .bound_id
+            .filter(|_| pod.phase != Phase::Terminating)
+            .and_then(|id| self.scheduler.cluster().pod(id));
         let Some(node) = bound.map(|bound| bound.node) else { return };
         let mut next = pod.replacement_pod();
         self.delete(pod_index);
         let controller = next.controller;
         match controller {
             Controller::None => {
-                return self.setbacks.push((SetbackKind::Lost, pod_index, Phrase::NoController.with(&[])));
+                return self.setbacks.push((
+                    SetbackKind::Lost,
+                    pod_index,
+                    Phrase::NoController.with(&[]),
+                ));
             }
             Controller::Stateful if is_unreachable => {
-                return self.setbacks.push((SetbackKind::Lost, pod_index, Phrase::StatefulWaits.with(&[])));
+                return self.setbacks.push((
+                    SetbackKind::Lost,
+                    pod_index,
+                    Phrase::StatefulWaits.with(&[]),
+                ));
             }
             Controller::Daemon => next.template = self.pinned(next.template, node),
             Controller::Stateful | Controller::Replicated => {}
@@ -295,9 +327,10 @@ impl<'a> Run<'a> {
         if self.scheduler.cluster().pod_template(pod.template).priority <= self.priority_min {
             return None;
         }
-        let preemption = self
-            .scheduler
-            .preempt(pod.template, &self.budgets.iter().map(Budget::for_scheduler).collect::<Vec<_>>())?;
+        let preemption = self.scheduler.preempt(
+            pod.template,
+            &self.budgets.iter().map(Budget::for_scheduler).collect::<Vec<_>>(),
+        )?;
         let note = Phrase::PreemptedBy.with(&[&pod.name]);
         let mut start_time = self.now;
         for victim in preemption.victims {
@@ -318,7 +351,9 @@ impl<'a> Run<'a> {
         pod.bound_id = Some(id);
         let sharers = match pod.workload {
             scaled if scaled.is_some() && scaled == self.availability.scaled_workload => usize::MAX,
-            workload => workload.map_or(1, |pod_index| self.snapshot.workloads[pod_index].sharer_count()),
+            workload => {
+                workload.map_or(1, |pod_index| self.snapshot.workloads[pod_index].sharer_count())
+            }
         };
         self.caveats.unchecked.extend(pod.unchecked(sharers).map(str::to_owned));
         let has_returned = self.draining.contains(&node) && pod.controller != Controller::Daemon;

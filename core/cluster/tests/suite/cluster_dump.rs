@@ -35,7 +35,10 @@ trait Edit: Sized {
     }
 
     fn owned_by(self, kind: &str, name: &str) -> Self {
-        self.with_field(&["metadata", "ownerReferences"], json!([{"kind": kind, "name": name, "controller": true}]))
+        self.with_field(
+            &["metadata", "ownerReferences"],
+            json!([{"kind": kind, "name": name, "controller": true}]),
+        )
     }
 
     /// Makes the pod a replica of the Deployment `web`.
@@ -45,7 +48,8 @@ trait Edit: Sized {
 
     /// Adds an anti-affinity that keeps the pod off nodes that run a pod of `app`.
     fn avoiding(self, app: &str) -> Self {
-        let term = json!([{"topologyKey": HOSTNAME, "labelSelector": {"matchLabels": {"app": app}}}]);
+        let term =
+            json!([{"topologyKey": HOSTNAME, "labelSelector": {"matchLabels": {"app": app}}}]);
         self.with_field(&["spec", "affinity", "podAntiAffinity", REQUIRED], term)
     }
 
@@ -67,8 +71,10 @@ fn object(kind: &str, name: &str) -> Value {
 }
 
 fn node(name: &str, cores: u64, gibibytes: u64) -> Value {
-    object("Node", name)
-        .with_field(&["status", "allocatable"], json!({"cpu": cores, "memory": format!("{gibibytes}Gi")}))
+    object("Node", name).with_field(
+        &["status", "allocatable"],
+        json!({"cpu": cores, "memory": format!("{gibibytes}Gi")}),
+    )
 }
 
 /// Builds a pod. For example, `web-1` belongs to the ReplicaSet `web` and has the label `app: web`. The pod is pending if `node_name` is empty.
@@ -88,7 +94,9 @@ fn workload(kind: &str, pod: &Value, replicas: u32) -> Value {
 }
 
 fn budget(app: &str, rule: &str, count: Value) -> Value {
-    object("PodDisruptionBudget", app).spec("selector", json!({"matchLabels": {"app": app}})).spec(rule, count)
+    object("PodDisruptionBudget", app)
+        .spec("selector", json!({"matchLabels": {"app": app}}))
+        .spec(rule, count)
 }
 
 fn file(text: impl ToString) -> File {

@@ -7,7 +7,12 @@ use switchyard_base::ids::ReplicaId;
 impl<C: Value, S: Value> MultiPaxos<C, S> {
     /// Checks a proposer's `ballot` against the promise, and raises the promise if `ballot` is higher. Returns `false` if the ballot is refused.
     #[inline]
-    pub(super) fn admit(&mut self, from: ReplicaId, ballot: Ballot, out: &mut Outbox<Self>) -> bool {
+    pub(super) fn admit(
+        &mut self,
+        from: ReplicaId,
+        ballot: Ballot,
+        out: &mut Outbox<Self>,
+    ) -> bool {
         if ballot != self.state.promised {
             return self.admit_new_ballot(from, ballot, out);
         }
@@ -16,7 +21,12 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
     }
 
     #[cold]
-    fn admit_new_ballot(&mut self, from: ReplicaId, ballot: Ballot, out: &mut Outbox<Self>) -> bool {
+    fn admit_new_ballot(
+        &mut self,
+        from: ReplicaId,
+        ballot: Ballot,
+        out: &mut Outbox<Self>,
+    ) -> bool {
         let promised = self.state.promised;
         if ballot < promised {
             out.note(Why::Refused { ballot, promised });
@@ -37,14 +47,29 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         self.params.common.set_timeout(Timer::Failure, out);
     }
 
-    pub(super) fn on_prepare(&mut self, from: ReplicaId, ballot: Ballot, first: Index, out: &mut Outbox<Self>) {
+    pub(super) fn on_prepare(
+        &mut self,
+        from: ReplicaId,
+        ballot: Ballot,
+        first: Index,
+        out: &mut Outbox<Self>,
+    ) {
         if !self.admit(from, ballot, out) {
             return;
         }
-        let accepted = self.state.instances_from(first).filter(|(_, instance)| instance.ballot != Ballot::NONE);
+        let accepted = self
+            .state
+            .instances_from(first)
+            .filter(|(_, instance)| instance.ballot != Ballot::NONE);
         let report = Report {
-            checkpoint: self.state.checkpoint.clone().filter(|checkpoint| first <= checkpoint.index),
-            accepted: accepted.map(|(index, instance)| (index, instance.ballot, instance.entry.clone())).collect(),
+            checkpoint: self
+                .state
+                .checkpoint
+                .clone()
+                .filter(|checkpoint| first <= checkpoint.index),
+            accepted: accepted
+                .map(|(index, instance)| (index, instance.ballot, instance.entry.clone()))
+                .collect(),
         };
         out.send(from, Message::Promise { ballot, report: Box::new(report) });
     }
@@ -80,9 +105,17 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
     }
 
     #[inline]
-    pub(super) fn accept(&mut self, ballot: Ballot, first: Index, entries: Entries<C>, out: &mut Outbox<Self>) {
+    pub(super) fn accept(
+        &mut self,
+        ballot: Ballot,
+        first: Index,
+        entries: Entries<C>,
+        out: &mut Outbox<Self>,
+    ) {
         // A ballot has only one value per instance, so a repeated `Accept` needs no write.
-        let is_accepted = |offset| self.state.get(first.plus(offset)).is_some_and(|instance| instance.ballot == ballot);
+        let is_accepted = |offset| {
+            self.state.get(first.plus(offset)).is_some_and(|instance| instance.ballot == ballot)
+        };
         if out.keeps_all_effects() && !(0..entries.len()).all(is_accepted) {
             out.persist(Write::Accept(ballot, first, entries.clone()));
         }

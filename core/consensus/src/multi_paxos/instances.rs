@@ -94,7 +94,9 @@ impl<C: Value, S: Value> Storage<C, S> {
     #[doc(hidden)]
     pub fn instances_from(&self, first: Index) -> impl Iterator<Item = (Index, Instance<'_, C>)> {
         self.runs[self.run_index(first)..].iter().flat_map(move |run| {
-            (first.max(run.first).0..run.last.next().0).map(Index).map(|index| (index, run.instance(index)))
+            (first.max(run.first).0..run.last.next().0)
+                .map(Index)
+                .map(|index| (index, run.instance(index)))
         })
     }
 
@@ -127,7 +129,10 @@ impl<C: Value, S: Value> Storage<C, S> {
         if first > self.last() && !entries.is_empty() {
             return self.runs.push(Run::new(ballot, first, entries));
         }
-        entries.iter().enumerate().for_each(|(offset, entry)| self.accept_one(ballot, first.plus(offset), entry));
+        entries
+            .iter()
+            .enumerate()
+            .for_each(|(offset, entry)| self.accept_one(ballot, first.plus(offset), entry));
     }
 
     /// Accepts `entry` at `index`. A value known to be chosen is kept, because a ballot with another value cannot reach a majority.
@@ -210,14 +215,17 @@ impl<C, S> Storage<C, S> {
 
     /// Iterates over all instances after the checkpoint, yielding `None` for a hole.
     fn instances(&self) -> impl ExactSizeIterator<Item = Option<Instance<'_, C>>> {
-        (0..self.last().since(self.base()) as usize).map(|offset| self.get(self.base().plus(offset + 1)))
+        (0..self.last().since(self.base()) as usize)
+            .map(|offset| self.get(self.base().plus(offset + 1)))
     }
 }
 
 impl<C: PartialEq, S: PartialEq> PartialEq for Storage<C, S> {
     /// Compares the contents, regardless of how they are split into runs.
     fn eq(&self, other: &Self) -> bool {
-        self.promised == other.promised && self.checkpoint == other.checkpoint && self.instances().eq(other.instances())
+        self.promised == other.promised
+            && self.checkpoint == other.checkpoint
+            && self.instances().eq(other.instances())
     }
 }
 
@@ -253,14 +261,22 @@ mod tests {
                 single.write(compact);
             } else if step % 2 == 0 {
                 batched.accept(ballot, first, range.clone().map(entry).collect());
-                range.for_each(|index| single.accept(ballot, Index(index), Entries::one(entry(index))));
+                range.for_each(|index| {
+                    single.accept(ballot, Index(index), Entries::one(entry(index)))
+                });
             } else if let Some(run) = batched.run_mut(first, last) {
                 run.chosen = true;
                 let end = run.last.min(last);
-                (first.0..=end.0).map(Index).for_each(|index| single.run_mut(index, index).unwrap().chosen = true);
+                (first.0..=end.0)
+                    .map(Index)
+                    .for_each(|index| single.run_mut(index, index).unwrap().chosen = true);
             }
             assert_eq!(batched, single, "step {step}");
-            assert_eq!(batched.values(first.next(), last), single.values(first.next(), last), "step {step}");
+            assert_eq!(
+                batched.values(first.next(), last),
+                single.values(first.next(), last),
+                "step {step}"
+            );
         }
     }
 }

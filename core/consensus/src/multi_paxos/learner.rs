@@ -7,7 +7,12 @@ use switchyard_base::ids::ReplicaId;
 impl<C: Value, S: Value> MultiPaxos<C, S> {
     /// Marks the run of instances at `index` as chosen, after the leader of `ballot` has announced that all instances up to `commit` are. A value accepted in another ballot is not marked, because it may differ from the leader's. Returns the run's last index if the run is now chosen.
     #[inline]
-    pub(super) fn mark_chosen(&mut self, index: Index, commit: Index, ballot: Ballot) -> Option<Index> {
+    pub(super) fn mark_chosen(
+        &mut self,
+        index: Index,
+        commit: Index,
+        ballot: Ballot,
+    ) -> Option<Index> {
         let Some(run) = self.state.run_mut(index, commit) else {
             return (self.skips_holes && self.skip_hole(index)).then_some(index);
         };
@@ -25,7 +30,13 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         is_hole
     }
 
-    pub(super) fn on_commit(&mut self, from: ReplicaId, ballot: Ballot, commit: Index, out: &mut Outbox<Self>) {
+    pub(super) fn on_commit(
+        &mut self,
+        from: ReplicaId,
+        ballot: Ballot,
+        commit: Index,
+        out: &mut Outbox<Self>,
+    ) {
         if !self.admit(from, ballot, out) {
             return;
         }
@@ -42,21 +53,29 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
 
     pub(super) fn on_learn(&self, from: ReplicaId, first: Index, out: &mut Outbox<Self>) {
         if first <= self.commit {
-            let checkpoint = self.state.checkpoint.clone().filter(|checkpoint| first <= checkpoint.index);
+            let checkpoint =
+                self.state.checkpoint.clone().filter(|checkpoint| first <= checkpoint.index);
             let previous = first.previous().max(self.state.base());
             let entries = self.state.values(previous.next(), self.commit);
             out.send(from, Message::Values(Box::new(Suffix { checkpoint, previous, entries })));
         }
     }
 
-    pub(super) fn on_values(&mut self, from: ReplicaId, values: Suffix<C, S>, out: &mut Outbox<Self>) {
+    pub(super) fn on_values(
+        &mut self,
+        from: ReplicaId,
+        values: Suffix<C, S>,
+        out: &mut Outbox<Self>,
+    ) {
         // A leader must not learn values: its `Commit` confirms the values of its own ballot, and those of a later ballot may differ.
         if self.role == Role::Leader || values.last() <= self.commit {
             return;
         }
         out.note(Why::Learned { instance: values.last(), from });
         self.install(values.checkpoint, out);
-        for (offset, entry) in values.entries.iter().enumerate().skip(self.commit.since(values.previous) as usize) {
+        for (offset, entry) in
+            values.entries.iter().enumerate().skip(self.commit.since(values.previous) as usize)
+        {
             self.state.learn(values.previous.plus(offset + 1), entry.clone());
         }
         self.execute(out);
@@ -81,7 +100,9 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         }
         if out.keeps_all_effects() && first <= self.commit {
             out.apply(first, self.state.values(first, self.commit));
-            if (1..=self.commit.since(self.state.base())).contains(&self.params.common.snapshot_entries) {
+            if (1..=self.commit.since(self.state.base()))
+                .contains(&self.params.common.snapshot_entries)
+            {
                 out.take_snapshot(self.commit);
             }
         }

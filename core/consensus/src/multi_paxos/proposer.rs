@@ -3,7 +3,9 @@
 use super::instances::Instance;
 use super::{Message, Mistake, MultiPaxos, Report, Timer, Why, Write};
 use crate::serve::{CommitWaiters, Serve};
-use crate::{Ballot, Checkpoint, Entries, Entry, Index, Outbox, Payload, Protocol as _, Role, Value};
+use crate::{
+    Ballot, Checkpoint, Entries, Entry, Index, Outbox, Payload, Protocol as _, Role, Value,
+};
 use switchyard_base::ids::ReplicaId;
 
 impl<C: Value, S: Value> Serve for MultiPaxos<C, S> {
@@ -14,7 +16,12 @@ impl<C: Value, S: Value> Serve for MultiPaxos<C, S> {
         let commit = self.commit;
         let last = self.state.last().plus(entries.len());
         if self.last_sent.next() == first && last <= self.window_end() {
-            out.send_all(self.group.others(), || Message::Accept { ballot, first, entries: entries.clone(), commit });
+            out.send_all(self.group.others(), || Message::Accept {
+                ballot,
+                first,
+                entries: entries.clone(),
+                commit,
+            });
             self.last_sent = last;
         }
         self.accept(ballot, first, entries, out);
@@ -36,7 +43,9 @@ impl<C: Value, S: Value> Serve for MultiPaxos<C, S> {
     }
 
     fn compact(&mut self, index: Index, state: S, out: &mut Outbox<Self>) {
-        if let Some(term) = self.entry(index).map(|entry| entry.term).filter(|_| index <= self.commit) {
+        if let Some(term) =
+            self.entry(index).map(|entry| entry.term).filter(|_| index <= self.commit)
+        {
             out.note(Why::Compacted { instance: index });
             self.persist(Write::Compact(Checkpoint { index, term, state }), out);
         }
@@ -48,8 +57,17 @@ impl<C: Value, S: Value> Serve for MultiPaxos<C, S> {
 }
 
 impl<C: Value, S: Value> MultiPaxos<C, S> {
-    pub(super) fn on_promise(&mut self, from: ReplicaId, ballot: Ballot, report: Report<C, S>, out: &mut Outbox<Self>) {
-        if self.role == Role::Candidate && ballot == self.state.promised && !self.promises.contains(from) {
+    pub(super) fn on_promise(
+        &mut self,
+        from: ReplicaId,
+        ballot: Ballot,
+        report: Report<C, S>,
+        out: &mut Outbox<Self>,
+    ) {
+        if self.role == Role::Candidate
+            && ballot == self.state.promised
+            && !self.promises.contains(from)
+        {
             self.promises = self.promises.with(from);
             self.install(report.checkpoint, out);
             self.reported_values.extend(report.accepted);
@@ -78,7 +96,11 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
     fn recover(&mut self, out: &mut Outbox<Self>) {
         let adopts = self.params.mistake != Some(Mistake::NoAdoption);
         for (index, ballot, entry) in std::mem::take(&mut self.reported_values) {
-            if self.state.get(index).is_none_or(|local| adopts && !local.chosen && local.ballot < ballot) {
+            if self
+                .state
+                .get(index)
+                .is_none_or(|local| adopts && !local.chosen && local.ballot < ballot)
+            {
                 self.state.accept(ballot, index, Entries::one(entry));
             }
         }
@@ -110,7 +132,13 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
     #[inline]
     fn propose_accepted(&mut self, out: &mut Outbox<Self>) {
         if self.group.others().is_empty() {
-            self.on_accepted(self.group.id, self.state.promised, self.commit.next(), self.state.last(), out)
+            self.on_accepted(
+                self.group.id,
+                self.state.promised,
+                self.commit.next(),
+                self.state.last(),
+                out,
+            )
         } else {
             self.fill_window(out)
         }
@@ -181,7 +209,10 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
     }
 
     pub(super) fn on_heartbeat(&mut self, out: &mut Outbox<Self>) {
-        out.send_all(self.group.others(), || Message::Commit { ballot: self.state.promised, commit: self.commit });
+        out.send_all(self.group.others(), || Message::Commit {
+            ballot: self.state.promised,
+            commit: self.commit,
+        });
         self.send_open(self.commit.next(), self.last_sent, out);
         self.params.common.set_heartbeat(Timer::Heartbeat, out);
     }

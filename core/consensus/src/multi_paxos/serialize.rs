@@ -15,12 +15,16 @@ struct StorageFields<E, S> {
 impl<C: Value + Serialize, S: Value + Serialize> Serialize for Storage<C, S> {
     fn serialize<W: Serializer>(&self, serializer: W) -> Result<W::Ok, W::Error> {
         let instances = self.instances_from(Index::ZERO);
-        let accepted = instances.map(|(index, instance)| (index, instance.ballot, instance.entry)).collect();
-        StorageFields { promised: self.promised, checkpoint: self.checkpoint.clone(), accepted }.serialize(serializer)
+        let accepted =
+            instances.map(|(index, instance)| (index, instance.ballot, instance.entry)).collect();
+        StorageFields { promised: self.promised, checkpoint: self.checkpoint.clone(), accepted }
+            .serialize(serializer)
     }
 }
 
-impl<'de, C: Value + Deserialize<'de>, S: Value + Deserialize<'de>> Deserialize<'de> for Storage<C, S> {
+impl<'de, C: Value + Deserialize<'de>, S: Value + Deserialize<'de>> Deserialize<'de>
+    for Storage<C, S>
+{
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let fields = StorageFields::<Entry<C>, S>::deserialize(deserializer)?;
         let mut storage = Self::default();

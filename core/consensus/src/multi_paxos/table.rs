@@ -1,7 +1,9 @@
 //! The parameters of Multi-Paxos, and its entry in the table of control planes.
 
 use super::Mistake;
-use crate::common::{HEARTBEAT, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN, reads, replica_plan};
+use crate::common::{
+    HEARTBEAT, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN, reads, replica_plan,
+};
 use crate::table::{SESSIONS, SYNC, count_param};
 use crate::{Abilities, AnyParams, Common, Plan, Reads, Settings};
 use switchyard_base::clock::Duration;

@@ -56,7 +56,15 @@ pub struct Decree<V> {
 
 impl<V: Clone> Decree<V> {
     pub fn new(group: Group, mistake: Option<Mistake>, acceptor: Acceptor<V>) -> Self {
-        Self { group, mistake, adopts_any: false, acceptor, highest_seen: Ballot::NONE, attempt: None, chosen: None }
+        Self {
+            group,
+            mistake,
+            adopts_any: false,
+            acceptor,
+            highest_seen: Ballot::NONE,
+            attempt: None,
+            chosen: None,
+        }
     }
 
     pub fn answers(&self) -> ReplicaSet {
@@ -73,7 +81,11 @@ impl<V: Clone> Decree<V> {
     pub(super) fn shows_progress(&self, message: &Synod<V>) -> bool {
         let Acceptor { promised, accepted } = &self.acceptor;
         match message {
-            Synod::Prepare { ballot } | Synod::Accept { ballot, .. } if ballot.round() <= GRACE_ROUNDS => true,
+            Synod::Prepare { ballot } | Synod::Accept { ballot, .. }
+                if ballot.round() <= GRACE_ROUNDS =>
+            {
+                true
+            }
             Synod::Prepare { ballot } => ballot > promised,
             Synod::Accept { ballot, .. } => {
                 ballot >= promised && accepted.as_ref().is_none_or(|(last, _)| last != ballot)
@@ -84,16 +96,24 @@ impl<V: Clone> Decree<V> {
 
     /// Returns whether `message` agrees to an earlier attempt than the present one.
     pub(super) fn is_late_answer(&self, message: &Synod<V>) -> bool {
-        let (Synod::Promise { ballot, .. } | Synod::Accepted { ballot }) = message else { return false };
+        let (Synod::Promise { ballot, .. } | Synod::Accepted { ballot }) = message else {
+            return false;
+        };
         self.attempt.as_ref().is_some_and(|attempt| *ballot < attempt.ballot)
     }
 
     pub fn propose(&mut self, preferred_value: V, steps: &mut Vec<Step<V>>) {
-        let owner = if self.mistake == Some(Mistake::SameBallot) { ReplicaId(0) } else { self.group.id };
+        let owner =
+            if self.mistake == Some(Mistake::SameBallot) { ReplicaId(0) } else { self.group.id };
         let ballot = self.acceptor.promised.max(self.highest_seen).outbid(owner);
         steps.push(Step::Note(Why::Prepared { ballot }));
-        self.attempt =
-            Some(Attempt { ballot, preferred_value, highest: None, proposed: None, answers: ReplicaSet::EMPTY });
+        self.attempt = Some(Attempt {
+            ballot,
+            preferred_value,
+            highest: None,
+            proposed: None,
+            answers: ReplicaSet::EMPTY,
+        });
         self.broadcast(Synod::Prepare { ballot }, steps);
     }
 
@@ -105,10 +125,16 @@ impl<V: Clone> Decree<V> {
 
     /// Retransmits the current request to the acceptors that have not answered, unless the ballot is outbid.
     pub fn resend(&mut self, steps: &mut Vec<Step<V>>) {
-        let Some(attempt) = self.attempt.as_ref().filter(|attempt| attempt.ballot >= self.highest_seen) else { return };
+        let Some(attempt) =
+            self.attempt.as_ref().filter(|attempt| attempt.ballot >= self.highest_seen)
+        else {
+            return;
+        };
         let ballot = attempt.ballot;
-        let message =
-            attempt.proposed.clone().map_or(Synod::Prepare { ballot }, |value| Synod::Accept { ballot, value });
+        let message = attempt
+            .proposed
+            .clone()
+            .map_or(Synod::Prepare { ballot }, |value| Synod::Accept { ballot, value });
         steps.push(Step::Send(self.group.others().difference(attempt.answers), message));
     }
 
@@ -121,7 +147,9 @@ impl<V: Clone> Decree<V> {
             }
             Synod::Prepare { ballot } => self.promise(ballot, steps),
             Synod::Accept { ballot, value } => self.accept(ballot, value, steps),
-            Synod::Promise { ballot, accepted } => return self.on_promise(from, ballot, accepted, steps),
+            Synod::Promise { ballot, accepted } => {
+                return self.on_promise(from, ballot, accepted, steps);
+            }
             Synod::Accepted { ballot } => return self.on_accepted(from, ballot, steps),
             Synod::Nack { promised, .. } => return self.observe_ballot(promised, steps),
             Synod::Chosen { value } => {
@@ -143,7 +171,11 @@ impl<V: Clone> Decree<V> {
     }
 
     fn observe_ballot(&mut self, ballot: Ballot, steps: &mut Vec<Step<V>>) {
-        if self.attempt.as_ref().is_some_and(|attempt| (self.highest_seen..ballot).contains(&attempt.ballot)) {
+        if self
+            .attempt
+            .as_ref()
+            .is_some_and(|attempt| (self.highest_seen..ballot).contains(&attempt.ballot))
+        {
             steps.push(Step::BackOff);
         }
         self.highest_seen = self.highest_seen.max(ballot);
@@ -166,21 +198,34 @@ impl<V: Clone> Decree<V> {
         if self.mistake != Some(Mistake::AcceptWithoutPromise) {
             self.acceptor.promised = ballot;
         }
-        if self.acceptor.accepted.replace((ballot, value)).is_none_or(|(previous, _)| previous != ballot) {
+        if self
+            .acceptor
+            .accepted
+            .replace((ballot, value))
+            .is_none_or(|(previous, _)| previous != ballot)
+        {
             steps.push(Step::Persist(self.acceptor.clone()));
         }
         Synod::Accepted { ballot }
     }
 
-    fn on_promise(&mut self, from: ReplicaId, ballot: Ballot, accepted: Option<(Ballot, V)>, steps: &mut Vec<Step<V>>) {
-        let Some(attempt) =
-            self.attempt.as_mut().filter(|attempt| attempt.ballot == ballot && attempt.proposed.is_none())
+    fn on_promise(
+        &mut self,
+        from: ReplicaId,
+        ballot: Ballot,
+        accepted: Option<(Ballot, V)>,
+        steps: &mut Vec<Step<V>>,
+    ) {
+        let Some(attempt) = self
+            .attempt
+            .as_mut()
+            .filter(|attempt| attempt.ballot == ballot && attempt.proposed.is_none())
         else {
             return;
         };
         attempt.answers = attempt.answers.with(from);
-        let is_higher =
-            accepted.as_ref().map(|proposal| proposal.0) > attempt.highest.as_ref().map(|proposal| proposal.0);
+        let is_higher = accepted.as_ref().map(|proposal| proposal.0)
+            > attempt.highest.as_ref().map(|proposal| proposal.0);
         if is_higher && !(self.adopts_any && attempt.highest.is_some()) {
             attempt.highest = accepted;
         }
@@ -196,8 +241,10 @@ impl<V: Clone> Decree<V> {
     }
 
     fn on_accepted(&mut self, from: ReplicaId, ballot: Ballot, steps: &mut Vec<Step<V>>) {
-        let Some(attempt) =
-            self.attempt.as_mut().filter(|attempt| attempt.ballot == ballot && attempt.proposed.is_some())
+        let Some(attempt) = self
+            .attempt
+            .as_mut()
+            .filter(|attempt| attempt.ballot == ballot && attempt.proposed.is_some())
         else {
             return;
         };

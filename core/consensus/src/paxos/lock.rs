@@ -22,7 +22,10 @@ impl<C: Value, S: Value> Serve for Paxos<C, S> {
         let [min, max] = self.backoff.next_timeout(self.params.common.timeout);
         out.set_timer(Timer::Failure, min, max);
         self.params.common.set_heartbeat(Timer::Heartbeat, out);
-        let value = Entries::one(Entry { term: self.lock_ballot().outbid(self.group.id).0, payload: Payload::Noop });
+        let value = Entries::one(Entry {
+            term: self.lock_ballot().outbid(self.group.id).0,
+            payload: Payload::Noop,
+        });
         self.in_decree(self.first_unchosen(), out, |decree, steps| decree.propose(value, steps));
     }
 
@@ -73,12 +76,16 @@ impl<C: Value, S: Value> Paxos<C, S> {
             match step {
                 Step::Persist(acceptor) => {
                     if out.keeps_all_effects() && self.stored_index < self.chosen.last() {
-                        out.persist(Write::Chosen(Edit::Replace(self.chosen.suffix_after(self.stored_index))));
+                        out.persist(Write::Chosen(Edit::Replace(
+                            self.chosen.suffix_after(self.stored_index),
+                        )));
                         self.stored_index = self.chosen.last();
                     }
                     out.persist(Write::Acceptor(index, acceptor));
                 }
-                Step::Send(receivers, message) => out.send_all(receivers, || Message::Synod(index, message.clone())),
+                Step::Send(receivers, message) => {
+                    out.send_all(receivers, || Message::Synod(index, message.clone()))
+                }
                 Step::Note(reason) => out.note(reason),
                 Step::BackOff => self.params.common.set_timeout(Timer::Retry, out),
             }
@@ -102,7 +109,9 @@ impl<C: Value, S: Value> Paxos<C, S> {
                 if decree.is_none_or(|decree| decree.shows_progress(&message)) {
                     self.params.common.set_timeout(Timer::Failure, out);
                 }
-            } else if self.role == Role::Candidate && decree.is_some_and(|decree| decree.is_late_answer(&message)) {
+            } else if self.role == Role::Candidate
+                && decree.is_some_and(|decree| decree.is_late_answer(&message))
+            {
                 self.backoff.on_late_answer();
             }
             self.in_decree(index, out, |decree, steps| decree.on_message(from, message, steps));
@@ -111,7 +120,12 @@ impl<C: Value, S: Value> Paxos<C, S> {
         }
     }
 
-    pub(super) fn on_values(&mut self, from: ReplicaId, values: Box<Suffix<C, S>>, out: &mut Outbox<Self>) {
+    pub(super) fn on_values(
+        &mut self,
+        from: ReplicaId,
+        values: Box<Suffix<C, S>>,
+        out: &mut Outbox<Self>,
+    ) {
         let leaves_no_gap = values.checkpoint.is_some() || values.previous <= self.chosen.last();
         if !leaves_no_gap || values.last() <= self.chosen.last() {
             return;
@@ -128,7 +142,9 @@ impl<C: Value, S: Value> Paxos<C, S> {
 
     /// Applies the newly chosen values and updates the role. `previous_lock` is the lock before these values.
     fn advance(&mut self, previous_lock: Ballot, out: &mut Outbox<Self>) {
-        while let Some(value) = self.decrees.get_mut(&self.first_unchosen()).and_then(|decree| decree.chosen.take()) {
+        while let Some(value) =
+            self.decrees.get_mut(&self.first_unchosen()).and_then(|decree| decree.chosen.take())
+        {
             self.chosen.append(value);
         }
         let lock = self.lock_ballot();
@@ -166,21 +182,34 @@ impl<C: Value, S: Value> Paxos<C, S> {
     }
 
     fn propose_queue(&mut self, out: &mut Outbox<Self>) {
-        if !self.queue.is_empty() && !self.decrees.get(&self.first_unchosen()).is_some_and(Decree::is_proposing) {
+        if !self.queue.is_empty()
+            && !self.decrees.get(&self.first_unchosen()).is_some_and(Decree::is_proposing)
+        {
             let value = self.queue.drain(..).collect();
-            self.in_decree(self.first_unchosen(), out, |decree, steps| decree.propose(value, steps));
+            self.in_decree(self.first_unchosen(), out, |decree, steps| {
+                decree.propose(value, steps)
+            });
         }
     }
 
     pub(super) fn on_heartbeat(&mut self, out: &mut Outbox<Self>) {
         self.params.common.set_heartbeat(Timer::Heartbeat, out);
         if self.role == Role::Leader {
-            out.send_all(self.group.others(), || Message::Alive { lock: self.lock_ballot(), last: self.chosen.last() });
+            out.send_all(self.group.others(), || Message::Alive {
+                lock: self.lock_ballot(),
+                last: self.chosen.last(),
+            });
         }
         self.in_decree(self.first_unchosen(), out, Decree::resend);
     }
 
-    pub(super) fn on_alive(&mut self, from: ReplicaId, lock: Ballot, last: Index, out: &mut Outbox<Self>) {
+    pub(super) fn on_alive(
+        &mut self,
+        from: ReplicaId,
+        lock: Ballot,
+        last: Index,
+        out: &mut Outbox<Self>,
+    ) {
         if lock < self.lock_ballot() {
             return out.send(from, Message::Values(self.chosen.suffix_after(last)));
         }

@@ -1,7 +1,9 @@
 //! The parameters of Paxos, and its entry in the table of control planes.
 
 use super::Mistake;
-use crate::common::{HEARTBEAT, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN, reads, replica_plan};
+use crate::common::{
+    HEARTBEAT, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN, reads, replica_plan,
+};
 use crate::table::{SESSIONS, SYNC};
 use crate::{Abilities, AnyParams, Common, Plan, Reads, Settings};
 use switchyard_base::clock::Duration;
@@ -19,7 +21,10 @@ pub const ENTRY: Entry<Plan> = Entry {
         let values = values.by_key(PARAMS);
         replica_plan(
             values,
-            AnyParams::Paxos(Params { common: Common::from_values(values), mistake: Mistake::from_values(values) }),
+            AnyParams::Paxos(Params {
+                common: Common::from_values(values),
+                mistake: Mistake::from_values(values),
+            }),
         )
     },
 };

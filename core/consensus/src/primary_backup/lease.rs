@@ -34,8 +34,10 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
     pub(super) fn start_server(&mut self, out: &mut Outbox<Self>) {
         self.durable.start_count += 1;
         out.persist((self.durable, None));
-        let wait =
-            Duration(self.params.ping_interval().0 * u64::from(self.group.id.0) / self.group.others().len() as u64);
+        let wait = Duration(
+            self.params.ping_interval().0 * u64::from(self.group.id.0)
+                / self.group.others().len() as u64,
+        );
         out.set_timer(Timer::Ping, wait, wait);
     }
 
@@ -43,7 +45,10 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         self.lease.sent_ping += 1;
         out.set_timer(Timer::Hold(self.lease.sent_ping), self.params.hold(), self.params.hold());
         out.set_timer(Timer::Ping, self.params.ping_interval(), self.params.ping_interval());
-        out.send(self.service_id(), Message::Ping { view: self.durable.synced_view, ping: self.lease.sent_ping });
+        out.send(
+            self.service_id(),
+            Message::Ping { view: self.durable.synced_view, ping: self.lease.sent_ping },
+        );
         if self.is_primary() {
             self.resend(out);
         } else if self.durable.view.backups.contains(self.group.id) {
@@ -61,7 +66,9 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
 
     /// Adopts `view` if it is newer than the current one.
     pub(super) fn enter_view(&mut self, view: View, out: &mut Outbox<Self>) {
-        let Some(primary) = view.primary.filter(|_| view.number > self.durable.view.number) else { return };
+        let Some(primary) = view.primary.filter(|_| view.number > self.durable.view.number) else {
+            return;
+        };
         self.durable.view = view;
         self.serving = false;
         self.synced = ReplicaSet::EMPTY;

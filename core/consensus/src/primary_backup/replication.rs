@@ -10,7 +10,12 @@ impl<C: Value, S: Value> Serve for PrimaryBackup<C, S> {
         let View { number: view, backups, .. } = self.durable.view;
         let first = self.log.last().next();
         let commit = self.log.commit();
-        out.send_all(backups, || Message::Replicate { view, first, entries: entries.clone(), commit });
+        out.send_all(backups, || Message::Replicate {
+            view,
+            first,
+            entries: entries.clone(),
+            commit,
+        });
         self.announced_commit = commit;
         self.append(entries, out);
         self.count_acks(out);
@@ -52,9 +57,20 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         }
         let is_idle = self.resend_up_to == last;
         for backup in view.backups.iter() {
-            if self.acks.get(backup) < self.resend_up_to || is_idle && self.announced_commit < commit {
-                let Suffix { previous, entries, .. } = *self.log.suffix_after(self.acks.get(backup));
-                out.send(backup, Message::Replicate { view: view.number, first: previous.next(), entries, commit });
+            if self.acks.get(backup) < self.resend_up_to
+                || is_idle && self.announced_commit < commit
+            {
+                let Suffix { previous, entries, .. } =
+                    *self.log.suffix_after(self.acks.get(backup));
+                out.send(
+                    backup,
+                    Message::Replicate {
+                        view: view.number,
+                        first: previous.next(),
+                        entries,
+                        commit,
+                    },
+                );
             }
         }
         self.resend_up_to = last;
@@ -65,12 +81,22 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
 
     pub(super) fn send_state(&self, receivers: ReplicaSet, out: &mut Outbox<Self>) {
         let view = self.durable.view;
-        let sync = || Message::Sync { view, log: self.log.suffix_after(Index::ZERO), commit: self.log.commit() };
+        let sync = || Message::Sync {
+            view,
+            log: self.log.suffix_after(Index::ZERO),
+            commit: self.log.commit(),
+        };
         out.send_all(receivers.intersection(view.backups), sync);
     }
 
     /// Adopts the primary's state. Within a view only a longer log is adopted, so a repeated `Sync` undoes no write.
-    pub(super) fn on_sync(&mut self, view: View, log: Box<Suffix<C, S>>, commit: Index, out: &mut Outbox<Self>) {
+    pub(super) fn on_sync(
+        &mut self,
+        view: View,
+        log: Box<Suffix<C, S>>,
+        commit: Index,
+        out: &mut Outbox<Self>,
+    ) {
         self.enter_view(view, out);
         self.silence = Silence::JUST_HEARD;
         if !self.is_view_acked() || log.last() > self.log.last() {
@@ -122,7 +148,10 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
             self.append(entries, out);
         }
         self.log.execute(commit, out);
-        out.send(from, Message::Replicated { view: self.durable.view.number, index: self.log.last() });
+        out.send(
+            from,
+            Message::Replicated { view: self.durable.view.number, index: self.log.last() },
+        );
     }
 
     pub(super) fn on_replicated(&mut self, from: ReplicaId, index: Index, out: &mut Outbox<Self>) {
@@ -131,7 +160,12 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
     }
 
     pub(super) fn count_acks(&mut self, out: &mut Outbox<Self>) {
-        let awaited = self.durable.view.backups.iter().filter(|_| self.params.mistake != Some(Mistake::AnswerFirst));
+        let awaited = self
+            .durable
+            .view
+            .backups
+            .iter()
+            .filter(|_| self.params.mistake != Some(Mistake::AnswerFirst));
         let index = awaited.map(|backup| self.acks.get(backup)).fold(self.log.last(), Index::min);
         if self.log.execute(index, out) {
             out.note(Why::Replicated { index });

@@ -39,7 +39,8 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         if self.durable.view.primary.is_some() {
             self.grant_lease(out);
         }
-        let wait = if self.service.leased { self.params.lease } else { self.params.ping_interval() };
+        let wait =
+            if self.service.leased { self.params.lease } else { self.params.ping_interval() };
         out.set_timer(Timer::Tick, wait, wait);
     }
 
@@ -48,7 +49,13 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         out.set_timer(Timer::Lease, self.params.lease, self.params.lease);
     }
 
-    pub(super) fn on_ping(&mut self, from: ReplicaId, synced_view: Term, ping: u64, out: &mut Outbox<Self>) {
+    pub(super) fn on_ping(
+        &mut self,
+        from: ReplicaId,
+        synced_view: Term,
+        ping: u64,
+        out: &mut Outbox<Self>,
+    ) {
         let is_first = self.durable.view.primary.is_none();
         if is_first {
             self.change_view(from, ReplicaSet::EMPTY, out);
@@ -56,7 +63,11 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         let view = self.durable.view;
         let is_joining = self.service.is_joining(from, synced_view, ping);
         // In an acknowledged view every member had the state, so a member that reports none has lost it.
-        if synced_view == Term(0) && !is_joining && self.is_view_acked() && view.members().contains(from) {
+        if synced_view == Term(0)
+            && !is_joining
+            && self.is_view_acked()
+            && view.members().contains(from)
+        {
             self.service.alive = self.service.alive.without(from);
         } else {
             self.service.alive = self.service.alive.with(from);
@@ -94,10 +105,13 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         let primary = if self.service.leased { view.primary } else { live_backups.iter().next() };
         // A primary cannot acknowledge a view with a dead backup. It has the state, so it can safely get other backups.
         let drops_backup = self.service.leased && live_backups != view.backups;
-        let Some(primary) = primary.filter(|_| self.can_change_view() || drops_backup) else { return };
+        let Some(primary) = primary.filter(|_| self.can_change_view() || drops_backup) else {
+            return;
+        };
         let remaining_backups = live_backups.without(primary);
         let vacancies = usize::from(self.params.backups).saturating_sub(remaining_backups.len());
-        let backups = remaining_backups.union(alive.difference(view.members()).iter().take(vacancies).collect());
+        let backups = remaining_backups
+            .union(alive.difference(view.members()).iter().take(vacancies).collect());
         if (Some(primary), backups) != (view.primary, view.backups) {
             self.change_view(primary, backups, out);
         }
@@ -110,7 +124,8 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         } else {
             Why::NamedPrimary { view, primary }
         });
-        self.service.joining = self.service.joining.union(backups.difference(self.durable.view.members()));
+        self.service.joining =
+            self.service.joining.union(backups.difference(self.durable.view.members()));
         self.durable.view = View { number: view, primary: Some(primary), backups };
         out.persist((self.durable, None));
         // Waiting for the acknowledgement normally gives a new primary time to learn of its view. This deliberate bug skips the wait, so a lease has to provide that time.

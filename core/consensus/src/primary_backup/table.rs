@@ -44,7 +44,11 @@ const PARAMS: &[Param] = &[
         help: "How many backups a view should have; the other servers are spares.",
         kind: ParamKind::Integer { min: 0, max: CONTROL_NODES - 2, default: 1 },
     },
-    duration_param("lease", "How long the service waits for a silent primary; servers ping four times as often.", 150),
+    duration_param(
+        "lease",
+        "How long the service waits for a silent primary; servers ping four times as often.",
+        150,
+    ),
     Param {
         key: "drift",
         help: "How far a clock may drift, as a fraction; the primary ends its lease early by twice that.",
@@ -86,8 +90,11 @@ impl Default for Params {
 impl Params {
     /// Returns how long the primary may serve after sending a ping. On the slowest clock, this time ends before `lease` does on the fastest.
     pub fn hold(&self) -> Duration {
-        let drift = if self.mistake == Some(Mistake::SlowClock) { 0 } else { u128::from(self.drift_ppm) };
-        Duration((u128::from(self.lease.0) * MILLION.saturating_sub(drift) / (MILLION + drift)) as u64)
+        let drift =
+            if self.mistake == Some(Mistake::SlowClock) { 0 } else { u128::from(self.drift_ppm) };
+        Duration(
+            (u128::from(self.lease.0) * MILLION.saturating_sub(drift) / (MILLION + drift)) as u64,
+        )
     }
 
     /// Returns the time between two pings.

@@ -9,7 +9,12 @@ impl<C: Value, S: Value> Raft<C, S> {
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn follow(&mut self, from: ReplicaId, out: &mut RaftOutbox<C, S>) {
         if self.role != Role::Follower || self.leader != Some(from) {
-            self.become_follower(self.storage.current_term, Some(from), FollowReason::LeaderFound, out);
+            self.become_follower(
+                self.storage.current_term,
+                Some(from),
+                FollowReason::LeaderFound,
+                out,
+            );
         }
         self.on_leader_heard(out);
     }
@@ -60,7 +65,8 @@ impl<C: Value, S: Value> Raft<C, S> {
     /// Truncates the log after an append that had no new entries, which only a deliberate bug does. Committed entries are kept, since the host has applied them. Returns the new last index if anything was removed.
     #[cold]
     fn truncate_after(&mut self, index: Index, out: &mut RaftOutbox<C, S>) -> Option<Index> {
-        let end = Some(index.max(self.commit_index)).filter(|end| *end < self.storage.log.last_index())?;
+        let end = Some(index.max(self.commit_index))
+            .filter(|end| *end < self.storage.log.last_index())?;
         self.persist_entries(end, Entries::empty(), out);
         Some(end)
     }
@@ -88,7 +94,12 @@ impl<C: Value, S: Value> Raft<C, S> {
             if !entries.is_empty() {
                 self.persist_entries(previous.index, entries, out);
             }
-            out.note(Why::AppendAccepted { leader: from, prev_log_index, match_index, cut_after: None });
+            out.note(Why::AppendAccepted {
+                leader: from,
+                prev_log_index,
+                match_index,
+                cut_after: None,
+            });
             return Ok(match_index);
         }
         // Compacted entries are committed, so they match the leader's log.
@@ -98,7 +109,9 @@ impl<C: Value, S: Value> Raft<C, S> {
             previous = LastEntry { term: log.term_at(base).unwrap_or_default(), index: base };
         }
         match log.term_at(previous.index) {
-            _ if !self.params.rules.consistency_check => previous.index = previous.index.min(log.last_index()),
+            _ if !self.params.rules.consistency_check => {
+                previous.index = previous.index.min(log.last_index())
+            }
             None => return Err(AppendRule::LogTooShort),
             Some(term) if term != previous.term => return Err(AppendRule::TermDiffers),
             Some(_) => {}

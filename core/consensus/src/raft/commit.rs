@@ -24,10 +24,12 @@ impl<C: Value, S: Value> Raft<C, S> {
     pub(super) fn advance_commit_after_match(&mut self, index: Index, out: &mut RaftOutbox<C, S>) {
         let members = self.quorum_membership();
         let needed = quorum::majority(members.voters.len());
-        let counted = if self.params.rules.only_voters_commit { members.voters } else { members.everybody() };
+        let counted =
+            if self.params.rules.only_voters_commit { members.voters } else { members.everybody() };
         let replica_count_at = |index: Index| {
             let voters = self.leadership.peers.iter().filter(|peer| counted.contains(peer.id));
-            voters.filter(|peer| peer.match_index >= index).count() + usize::from(members.voters.contains(self.id))
+            voters.filter(|peer| peer.match_index >= index).count()
+                + usize::from(members.voters.contains(self.id))
         };
         if members.is_joint() {
             self.advance_commit(out)
@@ -85,7 +87,10 @@ impl<C: Value, S: Value> Raft<C, S> {
         while self.last_applied < last {
             let first = self.last_applied.next();
             let entries = if first == last {
-                self.storage.log.get(last).map_or_else(Entries::empty, |entry| Entries::one(entry.clone()))
+                self.storage
+                    .log
+                    .get(last)
+                    .map_or_else(Entries::empty, |entry| Entries::one(entry.clone()))
             } else {
                 self.storage.log.shared_entries(first, last)
             };
@@ -98,7 +103,12 @@ impl<C: Value, S: Value> Raft<C, S> {
     }
 
     /// Adopts the leader's commit index, up to `match_index`, the last index known to match the leader's log.
-    pub(super) fn learn_commit(&mut self, leader_commit: Index, match_index: Index, out: &mut RaftOutbox<C, S>) {
+    pub(super) fn learn_commit(
+        &mut self,
+        leader_commit: Index,
+        match_index: Index,
+        out: &mut RaftOutbox<C, S>,
+    ) {
         let index = leader_commit.min(match_index);
         if index > self.commit_index {
             out.note(Why::CommitLearned { from: self.commit_index, to: index, leader_commit });

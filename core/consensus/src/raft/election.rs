@@ -9,7 +9,9 @@ impl<C: Value, S: Value> Raft<C, S> {
     /// Returns whether this replica may start an election. Voters may, and so may a replica whose removal is not known to be committed: the replicas that have the new configuration may be the only ones with up-to-date logs, and none of them may be a voter (dissertation section 4.2.2).
     pub(super) fn may_campaign(&self) -> bool {
         let was_voter = || {
-            let previous = self.storage.membership_at(self.membership_index.previous(), self.initial_membership);
+            let previous = self
+                .storage
+                .membership_at(self.membership_index.previous(), self.initial_membership);
             self.membership_index > self.commit_index && previous.1.votes(self.id)
         };
         self.membership.votes(self.id) || was_voter()
@@ -18,7 +20,11 @@ impl<C: Value, S: Value> Raft<C, S> {
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn set_election_timer(&self, out: &mut RaftOutbox<C, S>) {
         if self.may_campaign() {
-            out.set_timer(Timer::Election, self.params.election_timeout_min, self.params.election_timeout_max);
+            out.set_timer(
+                Timer::Election,
+                self.params.election_timeout_min,
+                self.params.election_timeout_max,
+            );
         }
     }
 
@@ -130,7 +136,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.votes_refused = ReplicaSet::EMPTY;
         self.set_election_timer(out);
         let LastEntry { term: last_log_term, index: last_log_index } = self.last_entry();
-        for voter in self.membership.voters.union(self.membership.outgoing).without(self.id).iter() {
+        for voter in self.membership.voters.union(self.membership.outgoing).without(self.id).iter()
+        {
             out.send(voter, Message::RequestVote { term, last_log_index, last_log_term, campaign });
         }
         self.count_votes(out);
@@ -156,8 +163,11 @@ impl<C: Value, S: Value> Raft<C, S> {
         if term > local_term && !pre_vote && !sticky {
             self.adopt_candidate_term(term, last, out);
         }
-        let (granted, rule) =
-            if sticky { (false, VoteRule::LeaderAlive) } else { self.decide_vote(from, term, last, campaign) };
+        let (granted, rule) = if sticky {
+            (false, VoteRule::LeaderAlive)
+        } else {
+            self.decide_vote(from, term, last, campaign)
+        };
         out.note(Why::Voted {
             candidate: from,
             term,
@@ -185,14 +195,23 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.params.leader_stickiness && (self.leader_heard || self.role == Role::Leader)
     }
 
-    fn decide_vote(&self, from: ReplicaId, term: Term, last: LastEntry, campaign: Campaign) -> (bool, VoteRule) {
+    fn decide_vote(
+        &self,
+        from: ReplicaId,
+        term: Term,
+        last: LastEntry,
+        campaign: Campaign,
+    ) -> (bool, VoteRule) {
         let rules = self.params.rules;
         let pre_vote = campaign == Campaign::PreVote;
         let current = self.storage.current_term;
         let voted_for = self.storage.voted_for;
         if term < current || pre_vote && term == current {
             (false, VoteRule::StaleTerm)
-        } else if !pre_vote && rules.one_vote_per_term && voted_for.is_some_and(|voted_for| voted_for != from) {
+        } else if !pre_vote
+            && rules.one_vote_per_term
+            && voted_for.is_some_and(|voted_for| voted_for != from)
+        {
             (false, VoteRule::AlreadyVoted)
         } else if self.is_behind(last) {
             (false, VoteRule::LogBehind)
@@ -206,7 +225,12 @@ impl<C: Value, S: Value> Raft<C, S> {
     }
 
     /// Handles a pre-vote granted for `term`. A reply to an earlier campaign has an earlier term and is ignored.
-    pub(super) fn on_pre_vote_granted(&mut self, from: ReplicaId, term: Term, out: &mut RaftOutbox<C, S>) {
+    pub(super) fn on_pre_vote_granted(
+        &mut self,
+        from: ReplicaId,
+        term: Term,
+        out: &mut RaftOutbox<C, S>,
+    ) {
         if self.role != Role::PreCandidate || term != self.storage.current_term.next() {
             out.note(Why::Ignored { from: Some(from), term, timer: None });
             return;
@@ -224,7 +248,11 @@ impl<C: Value, S: Value> Raft<C, S> {
     ) {
         let expected_role = if pre_vote { Role::PreCandidate } else { Role::Candidate };
         if self.role != expected_role {
-            out.note(Why::Ignored { from: Some(from), term: self.storage.current_term, timer: None });
+            out.note(Why::Ignored {
+                from: Some(from),
+                term: self.storage.current_term,
+                timer: None,
+            });
             return;
         }
         self.count_vote(from, granted, out);
@@ -261,11 +289,17 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     /// Acts on the current tally. A candidate that can no longer win waits for its timeout, as in the paper; a pre-candidate becomes a follower again.
     fn count_votes(&mut self, out: &mut RaftOutbox<C, S>) {
-        let result = quorum::vote(&self.quorum_membership(), self.votes_granted, self.votes_refused);
+        let result =
+            quorum::vote(&self.quorum_membership(), self.votes_granted, self.votes_refused);
         match (self.role, result) {
             (Role::PreCandidate, VoteResult::Won) => self.become_candidate(Campaign::Election, out),
             (Role::PreCandidate, VoteResult::Lost) => {
-                self.become_follower(self.storage.current_term, None, FollowReason::PreVoteLost, out);
+                self.become_follower(
+                    self.storage.current_term,
+                    None,
+                    FollowReason::PreVoteLost,
+                    out,
+                );
             }
             (Role::Candidate, VoteResult::Won) => self.become_leader(out),
             _ => {}
@@ -293,7 +327,11 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.sync_peers(self.storage.log.last_index());
         out.cancel_timer(Timer::Election);
         out.set_timer(Timer::Heartbeat, self.params.heartbeat, self.params.heartbeat);
-        out.set_timer(Timer::CheckQuorum, self.params.election_timeout_max, self.params.election_timeout_max);
+        out.set_timer(
+            Timer::CheckQuorum,
+            self.params.election_timeout_max,
+            self.params.election_timeout_max,
+        );
         self.begin_round(out);
         self.append_as_leader(Entries::one(Entry { term, payload: Payload::Noop }), out);
     }
@@ -312,7 +350,11 @@ impl<C: Value, S: Value> Raft<C, S> {
             out.note(Why::QuorumChecked { heard, voters: voters.len() as u8, holds: has_quorum });
         }
         if has_quorum || !self.params.check_quorum {
-            out.set_timer(Timer::CheckQuorum, self.params.election_timeout_max, self.params.election_timeout_max);
+            out.set_timer(
+                Timer::CheckQuorum,
+                self.params.election_timeout_max,
+                self.params.election_timeout_max,
+            );
         } else {
             self.become_follower(self.storage.current_term, None, FollowReason::QuorumSilent, out)
         }

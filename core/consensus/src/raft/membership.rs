@@ -5,7 +5,8 @@
 use super::replication::{Peer, Progress};
 use super::{FollowReason, Raft, RaftOutbox, Why};
 use crate::{
-    Change, Entries, Entry, Index, Membership, Payload, Refusal, ReplicaSet, RequestId, Response, Role, Value,
+    Change, Entries, Entry, Index, Membership, Payload, Refusal, ReplicaSet, RequestId, Response,
+    Role, Value,
 };
 use switchyard_base::order::Sort as _;
 
@@ -30,7 +31,10 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     fn append_membership(&mut self, membership: Membership, out: &mut RaftOutbox<C, S>) {
         let term = self.storage.current_term;
-        self.append_as_leader(Entries::one(Entry { term, payload: Payload::Membership(membership) }), out);
+        self.append_as_leader(
+            Entries::one(Entry { term, payload: Payload::Membership(membership) }),
+            out,
+        );
     }
 
     /// Returns the membership that results from `change`, or the reason for refusing it.
@@ -81,7 +85,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         let last = self.storage.log.last_index();
         let peer = self.leadership.peers.iter().find(|peer| peer.id == id);
         peer.is_some_and(|peer| {
-            peer.progress == Progress::Replicate && last.since(peer.match_index) <= self.params.catch_up_entries
+            peer.progress == Progress::Replicate
+                && last.since(peer.match_index) <= self.params.catch_up_entries
         })
     }
 
@@ -111,12 +116,18 @@ impl<C: Value, S: Value> Raft<C, S> {
         let others = self.membership.everybody().without(self.id);
         self.leadership.peers.retain(|peer| others.contains(peer.id));
         let existing: ReplicaSet = self.leadership.peers.iter().map(|peer| peer.id).collect();
-        self.leadership.peers.extend(others.difference(existing).iter().map(|id| Peer::new(id, last)));
+        self.leadership
+            .peers
+            .extend(others.difference(existing).iter().map(|id| Peer::new(id, last)));
         self.leadership.peers.order_by_key(|peer| peer.id);
     }
 
     /// Continues a membership change after the commit index has advanced. The leader moves from a committed joint configuration to the new one, even if an earlier leader committed it. A leader that is no voter in the final configuration steps down.
-    pub(super) fn advance_membership(&mut self, committed_before: Index, out: &mut RaftOutbox<C, S>) {
+    pub(super) fn advance_membership(
+        &mut self,
+        committed_before: Index,
+        out: &mut RaftOutbox<C, S>,
+    ) {
         let index = self.membership_index;
         let membership = self.membership;
         let settled = index <= committed_before && !membership.is_joint();

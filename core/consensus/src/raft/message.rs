@@ -1,7 +1,9 @@
 //! The messages and timers of Raft.
 
 use super::Reads;
-use crate::{Alarm, Entries, Index, Membership, Named, PeerMessage, Purpose, RequestId, Term, Value};
+use crate::{
+    Alarm, Entries, Index, Membership, Named, PeerMessage, Purpose, RequestId, Term, Value,
+};
 use serde::Serialize;
 
 /// The kind of campaign for which a candidate requests votes.
@@ -196,7 +198,9 @@ impl<C: Value, S: Value> PeerMessage for Message<C, S> {
     fn grants(&self) -> Option<bool> {
         match self {
             Self::RequestVoteReply { granted, .. } => Some(*granted),
-            Self::AppendEntriesReply { outcome, .. } => Some(matches!(outcome, Appended::Accepted { .. })),
+            Self::AppendEntriesReply { outcome, .. } => {
+                Some(matches!(outcome, Appended::Accepted { .. }))
+            }
             Self::InstallSnapshotReply { .. } => Some(true),
             Self::ReadIndexReply { index, .. } => Some(index.is_some()),
             _ => None,

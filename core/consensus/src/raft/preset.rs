@@ -40,7 +40,8 @@ impl<C: Value, S: Value> Raft<C, S> {
     pub fn in_setting(boot: Boot<Self>, setting: Setting, out: &mut RaftOutbox<C, S>) -> Self {
         let mut raft = Self::start(boot, out);
         let Storage { log, .. } = &raft.storage;
-        let commit_index = setting.commit_index.clamp(raft.commit_index, log.last_index().max(raft.commit_index));
+        let commit_index =
+            setting.commit_index.clamp(raft.commit_index, log.last_index().max(raft.commit_index));
         raft.commit_index = commit_index;
         raft.last_applied = commit_index;
         match setting.role {
@@ -63,8 +64,9 @@ impl<C: Value, S: Value> Raft<C, S> {
     }
 
     fn set_leader(&mut self, matched: &[(ReplicaId, Index)], next: &[(ReplicaId, Index)]) {
-        let lookup =
-            |indices: &[(ReplicaId, Index)], id| indices.iter().find(|(peer, _)| *peer == id).map(|(_, index)| *index);
+        let lookup = |indices: &[(ReplicaId, Index)], id| {
+            indices.iter().find(|(peer, _)| *peer == id).map(|(_, index)| *index)
+        };
         self.role = Role::Leader;
         self.leader = Some(self.id);
         self.leadership.heartbeat_round = 1;
@@ -72,9 +74,12 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.sync_peers(last);
         for peer in &mut self.leadership.peers {
             peer.match_index = lookup(matched, peer.id).unwrap_or_default().min(last);
-            let default_next = lookup(matched, peer.id).map_or(last.next(), |_| peer.match_index.next());
-            peer.next_index =
-                lookup(next, peer.id).unwrap_or(default_next).max(peer.match_index.next()).min(last.next());
+            let default_next =
+                lookup(matched, peer.id).map_or(last.next(), |_| peer.match_index.next());
+            peer.next_index = lookup(next, peer.id)
+                .unwrap_or(default_next)
+                .max(peer.match_index.next())
+                .min(last.next());
             peer.progress = Progress::Replicate;
             // The exercise prescribes the peer's `match_index`, so no rejected append may reset it.
             peer.matched_round = u64::MAX;

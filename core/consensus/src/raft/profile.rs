@@ -53,8 +53,7 @@ impl Rules {
     pub(super) fn from_values(values: KeyedValues<'_>) -> Self {
         let mistake = Mistake::from_values(values);
         let choice = values.choice(MISTAKE);
-        let is_not_selected =
-            |key| !matches!(Mistake::PARAM.kind, ParamKind::Choice { options, .. } if options[choice] == key);
+        let is_not_selected = |key| !matches!(Mistake::PARAM.kind, ParamKind::Choice { options, .. } if options[choice] == key);
         Self {
             vote_persisted: mistake != Some(Mistake::VoteForgotten),
             log_up_to_date: mistake != Some(Mistake::AnyLog),

@@ -65,7 +65,11 @@ impl<C: Value, S: Value> Raft<C, S> {
     pub(super) fn on_read(&mut self, id: RequestId, reads: Reads, out: &mut RaftOutbox<C, S>) {
         if reads == Reads::Local {
             let index = self.last_applied;
-            out.note(Why::ReadConfirmed { index, rule: ReadRule::Local, round: self.leadership.heartbeat_round });
+            out.note(Why::ReadConfirmed {
+                index,
+                rule: ReadRule::Local,
+                round: self.leadership.heartbeat_round,
+            });
             return out.respond(Response::ReadAt { id, index });
         }
         match (self.role, self.leader) {
@@ -77,14 +81,28 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    pub(super) fn on_read_index(&mut self, from: ReplicaId, id: RequestId, reads: Reads, out: &mut RaftOutbox<C, S>) {
+    pub(super) fn on_read_index(
+        &mut self,
+        from: ReplicaId,
+        id: RequestId,
+        reads: Reads,
+        out: &mut RaftOutbox<C, S>,
+    ) {
         match self.role {
             Role::Leader => self.read_as_leader(ReadOrigin { id, replica: Some(from), reads }, out),
-            _ => out.send(from, Message::ReadIndexReply { term: self.storage.current_term, id, index: None }),
+            _ => out.send(
+                from,
+                Message::ReadIndexReply { term: self.storage.current_term, id, index: None },
+            ),
         }
     }
 
-    pub(super) fn on_read_index_reply(&mut self, id: RequestId, index: Option<Index>, out: &mut RaftOutbox<C, S>) {
+    pub(super) fn on_read_index_reply(
+        &mut self,
+        id: RequestId,
+        index: Option<Index>,
+        out: &mut RaftOutbox<C, S>,
+    ) {
         match index {
             None => out.respond(Response::NotLeader { id, leader: self.leader }),
             Some(_) if self.waiting_reads.len() == READS_MAX => {
@@ -102,16 +120,27 @@ impl<C: Value, S: Value> Raft<C, S> {
             return self.answer_read(origin, Err(Refusal::Busy), out);
         }
         if !self.committed_in_term() && self.params.rules.read_after_commit {
-            out.note(Why::ReadWaits { commit_index: self.commit_index, term: self.storage.current_term });
+            out.note(Why::ReadWaits {
+                commit_index: self.commit_index,
+                term: self.storage.current_term,
+            });
             return self.leadership.reads.early.push(origin);
         }
         let index = self.commit_index;
         if origin.reads == Reads::Lease && self.holds_lease() {
-            out.note(Why::ReadConfirmed { index, rule: ReadRule::Lease, round: self.leadership.confirmed_round });
+            out.note(Why::ReadConfirmed {
+                index,
+                rule: ReadRule::Lease,
+                round: self.leadership.confirmed_round,
+            });
             return self.answer_read(origin, Ok(index), out);
         }
         self.begin_round(out);
-        self.leadership.reads.pending.push_back(PendingRead { origin, index, round: self.leadership.heartbeat_round });
+        self.leadership.reads.pending.push_back(PendingRead {
+            origin,
+            index,
+            round: self.leadership.heartbeat_round,
+        });
         self.send_heartbeats(out);
         self.confirm_round(out);
     }
@@ -120,7 +149,11 @@ impl<C: Value, S: Value> Raft<C, S> {
     pub(super) fn begin_round(&mut self, out: &mut RaftOutbox<C, S>) {
         self.leadership.heartbeat_round += 1;
         if self.params.reads == Reads::Lease {
-            out.set_timer(Timer::Lease(self.leadership.heartbeat_round), self.params.lease, self.params.lease);
+            out.set_timer(
+                Timer::Lease(self.leadership.heartbeat_round),
+                self.params.lease,
+                self.params.lease,
+            );
         }
     }
 
@@ -141,16 +174,27 @@ impl<C: Value, S: Value> Raft<C, S> {
             if id == self.id {
                 Index(current_round)
             } else {
-                peers.iter().find(|peer| peer.id == id).map_or(Index::ZERO, |peer| Index(peer.answered_round))
+                peers
+                    .iter()
+                    .find(|peer| peer.id == id)
+                    .map_or(Index::ZERO, |peer| Index(peer.answered_round))
             }
         };
-        let Some(Index(round)) = quorum::reached(&self.quorum_membership(), answered) else { return };
+        let Some(Index(round)) = quorum::reached(&self.quorum_membership(), answered) else {
+            return;
+        };
         if round <= self.leadership.confirmed_round {
             return;
         }
         self.leadership.confirmed_round = round;
-        while let Some(pending) = self.leadership.reads.pending.pop_front_if(|pending| pending.round <= round) {
-            out.note(Why::ReadConfirmed { index: pending.index, rule: ReadRule::QuorumAnswered, round });
+        while let Some(pending) =
+            self.leadership.reads.pending.pop_front_if(|pending| pending.round <= round)
+        {
+            out.note(Why::ReadConfirmed {
+                index: pending.index,
+                rule: ReadRule::QuorumAnswered,
+                round,
+            });
             self.answer_read(pending.origin, Ok(pending.index), out);
         }
     }
@@ -163,11 +207,23 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    fn answer_read(&self, origin: ReadOrigin, result: Result<Index, Refusal>, out: &mut RaftOutbox<C, S>) {
+    fn answer_read(
+        &self,
+        origin: ReadOrigin,
+        result: Result<Index, Refusal>,
+        out: &mut RaftOutbox<C, S>,
+    ) {
         let ReadOrigin { id, replica, .. } = origin;
         match (replica, result) {
             (Some(to), _) => {
-                out.send(to, Message::ReadIndexReply { term: self.storage.current_term, id, index: result.ok() });
+                out.send(
+                    to,
+                    Message::ReadIndexReply {
+                        term: self.storage.current_term,
+                        id,
+                        index: result.ok(),
+                    },
+                );
             }
             (None, Ok(index)) => out.respond(Response::ReadAt { id, index }),
             (None, Err(reason)) => out.respond(Response::Refused { id, reason }),

@@ -130,7 +130,12 @@ pub enum Why {
     /// The replica received a reply to its vote request.
     VoteCounted { from: ReplicaId, granted: bool, pre_vote: bool, votes: u8, needed: u8 },
     /// The follower stored the leader's entries, first truncating its log after `cut_after` if that is set.
-    AppendAccepted { leader: ReplicaId, prev_log_index: Index, match_index: Index, cut_after: Option<Index> },
+    AppendAccepted {
+        leader: ReplicaId,
+        prev_log_index: Index,
+        match_index: Index,
+        cut_after: Option<Index>,
+    },
     /// The follower rejected the leader's entries.
     AppendRejected {
         leader: ReplicaId,
@@ -185,7 +190,9 @@ impl Reason for Why {
         match *self {
             Self::BecameFollower { term, .. } => Milestone::Became(Role::Follower, term),
             // A pre-candidate asks about the next term but stays in its current one.
-            Self::BecamePreCandidate { term } => Milestone::Became(Role::PreCandidate, Term(term.0.saturating_sub(1))),
+            Self::BecamePreCandidate { term } => {
+                Milestone::Became(Role::PreCandidate, Term(term.0.saturating_sub(1)))
+            }
             Self::BecameCandidate { term, .. } => Milestone::Became(Role::Candidate, term),
             Self::BecameLeader { term, .. } => Milestone::Became(Role::Leader, term),
             Self::CannotCampaign { .. } => Milestone::Barred,

@@ -2,7 +2,8 @@
 
 use super::{Appended, LastEntry, Message, Raft, RaftOutbox, Timer, Why};
 use crate::{
-    Batch, Entries, Entry, Index, Membership, Payload, Proposal, Refusal, RequestId, Response, Role, Term, Value,
+    Batch, Entries, Entry, Index, Membership, Payload, Proposal, Refusal, RequestId, Response,
+    Role, Term, Value,
 };
 use switchyard_base::ids::ReplicaId;
 
@@ -71,25 +72,44 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
         let term = self.storage.current_term;
         out.respond(Response::Proposed { id, term, index: self.storage.log.last_index().next() });
-        self.append_as_leader(Entries::one(Entry { term, payload: Payload::Command { stamp, command } }), out);
+        self.append_as_leader(
+            Entries::one(Entry { term, payload: Payload::Command { stamp, command } }),
+            out,
+        );
     }
 
-    pub(super) fn on_propose_all(&mut self, proposals: Vec<Proposal<C>>, out: &mut RaftOutbox<C, S>) {
+    pub(super) fn on_propose_all(
+        &mut self,
+        proposals: Vec<Proposal<C>>,
+        out: &mut RaftOutbox<C, S>,
+    ) {
         let term = self.storage.current_term;
         let next = self.storage.log.last_index().next();
         let mut refused = false;
         for (offset, Proposal { id, .. }) in proposals.iter().enumerate() {
             let refusal = self.refuse_proposal(*id, out);
             refused |= refusal.is_some();
-            out.respond(refusal.unwrap_or(Response::Proposed { id: *id, term, index: next.plus(offset) }));
+            out.respond(refusal.unwrap_or(Response::Proposed {
+                id: *id,
+                term,
+                index: next.plus(offset),
+            }));
         }
         if !refused && !proposals.is_empty() {
-            let entry = |Proposal { stamp, command, .. }| Entry { term, payload: Payload::Command { stamp, command } };
+            let entry = |Proposal { stamp, command, .. }| Entry {
+                term,
+                payload: Payload::Command { stamp, command },
+            };
             self.append_as_leader(proposals.into_iter().map(entry).collect(), out);
         }
     }
 
-    pub(super) fn on_propose_batch(&mut self, id: RequestId, batch: Batch<C>, out: &mut RaftOutbox<C, S>) {
+    pub(super) fn on_propose_batch(
+        &mut self,
+        id: RequestId,
+        batch: Batch<C>,
+        out: &mut RaftOutbox<C, S>,
+    ) {
         if let Some(refused) = self.refuse_proposal(id, out) {
             return out.respond(refused);
         }
@@ -131,7 +151,12 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     /// Broadcasts the `entries` just appended after `previous`, if every peer needs exactly these and flow control allows it. Otherwise sends nothing and returns `false`.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    fn try_broadcast_entries(&mut self, previous: LastEntry, entries: &Entries<C>, out: &mut RaftOutbox<C, S>) -> bool {
+    fn try_broadcast_entries(
+        &mut self,
+        previous: LastEntry,
+        entries: &Entries<C>,
+        out: &mut RaftOutbox<C, S>,
+    ) -> bool {
         let params = &self.params;
         let count = entries.len() as u64;
         let first = previous.index.next();
@@ -142,7 +167,9 @@ impl<C: Value, S: Value> Raft<C, S> {
                 && in_flight + count <= params.in_flight_entries_max.max(1).into()
                 && (in_flight == 0 || params.pipelining)
         };
-        if count > params.append_entries_max.max(1).into() || !self.leadership.peers.iter().all(is_ready) {
+        if count > params.append_entries_max.max(1).into()
+            || !self.leadership.peers.iter().all(is_ready)
+        {
             return false;
         }
         for peer in &mut self.leadership.peers {
@@ -171,7 +198,9 @@ impl<C: Value, S: Value> Raft<C, S> {
             let window = match peer.progress {
                 Progress::Snapshot { .. } | Progress::Probe { sent: true } => return,
                 Progress::Replicate if in_flight > 0 && !self.params.pipelining => return,
-                Progress::Replicate => u64::from(self.params.in_flight_entries_max.max(1)).saturating_sub(in_flight),
+                Progress::Replicate => {
+                    u64::from(self.params.in_flight_entries_max.max(1)).saturating_sub(in_flight)
+                }
                 Progress::Probe { sent: false } => u64::MAX,
             };
             if window == 0 {
@@ -191,8 +220,15 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    fn send_append(&self, peer_index: usize, previous: Index, entries: Entries<C>, out: &mut RaftOutbox<C, S>) {
-        let prev_log_term = self.storage.log.term_at(previous).expect("what is sent follows an entry of the log");
+    fn send_append(
+        &self,
+        peer_index: usize,
+        previous: Index,
+        entries: Entries<C>,
+        out: &mut RaftOutbox<C, S>,
+    ) {
+        let prev_log_term =
+            self.storage.log.term_at(previous).expect("what is sent follows an entry of the log");
         out.send_with(self.leadership.peers[peer_index].id, || Message::AppendEntries {
             term: self.storage.current_term,
             prev_log_index: previous,
@@ -211,7 +247,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         match &mut peer.progress {
             // The two deliberate bugs tested here only do harm if a heartbeat stops at `match_index`. A normal probe would overwrite the entries after it and hide them.
             Progress::Probe { .. }
-                if !(rules.only_matched_commit && rules.only_matched_acknowledged) && peer.match_index >= base =>
+                if !(rules.only_matched_commit && rules.only_matched_acknowledged)
+                    && peer.match_index >= base =>
             {
                 let matched = peer.match_index;
                 self.send_append(peer_index, matched, Entries::empty(), out);
@@ -250,7 +287,12 @@ impl<C: Value, S: Value> Raft<C, S> {
     }
 
     /// Records that a peer has answered in the current term, so it is alive and follows this leader. Returns its index in `peers`, or `None` if it is no peer or this replica is not the leader.
-    pub(super) fn on_peer_heard(&mut self, from: ReplicaId, round: u64, out: &mut RaftOutbox<C, S>) -> Option<usize> {
+    pub(super) fn on_peer_heard(
+        &mut self,
+        from: ReplicaId,
+        round: u64,
+        out: &mut RaftOutbox<C, S>,
+    ) -> Option<usize> {
         if self.role != Role::Leader {
             return None;
         }
@@ -276,11 +318,17 @@ impl<C: Value, S: Value> Raft<C, S> {
             _ => self.on_peer_heard(from, round, out),
         };
         let Some(peer_index) = peer_index else {
-            return out.note(Why::Ignored { from: Some(from), term: self.storage.current_term, timer: None });
+            return out.note(Why::Ignored {
+                from: Some(from),
+                term: self.storage.current_term,
+                timer: None,
+            });
         };
         match outcome {
             Appended::Stale => {}
-            Appended::Accepted { match_index } => self.on_accepted(peer_index, match_index, round, out),
+            Appended::Accepted { match_index } => {
+                self.on_accepted(peer_index, match_index, round, out)
+            }
             Appended::Rejected { prev_log_index, hint } => {
                 self.on_rejected(peer_index, prev_log_index, hint, round, out)
             }
@@ -309,7 +357,9 @@ impl<C: Value, S: Value> Raft<C, S> {
                 peer.next_index = peer.match_index.next();
                 peer.progress = Progress::Replicate;
             }
-            Progress::Snapshot { index, .. } if peer.match_index >= index => peer.progress = Progress::Replicate,
+            Progress::Snapshot { index, .. } if peer.match_index >= index => {
+                peer.progress = Progress::Replicate
+            }
             _ => {}
         }
         // An index that is already committed cannot advance the commit index.
@@ -358,7 +408,9 @@ impl<C: Value, S: Value> Raft<C, S> {
             return out.note(Why::Ignored { from: Some(peer.id), term, timer: None });
         }
         let possible_match = match (hint, peer.progress) {
-            (Some((index, term)), _) => self.storage.log.conflict_by_term(index, term).min(prev.previous()),
+            (Some((index, term)), _) => {
+                self.storage.log.conflict_by_term(index, term).min(prev.previous())
+            }
             // The peer's `match_index` is known, so a message was merely lost or reordered, and no search is needed.
             (None, Progress::Replicate) if peer.match_index > Index::ZERO => peer.match_index,
             (None, _) => prev.previous(),

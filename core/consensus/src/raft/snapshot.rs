@@ -24,18 +24,29 @@ impl<C: Value, S: Value> Raft<C, S> {
         if interval == 0 || self.last_applied.since(self.snapshot_index()) < interval {
             return;
         }
-        let sending = |peer: &super::Peer| peer.is_responsive() && matches!(peer.progress, Progress::Snapshot { .. });
+        let sending = |peer: &super::Peer| {
+            peer.is_responsive() && matches!(peer.progress, Progress::Snapshot { .. })
+        };
         if self.role != Role::Leader || !self.leadership.peers.iter().any(sending) {
             out.take_snapshot(self.last_applied);
         }
     }
 
     /// Stores the host's snapshot of the state after `index`, and compacts the log.
-    pub(super) fn on_snapshot_taken(&mut self, index: Index, state: S, bytes: u64, out: &mut RaftOutbox<C, S>) {
+    pub(super) fn on_snapshot_taken(
+        &mut self,
+        index: Index,
+        state: S,
+        bytes: u64,
+        out: &mut RaftOutbox<C, S>,
+    ) {
         let term = self.storage.log.term_at(index).filter(|_| index <= self.last_applied);
-        let Some(last_included_term) = term.filter(|_| index > self.snapshot_index()) else { return };
+        let Some(last_included_term) = term.filter(|_| index > self.snapshot_index()) else {
+            return;
+        };
         let membership = self.storage.membership_at(index, self.initial_membership);
-        let snapshot = Snapshot { last_included_index: index, last_included_term, membership, state, bytes };
+        let snapshot =
+            Snapshot { last_included_index: index, last_included_term, membership, state, bytes };
         let base = self.compaction_base(index);
         self.persist(Write::Snapshot { snapshot, base }, out);
         out.note(Why::LogCompacted { last_included_index: index, base });
@@ -44,8 +55,9 @@ impl<C: Value, S: Value> Raft<C, S> {
     /// Returns the last entry that a snapshot up to `index` removes from the log.
     fn compaction_base(&self, index: Index) -> Index {
         let trailing = Index(index.0.saturating_sub(self.params.trailing_entries));
-        let is_awaited =
-            |peer: &&super::Peer| peer.is_responsive() && index.since(peer.match_index) <= peer.retained_entries;
+        let is_awaited = |peer: &&super::Peer| {
+            peer.is_responsive() && index.since(peer.match_index) <= peer.retained_entries
+        };
         let awaited = self.leadership.peers.iter().filter(is_awaited).map(|peer| peer.match_index);
         awaited.fold(trailing, Index::min).max(self.storage.log.base_index())
     }
@@ -56,7 +68,8 @@ impl<C: Value, S: Value> Raft<C, S> {
     fn retain_entries_after(&mut self, peer_index: usize, index: Index) {
         let backlog = self.storage.log.last_index().since(index);
         let peer = &mut self.leadership.peers[peer_index];
-        let is_large = backlog >= self.params.snapshot_entries.min(self.params.append_entries_max.into());
+        let is_large =
+            backlog >= self.params.snapshot_entries.min(self.params.append_entries_max.into());
         if is_large && index > peer.match_index {
             peer.retained_entries = 2 * backlog;
         }
@@ -64,11 +77,17 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     /// Sends the next snapshot chunk that a peer lacks. Until it is acknowledged, the chunk also serves as the heartbeat.
     pub(super) fn send_snapshot(&mut self, peer_index: usize, out: &mut RaftOutbox<C, S>) {
-        let snapshot = self.storage.snapshot.as_ref().expect("a log is cut only where a snapshot has what was cut");
+        let snapshot = self
+            .storage
+            .snapshot
+            .as_ref()
+            .expect("a log is cut only where a snapshot has what was cut");
         let Snapshot { last_included_index, last_included_term, membership, bytes, .. } = *snapshot;
         let peer = &mut self.leadership.peers[peer_index];
         let offset = match peer.progress {
-            Progress::Snapshot { index, received } if index == last_included_index => received.min(bytes),
+            Progress::Snapshot { index, received } if index == last_included_index => {
+                received.min(bytes)
+            }
             _ => 0,
         };
         peer.progress = Progress::Snapshot { index: last_included_index, received: offset };
@@ -97,7 +116,9 @@ impl<C: Value, S: Value> Raft<C, S> {
         round: u64,
         out: &mut RaftOutbox<C, S>,
     ) {
-        let Some(peer_index) = self.leadership.peers.iter().position(|peer| peer.id == from) else { return };
+        let Some(peer_index) = self.leadership.peers.iter().position(|peer| peer.id == from) else {
+            return;
+        };
         if self.role != Role::Leader {
             return;
         }
@@ -117,7 +138,12 @@ impl<C: Value, S: Value> Raft<C, S> {
     }
 
     /// Handles a snapshot chunk. After the last chunk, the snapshot replaces the log up to its last included entry.
-    pub(super) fn on_install_snapshot(&mut self, from: ReplicaId, message: Message<C, S>, out: &mut RaftOutbox<C, S>) {
+    pub(super) fn on_install_snapshot(
+        &mut self,
+        from: ReplicaId,
+        message: Message<C, S>,
+        out: &mut RaftOutbox<C, S>,
+    ) {
         let Message::InstallSnapshot {
             term,
             last_included_index: index,
@@ -143,12 +169,24 @@ impl<C: Value, S: Value> Raft<C, S> {
         } else {
             received = self.receive_chunk(index, last_included_term, offset, length);
             if let Some((state, bytes)) = state.filter(|(_, bytes)| received == *bytes) {
-                let snapshot = Snapshot { last_included_index: index, last_included_term, membership, state, bytes };
+                let snapshot = Snapshot {
+                    last_included_index: index,
+                    last_included_term,
+                    membership,
+                    state,
+                    bytes,
+                };
                 self.install_snapshot(snapshot, out);
                 installed = true;
             }
         }
-        let reply = Message::InstallSnapshotReply { term, last_included_index: index, received, installed, round };
+        let reply = Message::InstallSnapshotReply {
+            term,
+            last_included_index: index,
+            received,
+            installed,
+            round,
+        };
         out.send(from, reply);
     }
 
@@ -165,7 +203,8 @@ impl<C: Value, S: Value> Raft<C, S> {
     }
 
     fn install_snapshot(&mut self, snapshot: Snapshot<S>, out: &mut RaftOutbox<C, S>) {
-        let Snapshot { last_included_index: index, last_included_term, state, .. } = snapshot.clone();
+        let Snapshot { last_included_index: index, last_included_term, state, .. } =
+            snapshot.clone();
         self.incoming_snapshot = None;
         self.persist(Write::Snapshot { snapshot, base: index }, out);
         out.note(Why::SnapshotInstalled {

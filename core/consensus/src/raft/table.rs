@@ -45,17 +45,35 @@ const PARAMS: &[Param] = &[
     flag_param("pipelining", "Send entries without waiting for the answer to those before.", true),
     count_param("append_entries_max", "The most entries in one message.", 1, 256),
     count_param("in_flight_entries_max", "The most entries on the way to one follower.", 1, 4_096),
-    flag_param("eager_commit", "Tell followers of a commit at once: fresher followers, more messages.", false),
+    flag_param(
+        "eager_commit",
+        "Tell followers of a commit at once: fresher followers, more messages.",
+        false,
+    ),
     SNAPSHOT_ENTRIES,
-    count_param("trailing_entries", "Entries kept behind a snapshot, for followers a little behind.", 0, 0),
+    count_param(
+        "trailing_entries",
+        "Entries kept behind a snapshot, for followers a little behind.",
+        0,
+        0,
+    ),
     count_param("snapshot_chunk_bytes", "The most bytes of a snapshot in one message.", 1, 65_536),
     Param {
         key: "reads",
         help: "How reads are answered: by a majority, by a lease that trusts clocks, or at once and perhaps stale.",
         kind: ParamKind::Choice { options: &["read_index", "lease", "local"], default: 0 },
     },
-    duration_param("lease", "How long a lease lasts; shorter than the shortest election timeout.", 120),
-    count_param("catch_up_entries", "How many entries a learner may lack to become a voter.", 0, 64),
+    duration_param(
+        "lease",
+        "How long a lease lasts; shorter than the shortest election timeout.",
+        120,
+    ),
+    count_param(
+        "catch_up_entries",
+        "How many entries a learner may lack to become a voter.",
+        0,
+        64,
+    ),
     duration_param(
         "transfer_timeout",
         "How long a transfer may take before the leader goes on; 300 ms: an election timeout.",
@@ -72,7 +90,9 @@ fn plan(values: &Values) -> Plan {
     let number = |key| values.integer(key) as u64;
     // A transfer times out after an election timeout (dissertation section 3.10). Shared URLs encode default values too, so the old default remains as the sentinel for "not set".
     let transfer_timeout = match values.duration("transfer_timeout") {
-        unset if unset == Duration::from_millis(DEFAULT_TRANSFER_TIMEOUT_MS) => values.duration("election_timeout_max"),
+        unset if unset == Duration::from_millis(DEFAULT_TRANSFER_TIMEOUT_MS) => {
+            values.duration("election_timeout_max")
+        }
         set => set,
     };
     let params = Params {
@@ -107,19 +127,27 @@ fn plan(values: &Values) -> Plan {
 
 impl Settings for Params {
     fn check(&self) -> Result<(), (&'static str, String)> {
-        Common { timeout: self.patience(), heartbeat: self.heartbeat, ..Common::default() }.check()?;
+        Common { timeout: self.patience(), heartbeat: self.heartbeat, ..Common::default() }
+            .check()?;
         let min = self.election_timeout_min;
         // Each heartbeat begins a lease of its own.
-        if self.reads == Reads::Lease && self.lease.0 / self.heartbeat.0.max(1) > LEASE_HEARTBEATS_MAX {
+        if self.reads == Reads::Lease
+            && self.lease.0 / self.heartbeat.0.max(1) > LEASE_HEARTBEATS_MAX
+        {
             return Err((
                 "lease",
-                format!("expected at most {LEASE_HEARTBEATS_MAX} heartbeats, of {} each", self.heartbeat),
+                format!(
+                    "expected at most {LEASE_HEARTBEATS_MAX} heartbeats, of {} each",
+                    self.heartbeat
+                ),
             ));
         }
         if self.reads == Reads::Lease && self.lease >= min {
             return Err((
                 "lease",
-                format!("expected less than election_timeout_min, {min}: or two leaders may answer"),
+                format!(
+                    "expected less than election_timeout_min, {min}: or two leaders may answer"
+                ),
             ));
         }
         Ok(())
@@ -152,7 +180,10 @@ mod tests {
         let plan = *ControlPolicy::new("raft").expect("it is in the table").build();
         let params = Params::default();
         let params = AnyParams::Raft(params);
-        assert_eq!(plan, Plan::Replicas { nodes: 3, sync: Duration::ZERO, sessions: 1_000, params });
+        assert_eq!(
+            plan,
+            Plan::Replicas { nodes: 3, sync: Duration::ZERO, sessions: 1_000, params }
+        );
         assert_eq!(plan.check(), Ok(()));
     }
 
@@ -160,13 +191,17 @@ mod tests {
     /// (dissertation section 3.10).
     #[test]
     fn transfer_timeout_defaults_to_the_election_timeout() {
-        let long =
-            ControlPolicy::new("raft").unwrap().with("election_timeout_max", Value::Duration(Duration(2_000_000)));
+        let long = ControlPolicy::new("raft")
+            .unwrap()
+            .with("election_timeout_max", Value::Duration(Duration(2_000_000)));
         let timeout = |policy: &ControlPolicy| match policy.build().params() {
             Some(AnyParams::Raft(params)) => params.transfer_timeout,
             _ => Duration::ZERO,
         };
         assert_eq!(timeout(&long), Duration(2_000_000));
-        assert_eq!(timeout(&long.with("transfer_timeout", Value::Duration(Duration(70_000)))), Duration(70_000));
+        assert_eq!(
+            timeout(&long.with("transfer_timeout", Value::Duration(Duration(70_000)))),
+            Duration(70_000)
+        );
     }
 }

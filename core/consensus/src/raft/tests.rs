@@ -2,8 +2,8 @@
 
 use super::{Appended, Log, Message, Params, Raft, Setting, SettingRole, Storage, Timer, Write};
 use crate::{
-    Batch, Boot, Effect, Entries, Entry, Index, Membership, Outbox, Payload, Proposal, Protocol, ReplicaSet, Request,
-    RequestId, Stamp, Term,
+    Batch, Boot, Effect, Entries, Entry, Index, Membership, Outbox, Payload, Proposal, Protocol,
+    ReplicaSet, Request, RequestId, Stamp, Term,
 };
 use switchyard_base::ids::ReplicaId;
 
@@ -43,7 +43,10 @@ fn log_contents_do_not_depend_on_how_entries_were_appended() {
         assert_eq!((0..=6).map(|i| log.term_at(Index(i)).map(|t| t.0)).collect::<Vec<_>>(), {
             [Some(0), Some(1), Some(1), Some(2), Some(2), Some(5), None]
         });
-        assert_eq!(log.entries(Index(2), 3).iter().map(|e| e.term.0).collect::<Vec<_>>(), [1, 2, 2]);
+        assert_eq!(
+            log.entries(Index(2), 3).iter().map(|e| e.term.0).collect::<Vec<_>>(),
+            [1, 2, 2]
+        );
         assert_eq!(log.entries(Index(4), 9).len(), 2);
         assert!(log.entries(Index(6), 9).is_empty());
         assert!(log.entries(Index(0), 9).is_empty());
@@ -61,7 +64,10 @@ fn log_can_be_compacted_and_truncated_at_any_index() {
         assert_eq!(compacted.last_index(), Index(6));
         assert_eq!(terms(&compacted), [1, 1, 2, 2, 3, 3][base as usize..]);
         assert_eq!(compacted.last_term(), Term(3));
-        assert_eq!(compacted.term_at(Index(base)), Some(Term([0, 1, 1, 2, 2, 3, 3][base as usize])));
+        assert_eq!(
+            compacted.term_at(Index(base)),
+            Some(Term([0, 1, 1, 2, 2, 3, 3][base as usize]))
+        );
         for end in base..=6 {
             let mut truncated = compacted.clone();
             truncated.truncate(Index(end));
@@ -80,7 +86,8 @@ fn log_of_single_entries_supports_lookup_truncation_and_compaction() {
     let expected: Vec<u64> = (0..400).map(|i| 1 + i / 90).collect();
     let mut log = log(&expected);
     for (first, count) in [(1, 1), (120, 20), (128, 1), (129, 300), (250, 400)] {
-        let found: Vec<_> = log.entries(Index(first), count).iter().map(|entry| entry.term.0).collect();
+        let found: Vec<_> =
+            log.entries(Index(first), count).iter().map(|entry| entry.term.0).collect();
         let last = (first as usize - 1 + count).min(400);
         assert_eq!(found, expected[first as usize - 1..last], "{count} from {first}");
     }
@@ -111,13 +118,16 @@ fn batch_gets_the_term_of_the_leader_that_appends_it() {
     assert_eq!((1..=9).map(|i| log.term_at(Index(i)).map(|t| t.0)).collect::<Vec<_>>(), {
         [Some(2), Some(2), Some(2), Some(2), Some(2), Some(2), Some(7), Some(7), None]
     });
-    assert!((0..0).map(|_| (Stamp::default(), 0)).collect::<Batch<u32>>().in_term(Term(2)).is_empty());
+    assert!(
+        (0..0).map(|_| (Stamp::default(), 0)).collect::<Batch<u32>>().in_term(Term(2)).is_empty()
+    );
 }
 
 #[test]
 fn membership_comes_from_the_latest_remaining_entry() {
     let members = |count| Membership::from_voters(ReplicaSet::first(count));
-    let change = |count| Entries::one(Entry { term: Term(1), payload: Payload::Membership(members(count)) });
+    let change =
+        |count| Entries::one(Entry { term: Term(1), payload: Payload::Membership(members(count)) });
     let mut storage: Storage<u32, ()> = Storage::default();
     storage.write(Write::Append { previous: Index(0), entries: entries(&[1]) });
     storage.write(Write::Append { previous: Index(1), entries: change(3) });
@@ -131,8 +141,14 @@ fn membership_comes_from_the_latest_remaining_entry() {
 /// Checks the cases published by etcd's raft: the highest index up to `index` whose term is at most `term`.
 #[test]
 fn conflict_by_term() {
-    for (index, term, expected) in [(5, 6, 5), (5, 5, 5), (5, 4, 2), (5, 1, 0), (9, 3, 2), (1, 2, 1)] {
-        assert_eq!(log(&[2, 2, 5, 5, 5]).conflict_by_term(Index(index), Term(term)), Index(expected), "{index} {term}");
+    for (index, term, expected) in
+        [(5, 6, 5), (5, 5, 5), (5, 4, 2), (5, 1, 0), (9, 3, 2), (1, 2, 1)]
+    {
+        assert_eq!(
+            log(&[2, 2, 5, 5, 5]).conflict_by_term(Index(index), Term(term)),
+            Index(expected),
+            "{index} {term}"
+        );
     }
     let mut compacted = log(&[2, 2, 5, 5, 5]);
     compacted.compact(Index(3));
@@ -144,17 +160,32 @@ fn conflict_by_term() {
 fn server(id: u8, terms: &[u64], setting: SettingRole, params: Params) -> Server {
     let mut storage = Storage { current_term: Term(9), ..Storage::default() };
     storage.write(Write::Append { previous: Index(0), entries: entries(terms) });
-    let boot = Boot { id: ReplicaId(id), params, membership: Membership::from_voters(ReplicaSet::first(2)), storage };
-    Raft::in_setting(boot, Setting { role: setting, commit_index: Index(0) }, &mut Outbox::default())
+    let boot = Boot {
+        id: ReplicaId(id),
+        params,
+        membership: Membership::from_voters(ReplicaSet::first(2)),
+        storage,
+    };
+    Raft::in_setting(
+        boot,
+        Setting { role: setting, commit_index: Index(0) },
+        &mut Outbox::default(),
+    )
 }
 
 /// Empties the outbox and returns its first message.
 fn take_first_message(out: &mut Outbox<Server>) -> Option<Message<u32, ()>> {
-    out.drain().find_map(|effect| if let Effect::Send { message, .. } = effect { Some(message) } else { None })
+    out.drain().find_map(|effect| {
+        if let Effect::Send { message, .. } = effect { Some(message) } else { None }
+    })
 }
 
 /// Replicates from a leader to a follower until their logs agree. Returns the `prev_log_index` and the rejection hint of each append.
-fn probes(leader_log: &[u64], follower_log: &[u64], params: Params) -> Vec<(u64, Option<(u64, u64)>)> {
+fn probes(
+    leader_log: &[u64],
+    follower_log: &[u64],
+    params: Params,
+) -> Vec<(u64, Option<(u64, u64)>)> {
     let leader_role = SettingRole::Leader { matched: Vec::new(), next: Vec::new() };
     let mut leader = server(0, leader_log, leader_role, params);
     let mut follower = server(1, follower_log, SettingRole::Follower { leader: None }, params);
@@ -162,13 +193,19 @@ fn probes(leader_log: &[u64], follower_log: &[u64], params: Params) -> Vec<(u64,
     let mut probes = Vec::new();
     leader.on_timer(Timer::Heartbeat, &mut out);
     while let Some(append) = take_first_message(&mut out) {
-        let Message::AppendEntries { prev_log_index, .. } = append else { panic!("no append: {append:?}") };
+        let Message::AppendEntries { prev_log_index, .. } = append else {
+            panic!("no append: {append:?}")
+        };
         follower.on_message(ReplicaId(0), append, &mut out);
         let reply = take_first_message(&mut out).expect("an append is answered");
-        let Message::AppendEntriesReply { outcome, .. } = reply else { panic!("no answer: {reply:?}") };
+        let Message::AppendEntriesReply { outcome, .. } = reply else {
+            panic!("no answer: {reply:?}")
+        };
         leader.on_message(ReplicaId(1), reply, &mut out);
         probes.push(match outcome {
-            Appended::Rejected { hint, .. } => (prev_log_index.0, hint.map(|(index, term)| (index.0, term.0))),
+            Appended::Rejected { hint, .. } => {
+                (prev_log_index.0, hint.map(|(index, term)| (index.0, term.0)))
+            }
             Appended::Accepted { .. } | Appended::Stale => (prev_log_index.0, None),
         });
     }
@@ -189,7 +226,8 @@ fn fast_backtracking_skips_a_term_at_a_time() {
 
 /// Replicates three proposals. Returns the leader, the follower, a transcript of all messages and responses, and the number of other effects.
 fn replicated(mut out: Outbox<Server>) -> (Server, Server, Vec<String>, usize) {
-    let leader_role = SettingRole::Leader { matched: vec![(ReplicaId(1), Index(2))], next: Vec::new() };
+    let leader_role =
+        SettingRole::Leader { matched: vec![(ReplicaId(1), Index(2))], next: Vec::new() };
     let mut servers = [
         server(0, &[9, 9], leader_role, Params::default()),
         server(1, &[9, 9], SettingRole::Follower { leader: None }, Params::default()),

@@ -38,7 +38,10 @@ impl<C: Value, S: Value> Raft<C, S> {
     pub(super) fn advance_transfer(&mut self, peer_index: usize, out: &mut RaftOutbox<C, S>) {
         let peer = &self.leadership.peers[peer_index];
         let Some(transfer) = &mut self.leadership.transfer else { return };
-        if transfer.to != peer.id || transfer.sent_timeout_now || peer.match_index < self.storage.log.last_index() {
+        if transfer.to != peer.id
+            || transfer.sent_timeout_now
+            || peer.match_index < self.storage.log.last_index()
+        {
             return;
         }
         transfer.sent_timeout_now = true;
@@ -54,7 +57,12 @@ impl<C: Value, S: Value> Raft<C, S> {
     }
 
     /// Handles `TimeoutNow` by starting an election at once, as the leader requests.
-    pub(super) fn on_timeout_now(&mut self, from: ReplicaId, term: Term, out: &mut RaftOutbox<C, S>) {
+    pub(super) fn on_timeout_now(
+        &mut self,
+        from: ReplicaId,
+        term: Term,
+        out: &mut RaftOutbox<C, S>,
+    ) {
         let is_candidate_or_leader = matches!(self.role, Role::Candidate | Role::Leader);
         if is_candidate_or_leader || !self.may_campaign() {
             return out.note(Why::Ignored { from: Some(from), term, timer: None });

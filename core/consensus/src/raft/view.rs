@@ -10,8 +10,9 @@ impl<C: Value, S: Value> Raft<C, S> {
         let first_index = log.base_index().next();
         let last_index = log.last_index();
         let shown_after = last_index.0.saturating_sub(LOG_SHOWN as u64).max(log.base_index().0);
-        let log_terms: Vec<Term> =
-            (shown_after + 1..=last_index.0).filter_map(|index| log.term_at(Index(index))).collect();
+        let log_terms: Vec<Term> = (shown_after + 1..=last_index.0)
+            .filter_map(|index| log.term_at(Index(index)))
+            .collect();
         let is_campaigning = matches!(self.role, Role::PreCandidate | Role::Candidate);
         let voters = self.membership.voters.union(self.membership.outgoing);
         let is_leader = self.role == Role::Leader;
@@ -31,7 +32,8 @@ impl<C: Value, S: Value> Raft<C, S> {
             first_index,
             last_index,
             log_terms,
-            snapshot: snapshot.map(|snapshot| (snapshot.last_included_index, snapshot.last_included_term)),
+            snapshot: snapshot
+                .map(|snapshot| (snapshot.last_included_index, snapshot.last_included_term)),
             commit_index: self.commit_index,
             last_applied: self.last_applied,
             membership: self.membership,
@@ -43,7 +45,9 @@ impl<C: Value, S: Value> Raft<C, S> {
             },
             transfer: self.leadership.transfer.filter(|_| is_leader).map(|transfer| transfer.to),
             lease: self.holds_lease(),
-            reads_pending: (self.waiting_reads.len() + if is_leader { self.leadership.reads.len() } else { 0 }) as u32,
+            reads_pending: (self.waiting_reads.len()
+                + if is_leader { self.leadership.reads.len() } else { 0 })
+                as u32,
             snapshot_received: self.incoming_snapshot.map(|arriving| arriving.received),
         }
     }
@@ -52,9 +56,10 @@ impl<C: Value, S: Value> Raft<C, S> {
         let flow = match peer.progress {
             Progress::Probe { .. } => Flow::Probe,
             Progress::Replicate => Flow::Replicate,
-            Progress::Snapshot { received, .. } => {
-                Flow::Snapshot { received, bytes: self.storage.snapshot.as_ref().map_or(0, |snapshot| snapshot.bytes) }
-            }
+            Progress::Snapshot { received, .. } => Flow::Snapshot {
+                received,
+                bytes: self.storage.snapshot.as_ref().map_or(0, |snapshot| snapshot.bytes),
+            },
         };
         let Peer { id, next_index, match_index, active, .. } = *peer;
         PeerView { id, next_index, match_index, flow, active }

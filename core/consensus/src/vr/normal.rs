@@ -10,7 +10,12 @@ impl<C: Value, S: Value> Serve for Vr<C, S> {
         let view = self.numbers.view;
         let first = self.log.last().next();
         let commit = self.log.commit();
-        out.send_all(self.group.others(), || Message::Prepare { view, first, entries: entries.clone(), commit });
+        out.send_all(self.group.others(), || Message::Prepare {
+            view,
+            first,
+            entries: entries.clone(),
+            commit,
+        });
         self.params.common.set_heartbeat(Timer::Heartbeat, out);
         self.append(entries, out);
         if self.group.others().is_empty() {
@@ -20,7 +25,8 @@ impl<C: Value, S: Value> Serve for Vr<C, S> {
 
     /// Starts a change to the next view in which this replica is the primary.
     fn campaign(&mut self, out: &mut Outbox<Self>) {
-        let next_turn = (self.numbers.view + 1..).find(|view| self.primary_of(*view) == self.group.id);
+        let next_turn =
+            (self.numbers.view + 1..).find(|view| self.primary_of(*view) == self.group.id);
         if let Some(view) = next_turn.filter(|_| self.mode != super::Mode::Recovering) {
             self.change_view(view, out);
         }
@@ -47,7 +53,12 @@ impl<C: Value, S: Value> Vr<C, S> {
     }
 
     /// Handles any message from the primary of `view`. Returns whether this replica is already a backup in that view.
-    fn on_primary_message(&mut self, primary: ReplicaId, view: u64, out: &mut Outbox<Self>) -> bool {
+    fn on_primary_message(
+        &mut self,
+        primary: ReplicaId,
+        view: u64,
+        out: &mut Outbox<Self>,
+    ) -> bool {
         if view < self.numbers.view {
             return false;
         }
@@ -91,7 +102,13 @@ impl<C: Value, S: Value> Vr<C, S> {
         self.log.execute(commit, out);
     }
 
-    pub(super) fn on_commit(&mut self, from: ReplicaId, view: u64, commit: Index, out: &mut Outbox<Self>) {
+    pub(super) fn on_commit(
+        &mut self,
+        from: ReplicaId,
+        view: u64,
+        commit: Index,
+        out: &mut Outbox<Self>,
+    ) {
         if self.on_primary_message(from, view, out) {
             self.log.execute(commit, out);
             if commit > self.log.last() {
@@ -100,7 +117,13 @@ impl<C: Value, S: Value> Vr<C, S> {
         }
     }
 
-    pub(super) fn on_prepare_ok(&mut self, from: ReplicaId, view: u64, op: Index, out: &mut Outbox<Self>) {
+    pub(super) fn on_prepare_ok(
+        &mut self,
+        from: ReplicaId,
+        view: u64,
+        op: Index,
+        out: &mut Outbox<Self>,
+    ) {
         if self.is_normal_in(view) {
             self.acks.raise(from, op);
             if op > self.log.commit() && self.is_primary() {
@@ -125,7 +148,12 @@ impl<C: Value, S: Value> Vr<C, S> {
         for backup in self.group.others().iter() {
             out.send_with(backup, || {
                 if self.acks.get(backup).max(commit) < last {
-                    Message::Prepare { view, first: last, entries: self.log.log().entries(last, 1), commit }
+                    Message::Prepare {
+                        view,
+                        first: last,
+                        entries: self.log.log().entries(last, 1),
+                        commit,
+                    }
                 } else {
                     Message::Commit { view, commit }
                 }
@@ -134,7 +162,13 @@ impl<C: Value, S: Value> Vr<C, S> {
         self.params.common.set_heartbeat(Timer::Heartbeat, out);
     }
 
-    pub(super) fn on_get_state(&self, from: ReplicaId, view: u64, op: Index, out: &mut Outbox<Self>) {
+    pub(super) fn on_get_state(
+        &self,
+        from: ReplicaId,
+        view: u64,
+        op: Index,
+        out: &mut Outbox<Self>,
+    ) {
         if self.is_normal_in(view) {
             out.send(from, Message::NewState { view, state: self.state_after(op) });
         }
@@ -158,7 +192,10 @@ impl<C: Value, S: Value> Vr<C, S> {
         self.persist_log(edit, out);
         self.log.execute(state.commit, out);
         if !self.is_primary() && self.log.last() > state.commit {
-            out.send(self.primary(), Message::PrepareOk { view: self.numbers.view, op: self.log.last() });
+            out.send(
+                self.primary(),
+                Message::PrepareOk { view: self.numbers.view, op: self.log.last() },
+            );
         }
     }
 }

@@ -28,11 +28,20 @@ impl<C: Value, S: Value> Vr<C, S> {
     }
 
     pub(super) fn ask_for_recovery(&self, out: &mut Outbox<Self>) {
-        out.send_all(self.group.others(), || Message::Recovery { view: self.numbers.view, nonce: self.numbers.starts });
+        out.send_all(self.group.others(), || Message::Recovery {
+            view: self.numbers.view,
+            nonce: self.numbers.starts,
+        });
         self.params.common.set_heartbeat(Timer::Heartbeat, out);
     }
 
-    pub(super) fn on_recovery(&mut self, from: ReplicaId, view: u64, nonce: u64, out: &mut Outbox<Self>) {
+    pub(super) fn on_recovery(
+        &mut self,
+        from: ReplicaId,
+        view: u64,
+        nonce: u64,
+        out: &mut Outbox<Self>,
+    ) {
         if view > self.numbers.view {
             // The sender has permanently left this replica's view, and can only recover into `view` or a later one.
             self.change_view(view, out);
@@ -61,8 +70,11 @@ impl<C: Value, S: Value> Vr<C, S> {
             self.responses.offer(view, state);
         }
         // The responders must intersect every majority that this replica may have been part of: f + 1 of 2f + 1.
-        let has_quorum = !self.group.is_majority(self.group.all.difference(quorum)) && latest >= self.numbers.view;
-        if let Some((view, state)) = self.responses.best_log.take_if(|(view, _)| has_quorum && *view == latest) {
+        let has_quorum = !self.group.is_majority(self.group.all.difference(quorum))
+            && latest >= self.numbers.view;
+        if let Some((view, state)) =
+            self.responses.best_log.take_if(|(view, _)| has_quorum && *view == latest)
+        {
             out.note(Why::Recovered { quorum });
             self.on_start_view(view, state, out);
         }

@@ -1,7 +1,9 @@
 //! The parameters of Viewstamped Replication, and its entry in the table of control planes.
 
 use super::Mistake;
-use crate::common::{HEARTBEAT, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN, reads, replica_plan};
+use crate::common::{
+    HEARTBEAT, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN, reads, replica_plan,
+};
 use crate::table::{SESSIONS, SYNC, flag_param};
 use crate::{Abilities, AnyParams, Common, Plan, Reads, Settings};
 use switchyard_base::clock::Duration;
@@ -20,7 +22,11 @@ pub const ENTRY: Entry<Plan> = Entry {
         let disk = values.flag("disk");
         replica_plan(
             values,
-            AnyParams::Vr(Params { common: Common::from_values(values), disk, mistake: Mistake::from_values(values) }),
+            AnyParams::Vr(Params {
+                common: Common::from_values(values),
+                disk,
+                mistake: Mistake::from_values(values),
+            }),
         )
     },
 };
@@ -30,7 +36,11 @@ const PARAMS: &[Param] = &[
     TIMEOUT_MIN,
     TIMEOUT_MAX,
     HEARTBEAT,
-    flag_param("disk", "Write the log to disk: slower, but it survives the crash of a majority.", false),
+    flag_param(
+        "disk",
+        "Write the log to disk: slower, but it survives the crash of a majority.",
+        false,
+    ),
     SNAPSHOT_ENTRIES,
     reads(Reads::ReadIndex),
     SYNC,

@@ -20,7 +20,12 @@ pub(super) struct Responses<C, S> {
 
 impl<C, S> Default for Responses<C, S> {
     fn default() -> Self {
-        Self { start_change_senders: ReplicaSet::EMPTY, answered: ReplicaSet::EMPTY, highest_view: 0, best_log: None }
+        Self {
+            start_change_senders: ReplicaSet::EMPTY,
+            answered: ReplicaSet::EMPTY,
+            highest_view: 0,
+            best_log: None,
+        }
     }
 }
 
@@ -83,7 +88,12 @@ impl<C: Value, S: Value> Vr<C, S> {
         self.group.is_majority(self.responses.start_change_senders.with(self.group.id))
     }
 
-    pub(super) fn on_start_view_change(&mut self, from: ReplicaId, view: u64, out: &mut Outbox<Self>) {
+    pub(super) fn on_start_view_change(
+        &mut self,
+        from: ReplicaId,
+        view: u64,
+        out: &mut Outbox<Self>,
+    ) {
         if self.join_change(view, out) && !self.has_change_quorum() {
             self.responses.start_change_senders = self.responses.start_change_senders.with(from);
             self.send_log(out);

@@ -8,7 +8,10 @@ use switchyard_base::ids::ReplicaId;
 impl<C: Value, S: Value> Serve for Zab<C, S> {
     fn replicate(&mut self, entries: Entries<C>, out: &mut Outbox<Self>) {
         let zxid = self.last_zxid.plus(self.current_epoch, 1);
-        out.send_all(self.followers.connected, || Message::Propose { zxid, entries: entries.clone() });
+        out.send_all(self.followers.connected, || Message::Propose {
+            zxid,
+            entries: entries.clone(),
+        });
         self.append(entries, out);
         if self.group.others().is_empty() {
             self.count_acks(out);
@@ -42,15 +45,27 @@ impl<C: Value, S: Value> Zab<C, S> {
     fn append(&mut self, entries: Entries<C>, out: &mut Outbox<Self>) {
         self.last_zxid = self.last_zxid.plus(self.current_epoch, entries.len());
         if out.keeps_all_effects() {
-            self.persist(Write::History(self.current_epoch, self.last_zxid, Edit::Append(entries.clone())), out);
+            self.persist(
+                Write::History(self.current_epoch, self.last_zxid, Edit::Append(entries.clone())),
+                out,
+            );
         }
         self.history.append(entries);
     }
 
-    pub(super) fn on_propose(&mut self, from: ReplicaId, zxid: Zxid, entries: Entries<C>, out: &mut Outbox<Self>) {
-        let follows_sender =
-            self.leader == Some(from) && zxid.epoch == self.accepted_epoch && self.phase > Phase::Discovery;
-        if zxid.epoch != self.current_epoch || !(follows_sender || self.params.mistake == Some(Mistake::TwoEpochs)) {
+    pub(super) fn on_propose(
+        &mut self,
+        from: ReplicaId,
+        zxid: Zxid,
+        entries: Entries<C>,
+        out: &mut Outbox<Self>,
+    ) {
+        let follows_sender = self.leader == Some(from)
+            && zxid.epoch == self.accepted_epoch
+            && self.phase > Phase::Discovery;
+        if zxid.epoch != self.current_epoch
+            || !(follows_sender || self.params.mistake == Some(Mistake::TwoEpochs))
+        {
             return;
         }
         let next = self.last_zxid.plus(zxid.epoch, 1);
@@ -82,7 +97,10 @@ impl<C: Value, S: Value> Zab<C, S> {
         let last = self.history.last();
         let commit = self.followers.acks.majority_index(self.group, last);
         if self.history.execute(commit, out) {
-            let zxid = Zxid { counter: self.last_zxid.counter.saturating_sub(last.since(commit)), ..self.last_zxid };
+            let zxid = Zxid {
+                counter: self.last_zxid.counter.saturating_sub(last.since(commit)),
+                ..self.last_zxid
+            };
             out.note(Why::Delivered { zxid });
             out.send_all(self.followers.connected, || Message::Commit { zxid });
             self.waiting.advance(commit, out);
@@ -97,7 +115,13 @@ impl<C: Value, S: Value> Zab<C, S> {
         self.params.common.set_heartbeat(Timer::Heartbeat, out);
     }
 
-    pub(super) fn on_ping(&mut self, leader: ReplicaId, last: Index, commit: Index, out: &mut Outbox<Self>) {
+    pub(super) fn on_ping(
+        &mut self,
+        leader: ReplicaId,
+        last: Index,
+        commit: Index,
+        out: &mut Outbox<Self>,
+    ) {
         if last > self.history.last() {
             return self.reconnect(leader, out);
         }

@@ -30,7 +30,11 @@ impl<C: Value, S: Value> Zab<C, S> {
     }
 
     fn vote_for_self(&self) -> Vote {
-        Vote { epoch: self.effective_epoch(self.current_epoch), zxid: self.last_zxid, id: self.group.id }
+        Vote {
+            epoch: self.effective_epoch(self.current_epoch),
+            zxid: self.last_zxid,
+            id: self.group.id,
+        }
     }
 
     /// Leaves the current role and enters discovery under `leader`, or the election if `leader` is `None`.
@@ -50,7 +54,9 @@ impl<C: Value, S: Value> Zab<C, S> {
     /// Starts a new election, because the present phase has made no progress.
     pub(super) fn on_timeout(&mut self, out: &mut Outbox<Self>) {
         self.unresponsive = match self.leader {
-            Some(leader) if self.phase == Phase::Discovery && !self.is_leading() => self.unresponsive.with(leader),
+            Some(leader) if self.phase == Phase::Discovery && !self.is_leading() => {
+                self.unresponsive.with(leader)
+            }
             // A majority may need the candidates that were passed over.
             _ => ReplicaSet::EMPTY,
         };
@@ -71,7 +77,13 @@ impl<C: Value, S: Value> Zab<C, S> {
         self.params.common.set_heartbeat(Timer::Heartbeat, out);
     }
 
-    pub(super) fn on_vote(&mut self, from: ReplicaId, round: u64, vote: Vote, out: &mut Outbox<Self>) {
+    pub(super) fn on_vote(
+        &mut self,
+        from: ReplicaId,
+        round: u64,
+        vote: Vote,
+        out: &mut Outbox<Self>,
+    ) {
         if self.is_leading() {
             return out.send(from, Message::Leading);
         }

@@ -22,7 +22,11 @@ impl<C: Value, S: Value> Zab<C, S> {
             self.phase = Phase::Synchronization;
             out.send(
                 leader,
-                Message::AckEpoch { epoch, current_epoch: self.current_epoch, history: self.full_history() },
+                Message::AckEpoch {
+                    epoch,
+                    current_epoch: self.current_epoch,
+                    history: self.full_history(),
+                },
             );
         }
     }
@@ -58,7 +62,10 @@ impl<C: Value, S: Value> Zab<C, S> {
     }
 
     pub(super) fn on_commit_leader(&mut self, epoch: Term, commit: Index, out: &mut Outbox<Self>) {
-        if self.phase >= Phase::Synchronization && epoch == self.current_epoch && epoch == self.accepted_epoch {
+        if self.phase >= Phase::Synchronization
+            && epoch == self.current_epoch
+            && epoch == self.accepted_epoch
+        {
             self.unresponsive = ReplicaSet::EMPTY;
             self.phase = Phase::Broadcast;
             self.params.common.set_timeout(Timer::Failure, out);
@@ -91,10 +98,12 @@ impl<C: Value, S: Value> Zab<C, S> {
         if leader_history.log.previous > last {
             return leader_history;
         }
-        let indexed_entries =
-            (leader_history.log.previous.next().0..).map(Index).zip(leader_history.log.entries.iter());
-        let later =
-            indexed_entries.filter(|(index, entry)| (entry.term, *index) > (epoch, last)).map(|(_, entry)| entry);
+        let indexed_entries = (leader_history.log.previous.next().0..)
+            .map(Index)
+            .zip(leader_history.log.entries.iter());
+        let later = indexed_entries
+            .filter(|(index, entry)| (entry.term, *index) > (epoch, last))
+            .map(|(_, entry)| entry);
         log.entries = log.entries.iter().chain(later).cloned().collect();
         History { log, last: leader_history.last }
     }
@@ -116,7 +125,12 @@ impl<C: Value, S: Value> Zab<C, S> {
         self.count_joined(out);
     }
 
-    pub(super) fn on_follower_info(&mut self, from: ReplicaId, accepted: Term, out: &mut Outbox<Self>) {
+    pub(super) fn on_follower_info(
+        &mut self,
+        from: ReplicaId,
+        accepted: Term,
+        out: &mut Outbox<Self>,
+    ) {
         self.highest_epoch = self.highest_epoch.max(accepted);
         self.followers.joined = self.followers.joined.with(from);
         let epoch = self.accepted_epoch;
@@ -149,7 +163,10 @@ impl<C: Value, S: Value> Zab<C, S> {
     fn connect(&mut self, follower: ReplicaId, out: &mut Outbox<Self>) {
         self.followers.connected = self.followers.connected.with(follower);
         if self.phase > Phase::Discovery {
-            out.send(follower, Message::NewLeader { epoch: self.accepted_epoch, history: self.full_history() });
+            out.send(
+                follower,
+                Message::NewLeader { epoch: self.accepted_epoch, history: self.full_history() },
+            );
         }
     }
 
@@ -163,7 +180,8 @@ impl<C: Value, S: Value> Zab<C, S> {
         self.connect(from, out);
         if self.phase == Phase::Discovery {
             let local = (self.current_epoch, self.last_zxid);
-            let (epoch, zxid) = self.best_history.as_ref().map_or(local, |(_, epoch, best)| (*epoch, best.last));
+            let (epoch, zxid) =
+                self.best_history.as_ref().map_or(local, |(_, epoch, best)| (*epoch, best.last));
             if (self.effective_epoch(current), history.last) > (self.effective_epoch(epoch), zxid) {
                 self.best_history = Some((from, current, history));
             }
@@ -176,8 +194,10 @@ impl<C: Value, S: Value> Zab<C, S> {
         if !self.is_quorum(self.followers.promised) {
             return;
         }
-        let (owner, _, history) =
-            self.best_history.take().unwrap_or_else(|| (self.group.id, self.current_epoch, self.full_history()));
+        let (owner, _, history) = self
+            .best_history
+            .take()
+            .unwrap_or_else(|| (self.group.id, self.current_epoch, self.full_history()));
         out.note(Why::ChoseHistory { owner, zxid: history.last });
         let write = self.adopt_history(history, out);
         self.persist(write, out);
@@ -185,11 +205,19 @@ impl<C: Value, S: Value> Zab<C, S> {
         self.params.common.set_timeout(Timer::Failure, out);
         let epoch = self.accepted_epoch;
         let history = self.full_history();
-        out.send_all(self.followers.connected, || Message::NewLeader { epoch, history: history.clone() });
+        out.send_all(self.followers.connected, || Message::NewLeader {
+            epoch,
+            history: history.clone(),
+        });
         self.count_synchronized(out);
     }
 
-    pub(super) fn on_ack_new_leader(&mut self, from: ReplicaId, last: Index, out: &mut Outbox<Self>) {
+    pub(super) fn on_ack_new_leader(
+        &mut self,
+        from: ReplicaId,
+        last: Index,
+        out: &mut Outbox<Self>,
+    ) {
         if self.phase == Phase::Discovery {
             return;
         }
@@ -199,7 +227,11 @@ impl<C: Value, S: Value> Zab<C, S> {
             return self.count_synchronized(out);
         }
         self.on_ack(from, last, out);
-        let commit = if self.params.mistake == Some(Mistake::CommitAcked) { last } else { self.history.commit() };
+        let commit = if self.params.mistake == Some(Mistake::CommitAcked) {
+            last
+        } else {
+            self.history.commit()
+        };
         out.send(from, Message::CommitLeader { epoch: self.accepted_epoch, commit });
     }
 

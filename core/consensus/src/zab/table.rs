@@ -1,7 +1,9 @@
 //! The parameters of Zab, and its entry in the table of control planes.
 
 use super::Mistake;
-use crate::common::{HEARTBEAT, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN, reads, replica_plan};
+use crate::common::{
+    HEARTBEAT, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN, reads, replica_plan,
+};
 use crate::table::{SESSIONS, SYNC, duration_param};
 use crate::{Abilities, AnyParams, Common, Plan, Reads, Settings};
 use switchyard_base::clock::Duration;
@@ -37,7 +39,11 @@ const PARAMS: &[Param] = &[
     TIMEOUT_MIN,
     TIMEOUT_MAX,
     HEARTBEAT,
-    duration_param("settle", "How long a vote with a majority waits for a better one.", DEFAULT_SETTLE_MS),
+    duration_param(
+        "settle",
+        "How long a vote with a majority waits for a better one.",
+        DEFAULT_SETTLE_MS,
+    ),
     SNAPSHOT_ENTRIES,
     reads(Reads::Local),
     SYNC,

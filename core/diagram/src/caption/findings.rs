@@ -13,12 +13,14 @@ const STEPS_MAX: usize = 8;
 pub(super) fn distinct(findings: &[Finding]) -> impl Iterator<Item = &Finding> {
     let repeats = |finding: &Finding, earlier: &Finding| match (finding, earlier) {
         (Finding::Anomaly { edges, .. }, Finding::Anomaly { edges: earlier_edges, .. }) => {
-            edges.len() == earlier_edges.len() && edges.iter().take(STEPS_MAX).all(|edge| earlier_edges.contains(edge))
+            edges.len() == earlier_edges.len()
+                && edges.iter().take(STEPS_MAX).all(|edge| earlier_edges.contains(edge))
         }
         _ => false,
     };
-    let is_new =
-        move |&(index, finding): &(usize, &Finding)| !findings[..index].iter().any(|earlier| repeats(finding, earlier));
+    let is_new = move |&(index, finding): &(usize, &Finding)| {
+        !findings[..index].iter().any(|earlier| repeats(finding, earlier))
+    };
     findings.iter().enumerate().filter(is_new).map(|(_, finding)| finding)
 }
 
@@ -28,7 +30,11 @@ pub(super) fn headline(labels: &Labels, finding: &Finding) -> String {
     match *finding {
         Finding::ThinAir { read } => {
             let read = labels.name(read);
-            translate!(language, "{read} returns a value that had not been written", "{read}返回了尚未写入的值")
+            translate!(
+                language,
+                "{read} returns a value that had not been written",
+                "{read}返回了尚未写入的值"
+            )
         }
         Finding::Missed { read, missed } => {
             let read = labels.name(read);
@@ -38,7 +44,11 @@ pub(super) fn headline(labels: &Labels, finding: &Finding) -> String {
         Finding::Reordered { earlier, later } => {
             let earlier = labels.name(earlier);
             let later = labels.name(later);
-            translate!(language, "the store puts {later} before {earlier}", "存储把 {later}排在了 {earlier}之前")
+            translate!(
+                language,
+                "the store puts {later} before {earlier}",
+                "存储把 {later}排在了 {earlier}之前"
+            )
         }
         Finding::Circle { ref operations } => {
             let length = operations.len();
@@ -72,7 +82,9 @@ pub(super) fn headline(labels: &Labels, finding: &Finding) -> String {
             )
         }
         Finding::Anomaly { anomaly, .. } => {
-            describe_real_time_cycle(finding, language).unwrap_or_else(|| describe_anomaly(anomaly, language)).0
+            describe_real_time_cycle(finding, language)
+                .unwrap_or_else(|| describe_anomaly(anomaly, language))
+                .0
         }
     }
 }
@@ -82,8 +94,11 @@ pub(super) fn reasons(labels: &Labels, finding: &Finding) -> Vec<(String, String
     let reason = match *finding {
         Finding::ThinAir { read } => {
             let read = labels.name(read);
-            let answer =
-                translate!(language, "No write that can precede {read} has it.", "可能先于 {read}的写都没有这个值。");
+            let answer = translate!(
+                language,
+                "No write that can precede {read} has it.",
+                "可能先于 {read}的写都没有这个值。"
+            );
             (translate!(language, "Where is the value from?", "这个值从何而来？"), answer)
         }
         Finding::Missed { read, missed } => {
@@ -109,7 +124,8 @@ pub(super) fn reasons(labels: &Labels, finding: &Finding) -> Vec<(String, String
         }
         Finding::Circle { ref operations } => {
             let names = operations.iter().take(STEPS_MAX).map(|&index| labels.name(index));
-            let names: Vec<_> = names.chain((operations.len() > STEPS_MAX).then(|| "…".to_owned())).collect();
+            let names: Vec<_> =
+                names.chain((operations.len() > STEPS_MAX).then(|| "…".to_owned())).collect();
             let names = names.join(&translate!(language, "; ", "、"));
             let answer = translate!(
                 language,
@@ -149,12 +165,15 @@ pub(super) fn reasons(labels: &Labels, finding: &Finding) -> Vec<(String, String
             (translate!(language, "What should have happened?", "本应如何？"), answer)
         }
         Finding::Anomaly { anomaly, ref edges } => {
-            let (name, sentence) =
-                describe_real_time_cycle(finding, language).unwrap_or_else(|| describe_anomaly(anomaly, language));
+            let (name, sentence) = describe_real_time_cycle(finding, language)
+                .unwrap_or_else(|| describe_anomaly(anomaly, language));
             let head = (translate!(language, "Why {name}?", "为何是{name}？"), sentence);
             let edges = &edges[..edges.len().min(STEPS_MAX)];
-            let real_time_reasons =
-                finding.real_time().into_iter().take(STEPS_MAX).map(|step| explain_real_time_step(labels, step));
+            let real_time_reasons = finding
+                .real_time()
+                .into_iter()
+                .take(STEPS_MAX)
+                .map(|step| explain_real_time_step(labels, step));
             return [head]
                 .into_iter()
                 .chain(edges.iter().map(|step| explain_edge(labels, step, edges)))
@@ -170,8 +189,9 @@ fn explain_edge(labels: &Labels, edge: &Edge, cycle: &[Edge]) -> (String, String
     let language = labels.language;
     let key = key_name(&edge.key);
     let name = |index: usize| {
-        let is_sibling =
-            |other: usize| other != index && labels.operation(other).client == labels.operation(index).client;
+        let is_sibling = |other: usize| {
+            other != index && labels.operation(other).client == labels.operation(index).client
+        };
         let client = labels.client(index);
         if cycle.iter().any(|edge| is_sibling(edge.from) || is_sibling(edge.to)) {
             labels.name(index)
@@ -185,15 +205,21 @@ fn explain_edge(labels: &Labels, edge: &Edge, cycle: &[Edge]) -> (String, String
         (first, second) if first == second => (from.clone(), to.clone()),
         clients => clients,
     };
-    let order_question = translate!(language, "Why {first} before {second}?", "为何 {first} 先于 {second}？");
+    let order_question =
+        translate!(language, "Why {first} before {second}?", "为何 {first} 先于 {second}？");
     let location_question = translate!(language, "Where?", "发生在哪里？");
     match edge.dependency {
-        _ if edge.from == edge.to => {
-            (location_question, translate!(language, "In {from}, on {key}.", "在 {from}中，键为 {key}。"))
-        }
+        _ if edge.from == edge.to => (
+            location_question,
+            translate!(language, "In {from}, on {key}.", "在 {from}中，键为 {key}。"),
+        ),
         Dependency::Rr => (
             location_question,
-            translate!(language, "In {from} and {to}, on {key}.", "在 {from}和 {to}中，键为 {key}。"),
+            translate!(
+                language,
+                "In {from} and {to}, on {key}.",
+                "在 {from}和 {to}中，键为 {key}。"
+            ),
         ),
         Dependency::Ww => (order_question, write_evidence(labels, edge, &from, &to)),
         Dependency::Wr => (
@@ -246,7 +272,11 @@ fn write_evidence(labels: &Labels, edge: &Edge, from: &str, to: &str) -> String 
             "ww：两者都写了 {key}，且 {from}得到应答之后，{to}才被调用。"
         ),
         WriteEvidence::Unobserved => {
-            translate!(language, "ww: {from} and {to} both write {key}.", "ww：{from}和 {to}都写了 {key}。")
+            translate!(
+                language,
+                "ww: {from} and {to} both write {key}.",
+                "ww：{from}和 {to}都写了 {key}。"
+            )
         }
     }
 }
@@ -271,14 +301,20 @@ fn describe_real_time_cycle(finding: &Finding, language: Language) -> Option<(St
         "Dependencies and real time together put the transactions in a cycle.",
         "依赖关系与真实时间的先后合在一起，使这些事务构成环。"
     );
-    Some((translate!(language, "a cycle with real time ({name})", "含真实时间的环（{name}）"), sentence))
+    Some((
+        translate!(language, "a cycle with real time ({name})", "含真实时间的环（{name}）"),
+        sentence,
+    ))
 }
 
 /// Returns the name and a one-sentence description of `anomaly`.
 fn describe_anomaly(anomaly: Anomaly, language: Language) -> (String, String) {
     let [en, zh] = match anomaly {
         Anomaly::G0 => [
-            ("a dirty write (G0)", "No order of the transactions explains what became of their writes."),
+            (
+                "a dirty write (G0)",
+                "No order of the transactions explains what became of their writes.",
+            ),
             ("脏写（G0）", "无论这些事务按什么顺序执行，都无法解释写入的结果。"),
         ],
         Anomaly::G1a => [
@@ -286,15 +322,24 @@ fn describe_anomaly(anomaly: Anomaly, language: Language) -> (String, String) {
             ("读到已中止的写（G1a）", "一个事务读到了失败事务写入的值。"),
         ],
         Anomaly::G1b => [
-            ("an intermediate read (G1b)", "A transaction reads a value that its writer replaced before it committed."),
+            (
+                "an intermediate read (G1b)",
+                "A transaction reads a value that its writer replaced before it committed.",
+            ),
             ("读到中间值（G1b）", "一个事务读到的值，在写入它的事务提交之前已被替换。"),
         ],
         Anomaly::G1c => [
-            ("circular information flow (G1c)", "Transactions depend on one another's writes in a cycle."),
+            (
+                "circular information flow (G1c)",
+                "Transactions depend on one another's writes in a cycle.",
+            ),
             ("循环信息流（G1c）", "事务相互依赖对方的写，构成环。"),
         ],
         Anomaly::IncompatibleOrder => [
-            ("an incompatible order", "Of two reads of one list, neither is a prefix of the other."),
+            (
+                "an incompatible order",
+                "Of two reads of one list, neither is a prefix of the other.",
+            ),
             ("顺序不相容", "对同一列表的两次读互不为前缀。"),
         ],
         Anomaly::Duplicate => [
@@ -302,27 +347,45 @@ fn describe_anomaly(anomaly: Anomaly, language: Language) -> (String, String) {
             ("元素重复", "只追加过一次的元素在列表中出现了两次。"),
         ],
         Anomaly::Internal => [
-            ("an internal inconsistency", "A transaction reads something other than what it has written."),
+            (
+                "an internal inconsistency",
+                "A transaction reads something other than what it has written.",
+            ),
             ("事务内部不一致", "事务读到的值与它自己的写相矛盾。"),
         ],
         Anomaly::LostUpdate => [
-            ("a lost update", "A transaction reads and writes a key without seeing another's change to it."),
+            (
+                "a lost update",
+                "A transaction reads and writes a key without seeing another's change to it.",
+            ),
             ("丢失更新", "事务读写了一个键，却没有看到另一事务对它的修改。"),
         ],
         Anomaly::GSingle => [
-            ("read skew (G-single)", "A transaction depends on another, and yet misses one of its writes."),
+            (
+                "read skew (G-single)",
+                "A transaction depends on another, and yet misses one of its writes.",
+            ),
             ("读偏斜（G-single）", "一个事务依赖另一个事务，却漏掉了它的某次写。"),
         ],
         Anomaly::GNonadjacent => [
-            ("a long fork (G-nonadjacent)", "Transactions see the same writes in different orders."),
+            (
+                "a long fork (G-nonadjacent)",
+                "Transactions see the same writes in different orders.",
+            ),
             ("长分叉（G-nonadjacent）", "不同事务以不同的顺序看到同一批写。"),
         ],
         Anomaly::WriteSkew => [
-            ("write skew", "Two transactions each change a key that the other has read, so each has to come first."),
+            (
+                "write skew",
+                "Two transactions each change a key that the other has read, so each has to come first.",
+            ),
             ("写偏斜", "两个事务各自修改了对方读过的键，因此都必须排在对方之前。"),
         ],
         Anomaly::G2 => [
-            ("a cycle of anti-dependencies (G2)", "Each transaction has to precede the next, and the last the first."),
+            (
+                "a cycle of anti-dependencies (G2)",
+                "Each transaction has to precede the next, and the last the first.",
+            ),
             ("反依赖环（G2）", "每个事务都必须先于下一个，而最后一个又必须先于第一个。"),
         ],
     };

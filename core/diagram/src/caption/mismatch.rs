@@ -87,7 +87,11 @@ fn reads_after(labels: &Labels, read: usize, other: usize) -> String {
             "{client} reads {value} after {other_client} has written {newer}",
             "{other_client} 已写入 {newer}，{client} 随后却读到 {value}"
         ),
-        _ => translate!(language, "{client} reads {value} after {name}", "{name}之后，{client} 却读到 {value}"),
+        _ => translate!(
+            language,
+            "{client} reads {value} after {name}",
+            "{name}之后，{client} 却读到 {value}"
+        ),
     }
 }
 
@@ -98,7 +102,11 @@ pub(super) fn summary(labels: &Labels, consistency: Consistency, verdict: &Verdi
         _ if verdict.caveat.is_some() => {
             translate!(language, "No order explains this answer.", "没有任何顺序能解释这个应答。")
         }
-        (0, _) => translate!(language, "No order explains even the first answer.", "连第一个应答都没有顺序能够解释。"),
+        (0, _) => translate!(
+            language,
+            "No order explains even the first answer.",
+            "连第一个应答都没有顺序能够解释。"
+        ),
         (_, Consistency::Sequential) => {
             let length_text = count(length, "operation");
             translate!(
@@ -120,11 +128,16 @@ pub(super) fn summary(labels: &Labels, consistency: Consistency, verdict: &Verdi
     }
 }
 
-pub(super) fn reasons(labels: &Labels, consistency: Consistency, mismatch: &Mismatch) -> Vec<(String, String)> {
+pub(super) fn reasons(
+    labels: &Labels,
+    consistency: Consistency,
+    mismatch: &Mismatch,
+) -> Vec<(String, String)> {
     let language = labels.language;
     let key = &labels.operation(mismatch.operation).key;
     let Some(needed_value) = &mismatch.needs else {
-        let states: Vec<_> = mismatch.states.iter().take(4).map(|state| labels.state(key, state)).collect();
+        let states: Vec<_> =
+            mismatch.states.iter().take(4).map(|state| labels.state(key, state)).collect();
         let states = states.join(&translate!(language, ", or ", "，或 "));
         let name = labels.name(mismatch.operation);
         let answer = translate!(
@@ -139,11 +152,18 @@ pub(super) fn reasons(labels: &Labels, consistency: Consistency, mismatch: &Mism
     let value = if labels.history.model == Model::Lock { format!("“{value}”") } else { value };
     let reason = |alternative: &Alternative| {
         let called = |source| labels.time_format.timestamp(labels.operation(source).called);
-        let question = match alternative.source.map(|source| (labels.name(source), called(source))) {
+        let question = match alternative.source.map(|source| (labels.name(source), called(source)))
+        {
             Some((source, at)) if mismatch.alternatives.len() > 1 => {
-                translate!(language, "{value} from {source} at {at}?", "{value} 来自 {source}（{at}）？")
+                translate!(
+                    language,
+                    "{value} from {source} at {at}?",
+                    "{value} 来自 {source}（{at}）？"
+                )
             }
-            Some((source, _)) => translate!(language, "{value} from {source}?", "{value} 来自 {source}？"),
+            Some((source, _)) => {
+                translate!(language, "{value} from {source}?", "{value} 来自 {source}？")
+            }
             None => translate!(language, "{value} from the initial state?", "{value} 是初始值？"),
         };
         (question, counterargument(labels, consistency, mismatch.operation, alternative))
@@ -151,15 +171,26 @@ pub(super) fn reasons(labels: &Labels, consistency: Consistency, mismatch: &Mism
     let mut reasons: Vec<_> = mismatch.alternatives.iter().map(reason).collect();
     if reasons.is_empty() {
         let answer = translate!(language, "No operation produces it.", "没有任何操作产生这个值。");
-        reasons.push((translate!(language, "Where is {value} from?", "{value} 从何而来？"), answer));
+        reasons
+            .push((translate!(language, "Where is {value} from?", "{value} 从何而来？"), answer));
     } else if mismatch.alternatives.iter().all(|alternative| alternative.source.is_none()) {
-        let answer =
-            translate!(language, "No: no operation writes that value again.", "不可能：没有任何操作再次产生这个值。");
-        reasons.push((translate!(language, "{value} from a write?", "{value} 来自某次写？"), answer));
+        let answer = translate!(
+            language,
+            "No: no operation writes that value again.",
+            "不可能：没有任何操作再次产生这个值。"
+        );
+        reasons
+            .push((translate!(language, "{value} from a write?", "{value} 来自某次写？"), answer));
     } else if names_every_source(labels, mismatch, needed_value) {
-        let answer =
-            translate!(language, "No: no other operation writes {value}.", "不可能：没有别的操作写入 {value}。");
-        reasons.push((translate!(language, "{value} from another write?", "{value} 来自别的写？"), answer));
+        let answer = translate!(
+            language,
+            "No: no other operation writes {value}.",
+            "不可能：没有别的操作写入 {value}。"
+        );
+        reasons.push((
+            translate!(language, "{value} from another write?", "{value} 来自别的写？"),
+            answer,
+        ));
     }
     reasons
 }
@@ -172,7 +203,9 @@ fn counterargument(
 ) -> String {
     let language = labels.language;
     match alternative.obstacle {
-        Obstacle::Failed => translate!(language, "No: that one failed.", "不可能：那个操作失败了。"),
+        Obstacle::Failed => {
+            translate!(language, "No: that one failed.", "不可能：那个操作失败了。")
+        }
         Obstacle::TooLate => {
             translate!(
                 language,
@@ -188,10 +221,14 @@ fn counterargument(
         Obstacle::Between(other) => {
             let name = labels.name(other);
             let client = labels.client(mismatch_index);
-            let gap =
-                labels.operation(other).answered.map(|at| labels.operation(mismatch_index).called.saturating_sub(at));
-            let is_timed = consistency == Consistency::Linearizable && labels.time_format.scale != Scale::Plain;
-            match gap.filter(|gap| is_timed && *gap > 0).map(|gap| labels.time_format.duration(gap)) {
+            let gap = labels
+                .operation(other)
+                .answered
+                .map(|at| labels.operation(mismatch_index).called.saturating_sub(at));
+            let is_timed = consistency == Consistency::Linearizable
+                && labels.time_format.scale != Scale::Plain;
+            match gap.filter(|gap| is_timed && *gap > 0).map(|gap| labels.time_format.duration(gap))
+            {
                 Some(gap) => translate!(
                     language,
                     "No: {name} comes later, and was answered {gap} before {client} asked.",
@@ -210,9 +247,10 @@ fn counterargument(
 /// Returns whether `mismatch` lists every write of `needed_value`. For a value that is written often, it lists only the nearest writes.
 fn names_every_source(labels: &Labels, mismatch: &Mismatch, needed_value: &Value) -> bool {
     let key = &labels.operation(mismatch.operation).key;
-    let is_named = |index| mismatch.alternatives.iter().any(|alternative| alternative.source == Some(index));
-    let is_simple_value =
-        labels.history.model == Model::Register || matches!(needed_value, Value::Int(_) | Value::Text(_));
+    let is_named =
+        |index| mismatch.alternatives.iter().any(|alternative| alternative.source == Some(index));
+    let is_simple_value = labels.history.model == Model::Register
+        || matches!(needed_value, Value::Int(_) | Value::Text(_));
     is_simple_value
         && labels.history.operations.iter().enumerate().all(|(index, other)| match &other.action {
             Action::Write(value) | Action::Cas(_, value) => {

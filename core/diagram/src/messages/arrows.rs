@@ -35,8 +35,11 @@ pub(super) fn arrows(scene: &Scene, layout: &Layout, columns: Columns) -> Vec<Ar
     for (index, message) in scene.messages.iter().enumerate() {
         let kind = message.label.split([' ', '(']).next().unwrap_or_default();
         let kind_index = kinds.iter().position(|existing| *existing == kind);
-        let colour =
-            if kind.is_empty() { Colour::Soft } else { Colour::categorical(kind_index.unwrap_or(kinds.len())) };
+        let colour = if kind.is_empty() {
+            Colour::Soft
+        } else {
+            Colour::categorical(kind_index.unwrap_or(kinds.len()))
+        };
         kinds.extend((kind_index.is_none() && !kind.is_empty()).then_some(kind));
         let start = columns.x(scene.column(message.from));
         let target = columns.x(scene.column(message.to));
@@ -100,18 +103,26 @@ impl Arrow {
         let dy = self.to.1 - self.from.1;
         let half_width = FONT.width(&label) / 2.0 + 2.0;
         let clamp_x = |x: f64| x.max(columns.left + half_width);
-        let next_to_sender = |side: f64| (clamp_x(self.from.0 + side * (half_width + 3.0)), self.from.1 - 6.5);
+        let next_to_sender =
+            |side: f64| (clamp_x(self.from.0 + side * (half_width + 3.0)), self.from.1 - 6.5);
         let above_arrow = |fraction: f64| {
             let lift = (dy * half_width / dx.abs().max(1.0)).min(8.0);
             (clamp_x(self.from.0 + dx * fraction), self.from.1 + dy * fraction - 6.5 - lift)
         };
-        let further = [0.35, 0.5, 0.65, 0.8].into_iter().filter(|_| self.end == End::Arrives).map(above_arrow);
+        let further = [0.35, 0.5, 0.65, 0.8]
+            .into_iter()
+            .filter(|_| self.end == End::Arrives)
+            .map(above_arrow);
         let candidates: Vec<_> = [next_to_sender(dx.signum())].into_iter().chain(further).collect();
         canvas.haloed_label(&candidates, FONT, self.colour, &label)
     }
 }
 
-pub(super) fn sentence(message: &Message, [from, to]: [String; 2], time_format: TimeFormat) -> String {
+pub(super) fn sentence(
+    message: &Message,
+    [from, to]: [String; 2],
+    time_format: TimeFormat,
+) -> String {
     let language = time_format.language;
     let sent = time_format.timestamp(message.sent);
     let description = match shortened(&message.label, 200) {

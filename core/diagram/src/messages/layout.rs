@@ -51,7 +51,12 @@ pub(super) struct Layout {
     pub bottom: f64,
 }
 
-pub(super) fn lay_out(scene: &Scene, columns: Columns, top: f64, time_format: TimeFormat) -> Layout {
+pub(super) fn lay_out(
+    scene: &Scene,
+    columns: Columns,
+    top: f64,
+    time_format: TimeFormat,
+) -> Layout {
     let mut layout = Layout { events: events(scene), ..Layout::default() };
     // Track each column's first free y coordinate and the last message that it sent.
     let mut free_y = vec![top; columns.count];
@@ -60,7 +65,8 @@ pub(super) fn lay_out(scene: &Scene, columns: Columns, top: f64, time_format: Ti
     let min_instant_height = if time_format.scale == Scale::Steps { STEP_MIN } else { 0.0 };
     for &(time, event) in &layout.events {
         if layout.instants.last().is_none_or(|(last, _)| *last != time) {
-            max_y = (max_y + 5.0).max(layout.instants.last().map_or(top, |(_, y)| y + min_instant_height));
+            max_y = (max_y + 5.0)
+                .max(layout.instants.last().map_or(top, |(_, y)| y + min_instant_height));
             layout.instants.push((time, max_y));
             free_y.iter_mut().for_each(|free_y| *free_y = free_y.max(max_y + 5.0));
         }
@@ -70,13 +76,16 @@ pub(super) fn lay_out(scene: &Scene, columns: Columns, top: f64, time_format: Ti
                 let column = scene.column(scene.messages[index].from);
                 let is_same_broadcast = |&last: &usize| {
                     let last = scene.messages[last];
-                    (last.sent, &last.label) == (message.sent, &message.label) && last.to != message.to
+                    (last.sent, &last.label) == (message.sent, &message.label)
+                        && last.to != message.to
                 };
-                let broadcast_y =
-                    last_sent[column].filter(is_same_broadcast).and_then(|last| layout.event_y.get(&Event::Send(last)));
-                let y = broadcast_y
-                    .copied()
-                    .unwrap_or(free_y[column] + if message.label.is_empty() { 0.0 } else { LABEL_HEIGHT - 5.0 });
+                let broadcast_y = last_sent[column]
+                    .filter(is_same_broadcast)
+                    .and_then(|last| layout.event_y.get(&Event::Send(last)));
+                let y = broadcast_y.copied().unwrap_or(
+                    free_y[column]
+                        + if message.label.is_empty() { 0.0 } else { LABEL_HEIGHT - 5.0 },
+                );
                 last_sent[column] = Some(index);
                 let end = y + if scene.arrival(message).is_none() { STUB_DROP } else { 0.0 };
                 free_y[column] = free_y[column].max(end + LABEL_HEIGHT / 2.0);
@@ -84,7 +93,8 @@ pub(super) fn lay_out(scene: &Scene, columns: Columns, top: f64, time_format: Ti
             }
             Event::Arrive(index) => {
                 let column = scene.column(scene.messages[index].to);
-                let y = free_y[column].max(layout.event_y.get(&Event::Send(index)).unwrap_or(&top) + DROP_MIN);
+                let y = free_y[column]
+                    .max(layout.event_y.get(&Event::Send(index)).unwrap_or(&top) + DROP_MIN);
                 free_y[column] = y + 7.0;
                 last_sent[column] = None;
                 (y, y)
@@ -95,7 +105,8 @@ pub(super) fn lay_out(scene: &Scene, columns: Columns, top: f64, time_format: Ti
             }
             Event::Begin(_) | Event::Mark(_) => {
                 let (lane, text, severity) = event_label(scene, event, time_format);
-                let note = notes::lay_out(columns, scene.column(lane), (&text, severity), &mut free_y);
+                let note =
+                    notes::lay_out(columns, scene.column(lane), (&text, severity), &mut free_y);
                 let span = (note.area.y, note.area.bottom());
                 layout.notes.insert(event, note);
                 span
@@ -121,7 +132,10 @@ fn event_label(scene: &Scene, event: Event, time_format: TimeFormat) -> (usize, 
         }
         Event::Begin(index) => {
             let span = scene.spans[index];
-            let duration = time_format.span_duration(span).map(|duration| duration + " · ").unwrap_or_default();
+            let duration = time_format
+                .span_duration(span)
+                .map(|duration| duration + " · ")
+                .unwrap_or_default();
             (span.lane, duration + span.text.get(time_format.language), span.tone)
         }
         _ => unreachable!("only marks and beginnings have words"),
@@ -131,9 +145,15 @@ fn event_label(scene: &Scene, event: Event, time_format: TimeFormat) -> (usize, 
 fn events(scene: &Scene) -> Vec<(i64, Event)> {
     let (from, to) = scene.window;
     // Messages that arrive at the instant at which they are sent form a causal chain, in list order.
-    let instant = scene.messages.iter().enumerate().filter(|(_, message)| scene.arrival(message) == Some(message.sent));
-    let chain_ends: BTreeMap<_, _> = instant.clone().map(|(index, message)| (message.sent, index)).collect();
-    let last_arrivals: BTreeMap<_, _> = instant.map(|(index, message)| ((message.sent, message.to), index)).collect();
+    let instant = scene
+        .messages
+        .iter()
+        .enumerate()
+        .filter(|(_, message)| scene.arrival(message) == Some(message.sent));
+    let chain_ends: BTreeMap<_, _> =
+        instant.clone().map(|(index, message)| (message.sent, index)).collect();
+    let last_arrivals: BTreeMap<_, _> =
+        instant.map(|(index, message)| ((message.sent, message.to), index)).collect();
     let mut events = Vec::new();
     for (index, message) in scene.messages.iter().enumerate() {
         let is_in_chain = chain_ends.get(&message.sent).is_some_and(|end| index <= *end);
@@ -146,7 +166,8 @@ fn events(scene: &Scene) -> Vec<(i64, Event)> {
             ));
         }
         let phase = |at| if at == message.sent { Phase::Chain } else { Phase::Arrivals };
-        events.extend(scene.arrival(message).map(|at| (at, phase(at), index, Event::Arrive(index))));
+        events
+            .extend(scene.arrival(message).map(|at| (at, phase(at), index, Event::Arrive(index))));
     }
     // A mark or span follows the last message of the chain that reaches its lane, or else precedes the chain.
     let after_arrivals = |at: i64, lane: usize, event: Event| match last_arrivals.get(&(at, lane)) {
@@ -160,13 +181,15 @@ fn events(scene: &Scene) -> Vec<(i64, Event)> {
         let phase = if ends > begins { Phase::Ends } else { Phase::Last };
         events.extend((ends <= to).then_some((ends, phase, index, Event::End(index))));
     }
-    events.extend(scene.marks.iter().enumerate().map(|(index, mark)| match scene.causes.get(index) {
-        None => after_arrivals(mark.at, mark.lane, Event::Mark(index)),
-        Some(&Some(cause)) if scene.messages[cause].sent == mark.at => {
-            (mark.at, Phase::Chain, cause, Event::Mark(index))
-        }
-        Some(_) => (mark.at, Phase::Notes, 0, Event::Mark(index)),
-    }));
+    events.extend(scene.marks.iter().enumerate().map(
+        |(index, mark)| match scene.causes.get(index) {
+            None => after_arrivals(mark.at, mark.lane, Event::Mark(index)),
+            Some(&Some(cause)) if scene.messages[cause].sent == mark.at => {
+                (mark.at, Phase::Chain, cause, Event::Mark(index))
+            }
+            Some(_) => (mark.at, Phase::Notes, 0, Event::Mark(index)),
+        },
+    ));
     events.extend(scene.violation_time.map(|at| (at, Phase::Last, usize::MAX, Event::Violation)));
     events.sort_unstable();
     events.into_iter().map(|(time, _, _, event)| (time, event)).collect()

@@ -18,11 +18,17 @@ pub(super) struct Note {
 }
 
 /// Lays out a note centred on its lane, or as one line beside it if the lanes are too close. The note goes below the `free_y` of every column that it overlaps, and advances them.
-pub(super) fn lay_out(columns: Columns, column: usize, (text, severity): (&str, Severity), free_y: &mut [f64]) -> Note {
+pub(super) fn lay_out(
+    columns: Columns,
+    column: usize,
+    (text, severity): (&str, Severity),
+    free_y: &mut [f64],
+) -> Note {
     let font = Font { size: 11.0, bold: severity != Severity::Plain };
     let text = shortened(text, 200);
     let lane_x = columns.x(column);
-    let width_of = |lines: &[String]| lines.iter().map(|line| font.width(line)).fold(0.0, f64::max) + 10.0;
+    let width_of =
+        |lines: &[String]| lines.iter().map(|line| font.width(line)).fold(0.0, f64::max) + 10.0;
     let mut lines = font.wrap_evenly(
         &text,
         (columns.width - 14.0).clamp(100.0, 260.0).min(2.0 * columns.width - 14.0).max(60.0),
@@ -60,13 +66,20 @@ pub(super) fn draw(canvas: &mut Canvas, note: &Note, severity: Severity, radius:
         canvas.circle(
             (x, note.area.middle().1),
             3.5,
-            Style::fill(if severity == Severity::Plain { Colour::Text } else { Colour::for_severity(severity) }),
+            Style::fill(if severity == Severity::Plain {
+                Colour::Text
+            } else {
+                Colour::for_severity(severity)
+            }),
         );
     }
     canvas.rect(note.area, radius, outline(Style::fill(fill), severity));
     for (line_index, line) in note.lines.iter().enumerate() {
         canvas.centred_text(
-            (note.area.middle().0, note.area.y + 2.5 + NOTE_LINE_HEIGHT * (line_index as f64 + 0.5)),
+            (
+                note.area.middle().0,
+                note.area.y + 2.5 + NOTE_LINE_HEIGHT * (line_index as f64 + 0.5),
+            ),
             note.font,
             text_colour,
             line,
@@ -89,6 +102,8 @@ pub(super) fn legend_entry(severity: Severity, language: Language) -> String {
         Severity::Plain => String::new(),
         Severity::Good => translate!(language, "Filled: a success.", "实心：成功。"),
         Severity::Fault => translate!(language, "Dashed edge: a fault.", "虚线框：故障。"),
-        Severity::Bad => translate!(language, "Thick red edge: a violation.", "红色粗框：违反性质。"),
+        Severity::Bad => {
+            translate!(language, "Thick red edge: a violation.", "红色粗框：违反性质。")
+        }
     }
 }

@@ -5,7 +5,8 @@ use crate::{Mark, Message, Options, Recording, Severity, Span};
 use std::collections::BTreeSet;
 use std::ptr;
 
-const BUDGET: WindowBudget = WindowBudget { show_all_max: 240, page_size: super::PAGE_SIZE, max: 400 };
+const BUDGET: WindowBudget =
+    WindowBudget { show_all_max: 240, page_size: super::PAGE_SIZE, max: 400 };
 const LANES_MAX: usize = 40;
 /// The number of lanes up to which idle lanes are shown too.
 const FEW_LANES: usize = 7;
@@ -32,13 +33,23 @@ pub(super) struct Scene<'r> {
 
 impl<'r> Scene<'r> {
     /// Selects the events to show. Returns `None` if no lane has any.
-    pub fn new(recording: &'r Recording, cited: &'r [Mark], mut focus: Vec<i64>, options: &Options) -> Option<Self> {
+    pub fn new(
+        recording: &'r Recording,
+        cited: &'r [Mark],
+        mut focus: Vec<i64>,
+        options: &Options,
+    ) -> Option<Self> {
         let exists = |lane: usize| lane < recording.lanes.len();
-        let mut messages: Vec<_> =
-            recording.messages.iter().filter(|message| exists(message.from) && exists(message.to)).collect();
-        let mut marks: Vec<_> = cited.iter().chain(&recording.marks).filter(|mark| exists(mark.lane)).collect();
+        let mut messages: Vec<_> = recording
+            .messages
+            .iter()
+            .filter(|message| exists(message.from) && exists(message.to))
+            .collect();
+        let mut marks: Vec<_> =
+            cited.iter().chain(&recording.marks).filter(|mark| exists(mark.lane)).collect();
         let mut spans: Vec<_> = recording.spans.iter().filter(|span| exists(span.lane)).collect();
-        let starts = messages.iter().map(|message| message.sent).chain(marks.iter().map(|mark| mark.at));
+        let starts =
+            messages.iter().map(|message| message.sent).chain(marks.iter().map(|mark| mark.at));
         let mut starts: Vec<_> = starts.chain(spans.iter().map(|span| span.from)).collect();
         starts.sort_unstable();
         let violation = recording.broken.as_ref().map(|violation| violation.at);
@@ -47,30 +58,44 @@ impl<'r> Scene<'r> {
             .filter_map(|message| message.arrived)
             .chain(spans.iter().map(|span| span.to))
             .chain(violation);
-        let full_range = (violation.into_iter().fold(*starts.first()?, i64::min), ends.fold(*starts.last()?, i64::max));
-        let first_bad = marks.iter().find(|mark| focus.is_empty() && mark.tone == Severity::Bad).map(|mark| mark.at);
+        let full_range = (
+            violation.into_iter().fold(*starts.first()?, i64::min),
+            ends.fold(*starts.last()?, i64::max),
+        );
+        let first_bad = marks
+            .iter()
+            .find(|mark| focus.is_empty() && mark.tone == Severity::Bad)
+            .map(|mark| mark.at);
         focus.extend(violation.or(first_bad));
         let window = BUDGET.window(&starts, full_range, &focus, options.window);
 
         let is_in_window = |time: i64| (window.0..=window.1).contains(&time);
-        messages.retain(|message| is_in_window(message.sent) || message.arrived.is_some_and(is_in_window));
+        messages.retain(|message| {
+            is_in_window(message.sent) || message.arrived.is_some_and(is_in_window)
+        });
         marks.retain(|mark| is_in_window(mark.at));
         spans.retain(|span| span.from <= window.1 && span.to.max(span.from) >= window.0);
         let undelivered = messages.iter().filter(|message| message.arrived.is_none()).count();
-        let undelivered_left_out =
-            if undelivered > UNDELIVERED_MAX && undelivered < messages.len() { undelivered } else { 0 };
+        let undelivered_left_out = if undelivered > UNDELIVERED_MAX && undelivered < messages.len()
+        {
+            undelivered
+        } else {
+            0
+        };
         messages.retain(|message| message.arrived.is_some() || undelivered_left_out == 0);
         let event_count = messages.len() + marks.len() + spans.len();
 
         // If not all lanes fit, prefer those with violations or faults, and take idle ones last.
-        let max_lanes = (((f64::from(options.width) - 80.0) / LANE_WIDTH_MIN) as usize).clamp(5, LANES_MAX);
+        let max_lanes =
+            (((f64::from(options.width) - 80.0) / LANE_WIDTH_MIN) as usize).clamp(5, LANES_MAX);
         let lanes_with_severity =
             |severity| marks.iter().filter(move |mark| mark.tone == severity).map(|mark| mark.lane);
         let lanes_by_priority = lanes_with_severity(Severity::Bad)
             .chain(lanes_with_severity(Severity::Fault))
             .chain(messages.iter().flat_map(|message| [message.from, message.to]));
-        let lanes_by_priority =
-            lanes_by_priority.chain(marks.iter().map(|mark| mark.lane)).chain(spans.iter().map(|span| span.lane));
+        let lanes_by_priority = lanes_by_priority
+            .chain(marks.iter().map(|mark| mark.lane))
+            .chain(spans.iter().map(|span| span.lane));
         let idle = (0..recording.lanes.len()).filter(|_| recording.lanes.len() <= FEW_LANES);
         let mut lanes = BTreeSet::new();
         for lane in lanes_by_priority.chain(idle) {
@@ -89,12 +114,19 @@ impl<'r> Scene<'r> {
         let lanes = lanes.into_iter().collect();
         let violation = violation.filter(|at| is_in_window(*at));
         let cause = |mark: &&Mark| {
-            let (_, cause) =
-                recording.marks.iter().zip(&recording.causes).find(|(candidate, _)| ptr::eq(*candidate, *mark))?;
+            let (_, cause) = recording
+                .marks
+                .iter()
+                .zip(&recording.causes)
+                .find(|(candidate, _)| ptr::eq(*candidate, *mark))?;
             let cause = recording.messages.get((*cause)?)?;
             messages.iter().position(|candidate| ptr::eq(*candidate, cause))
         };
-        let causes = if recording.causes.is_empty() { Vec::new() } else { marks.iter().map(cause).collect() };
+        let causes = if recording.causes.is_empty() {
+            Vec::new()
+        } else {
+            marks.iter().map(cause).collect()
+        };
         Some(Self {
             window,
             full_range,

@@ -42,7 +42,8 @@ pub(super) fn draw_label(canvas: &mut Canvas, curve: Curve, label: &str) {
 
 fn point_at([a, b, c, d]: Curve, t: f64) -> (f64, f64) {
     let s = 1.0 - t;
-    let mix = |a, b, c, d| s * s * s * a + 3.0 * s * s * t * b + 3.0 * s * t * t * c + t * t * t * d;
+    let mix =
+        |a, b, c, d| s * s * s * a + 3.0 * s * s * t * b + 3.0 * s * t * t * c + t * t * t * d;
     (mix(a.0, b.0, c.0, d.0), mix(a.1, b.1, c.1, d.1))
 }
 
@@ -51,13 +52,20 @@ fn curve(scene: &Scene, from: &Bar, to: &Bar) -> Curve {
     let source = from.area;
     let target = to.area;
     if from.row == to.row {
-        let (y, bend) = if source.x < target.x { (source.y - 2.0, -20.0) } else { (source.bottom() + 2.0, 20.0) };
+        let (y, bend) = if source.x < target.x {
+            (source.y - 2.0, -20.0)
+        } else {
+            (source.bottom() + 2.0, 20.0)
+        };
         let start = source.middle().0;
         let end = target.middle().0;
         return [(start, y), (start, y + bend), (end, y + bend), (end, y)];
     }
-    let is_obstacle =
-        |bar: &Bar| [from.row, to.row].contains(&bar.row) && source.right() < bar.area.right() && bar.area.x < target.x;
+    let is_obstacle = |bar: &Bar| {
+        [from.row, to.row].contains(&bar.row)
+            && source.right() < bar.area.right()
+            && bar.area.x < target.x
+    };
     if source.right() + 24.0 < target.x && !scene.bars.iter().any(is_obstacle) {
         let start = (source.right() + 1.0, source.middle().1);
         let end = (target.x - 2.0, target.middle().1);

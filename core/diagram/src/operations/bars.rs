@@ -31,8 +31,9 @@ pub(super) enum Kind {
 
 pub(super) fn kind(judged: &JudgedHistory, scene: &Scene, bar: &Bar) -> Kind {
     let operation = judged.labels.operation(bar.operation);
-    let spans_violation =
-        scene.violation_time.is_some_and(|time| operation.called <= time && time < end_time(operation));
+    let spans_violation = scene
+        .violation_time
+        .is_some_and(|time| operation.called <= time && time < end_time(operation));
     match operation.outcome {
         _ if judged.index.culprits.contains(&bar.operation) => Kind::Culprit,
         Outcome::Failed => Kind::Failed,
@@ -46,7 +47,9 @@ pub(super) fn kind(judged: &JudgedHistory, scene: &Scene, bar: &Bar) -> Kind {
 pub(super) fn changes_state(operation: &Operation) -> bool {
     match &operation.action {
         Action::Read | Action::Contains(_) | Action::Len => false,
-        Action::Transaction(accesses) => accesses.iter().any(|access| !matches!(access, Access::Read(..))),
+        Action::Transaction(accesses) => {
+            accesses.iter().any(|access| !matches!(access, Access::Read(..)))
+        }
         _ => operation.answer() != Some(&Value::Flag(false)),
     }
 }
@@ -55,7 +58,9 @@ pub(super) fn changes_state(operation: &Operation) -> bool {
 pub(super) fn label(judged: &JudgedHistory, operation: usize) -> String {
     let label = judged.labels.label(operation);
     match judged.index.tokens.get(&operation) {
-        Some((token, _)) => translate!(judged.labels.language, "{label}, token {token}", "{label}, 令牌 {token}"),
+        Some((token, _)) => {
+            translate!(judged.labels.language, "{label}, token {token}", "{label}, 令牌 {token}")
+        }
         None => label,
     }
 }
@@ -74,14 +79,25 @@ pub(super) fn lines(judged: &JudgedHistory, scene: &Scene, bar: &Bar) -> (Vec<St
         && parts.len() <= 2
         && label_area(scene, bar) == bar.area;
     if let Some((verb, operand)) = parts[0].split_once(' ').filter(|_| may_stack) {
-        forms.push([verb, operand].into_iter().map(str::to_owned).chain(parts[1..].iter().cloned()).collect());
+        forms.push(
+            [verb, operand]
+                .into_iter()
+                .map(str::to_owned)
+                .chain(parts[1..].iter().cloned())
+                .collect(),
+        );
     }
     let complete_form_count = forms.len();
     let operand = labels.operand(operation);
     let value = labels.value(operation);
-    forms.extend([labels.label(operation), operand.clone(), operand.replace(" = ", "=")].map(|line| vec![line]));
+    forms.extend(
+        [labels.label(operation), operand.clone(), operand.replace(" = ", "=")]
+            .map(|line| vec![line]),
+    );
     forms.extend((!labels.shows_keys).then(|| vec![value]));
-    let fits = |form: &Vec<String>| form.iter().all(|line| !line.is_empty() && FONT.width(line) <= max_width);
+    let fits = |form: &Vec<String>| {
+        form.iter().all(|line| !line.is_empty() && FONT.width(line) <= max_width)
+    };
     match forms.iter().position(fits) {
         Some(found) => (forms.swap_remove(found), found < complete_form_count),
         None if max_width > 70.0 => (vec![FONT.truncate(&full_label, max_width)], false),
@@ -92,14 +108,24 @@ pub(super) fn lines(judged: &JudgedHistory, scene: &Scene, bar: &Bar) -> (Vec<St
 /// Returns the area for a bar's label. If the violation line crosses the bar, this is the wider side.
 fn label_area(scene: &Scene, bar: &Bar) -> Area {
     let area = bar.area;
-    match scene.violation_time.map(|time| scene.axis.x(time)).filter(|x| area.x < *x && *x < area.right() - 1.0) {
+    match scene
+        .violation_time
+        .map(|time| scene.axis.x(time))
+        .filter(|x| area.x < *x && *x < area.right() - 1.0)
+    {
         Some(x) if x > area.middle().0 => Area { width: x - area.x, ..area },
         Some(x) => Area { x, width: area.right() - x, ..area },
         None => area,
     }
 }
 
-pub(super) fn draw(canvas: &mut Canvas, scene: &Scene, bar: &Bar, (kind, colour): (Kind, Colour), lines: &[String]) {
+pub(super) fn draw(
+    canvas: &mut Canvas,
+    scene: &Scene,
+    bar: &Bar,
+    (kind, colour): (Kind, Colour),
+    lines: &[String],
+) {
     let area = bar.area;
     let background = Style::fill(Colour::Panel);
     let stroke_width = if area.width < 12.0 { 1.2 } else { 1.8 };
@@ -107,7 +133,9 @@ pub(super) fn draw(canvas: &mut Canvas, scene: &Scene, bar: &Bar, (kind, colour)
         Kind::Mutating => (Style::fill(colour).edge(colour, stroke_width), Colour::OnClass),
         Kind::ReadOnly => (background.edge(colour, stroke_width), Colour::Text),
         Kind::Open => (
-            background.edge(if bar.order_position.is_some() { colour } else { Colour::Strong }, 1.4).dash("4 3"),
+            background
+                .edge(if bar.order_position.is_some() { colour } else { Colour::Strong }, 1.4)
+                .dash("4 3"),
             Colour::Soft,
         ),
         Kind::Failed => (background.edge(Colour::Strong, 1.0), Colour::Soft),
@@ -115,7 +143,10 @@ pub(super) fn draw(canvas: &mut Canvas, scene: &Scene, bar: &Bar, (kind, colour)
     };
     canvas.rect(area, (area.width / 4.0).min(3.0), style);
     if kind == Kind::Failed {
-        canvas.polyline(&[(area.x, area.bottom()), (area.right(), area.y)], Style::line(Colour::Strong, 1.0));
+        canvas.polyline(
+            &[(area.x, area.bottom()), (area.right(), area.y)],
+            Style::line(Colour::Strong, 1.0),
+        );
     }
     let (x, y) = label_area(scene, bar).middle();
     for (line_index, line) in lines.iter().enumerate() {
@@ -135,7 +166,11 @@ pub(super) fn sentence(judged: &JudgedHistory, bar: &Bar) -> String {
     let to = labels.time_format.timestamp(end_time(operation));
     let description = match operation.outcome {
         Outcome::Ok(_) => {
-            translate!(language, "{client}: {label}, from {from} to {to}.", "{client}：{label}，{from} 至 {to}。")
+            translate!(
+                language,
+                "{client}: {label}, from {from} to {to}.",
+                "{client}：{label}，{from} 至 {to}。"
+            )
         }
         Outcome::Failed => {
             translate!(
@@ -152,9 +187,9 @@ pub(super) fn sentence(judged: &JudgedHistory, bar: &Bar) -> String {
             )
         }
     };
-    let order_sentence = bar
-        .order_position
-        .map(|(number, _)| translate!(language, "Number {number} in the order.", "排在第 {number} 位。"));
+    let order_sentence = bar.order_position.map(|(number, _)| {
+        translate!(language, "Number {number} in the order.", "排在第 {number} 位。")
+    });
     let role = match &judged.verdict.misfit {
         Some(mismatch) if mismatch.operation == bar.operation => {
             translate!(language, "It fits nowhere.", "它无处可排。")

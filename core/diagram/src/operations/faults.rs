@@ -16,10 +16,15 @@ pub(super) struct Fault<'r> {
     pub row: usize,
 }
 
-pub(super) fn faults<'r>(recording: &'r Recording, judged: &JudgedHistory, scene: &Scene) -> Vec<Fault<'r>> {
+pub(super) fn faults<'r>(
+    recording: &'r Recording,
+    judged: &JudgedHistory,
+    scene: &Scene,
+) -> Vec<Fault<'r>> {
     let rows: Vec<_> = scene.rows.iter().map(|&client| judged.labels.row_heading(client)).collect();
-    let is_shown =
-        |span: &&Span| span.tone == Severity::Fault && span.from < scene.window.1 && span.to > scene.window.0;
+    let is_shown = |span: &&Span| {
+        span.tone == Severity::Fault && span.from < scene.window.1 && span.to > scene.window.0
+    };
     let fault = |span: &'r Span| {
         let lane = recording.lanes.get(span.lane)?;
         Some(Fault { span, row: rows.iter().position(|row| row == lane)? })
@@ -35,8 +40,11 @@ impl Fault<'_> {
         let text = shortened(span.text.get(labels.language), 300);
         let from = labels.time_format.timestamp(span.from);
         let to = labels.time_format.timestamp(span.to);
-        let sentence =
-            translate!(labels.language, "{client}: {text}, from {from} to {to}.", "{client}：{text}，{from} 至 {to}。");
+        let sentence = translate!(
+            labels.language,
+            "{client}: {text}, from {from} to {to}.",
+            "{client}：{text}，{from} 至 {to}。"
+        );
         Stop { id, row: self.row, at: span.from, sentence }
     }
 
@@ -48,7 +56,10 @@ impl Fault<'_> {
     pub fn draw_label(&self, canvas: &mut Canvas, judged: &JudgedHistory, scene: &Scene, y: f64) {
         let from = scene.axis.x(self.span.from);
         let to = scene.axis.x(self.span.to);
-        let label = FONT.truncate(&shortened(self.span.text.get(judged.labels.language), 60), (to - from).max(50.0));
+        let label = FONT.truncate(
+            &shortened(self.span.text.get(judged.labels.language), 60),
+            (to - from).max(50.0),
+        );
         canvas.boxed_label(
             &[0.5, 0.3, 0.7].map(|fraction| (from + (to - from) * fraction, y)),
             FONT,

@@ -50,7 +50,11 @@ impl HistoryIndex {
         index.witnesses.retain(|witness| !index.culprits.contains(witness));
         let first = index.culprits.first().map(|&culprit| &history.operations[culprit].key);
         let keys: BTreeSet<_> = history.operations.iter().map(|operation| &operation.key).collect();
-        index.keys = first.into_iter().chain(keys.into_iter().filter(|key| Some(*key) != first)).cloned().collect();
+        index.keys = first
+            .into_iter()
+            .chain(keys.into_iter().filter(|key| Some(*key) != first))
+            .cloned()
+            .collect();
         if consistency == Consistency::Fencing {
             index.tokens = tokens(history);
             // A write has the colour of the grant whose token it carries.
@@ -99,7 +103,8 @@ impl HistoryIndex {
     }
 
     fn add_link(&mut self, link: Link) {
-        let is_duplicate = self.links.iter().any(|existing| (existing.from, existing.to) == (link.from, link.to));
+        let is_duplicate =
+            self.links.iter().any(|existing| (existing.from, existing.to) == (link.from, link.to));
         if self.links.len() < LINKS_MAX && !is_duplicate {
             self.culprits.push(link.to);
             self.links.push(link);
@@ -112,17 +117,23 @@ fn colours(history: &History) -> Vec<Colour> {
     let mut keys: BTreeMap<&Value, BTreeMap<&Value, Colour>> = BTreeMap::new();
     let mut colours = Vec::with_capacity(history.operations.len());
     for operation in &history.operations {
-        let values =
-            keys.entry(&operation.key).or_insert_with(|| [(history.initial_of(&operation.key), Colour::Class7)].into());
+        let values = keys
+            .entry(&operation.key)
+            .or_insert_with(|| [(history.initial_of(&operation.key), Colour::Class7)].into());
         let next = Colour::categorical(values.len() - 1);
-        colours.push(value(operation).map_or(Colour::Class7, |value| *values.entry(value).or_insert(next)));
+        colours.push(
+            value(operation).map_or(Colour::Class7, |value| *values.entry(value).or_insert(next)),
+        );
     }
     colours
 }
 
 fn value(operation: &Operation) -> Option<&Value> {
     match &operation.action {
-        Action::Write(value) | Action::Cas(_, value) | Action::Append(value) | Action::Add(value) => Some(value),
+        Action::Write(value)
+        | Action::Cas(_, value)
+        | Action::Append(value)
+        | Action::Add(value) => Some(value),
         Action::Remove(value) | Action::Contains(value) => Some(value),
         Action::Read | Action::Take | Action::Acquire => operation.answer(),
         Action::Len | Action::Release | Action::Transaction(_) => None,
@@ -135,7 +146,9 @@ fn tokens(history: &History) -> BTreeMap<usize, (i64, usize)> {
     let mut tokens = BTreeMap::new();
     for (index, operation) in history.operations.iter().enumerate() {
         match (&operation.action, operation.answer()) {
-            (Action::Acquire, Some(&Value::Int(token))) => drop(held.insert(operation.client, (token, index))),
+            (Action::Acquire, Some(&Value::Int(token))) => {
+                drop(held.insert(operation.client, (token, index)))
+            }
             (Action::Write(_) | Action::Append(_) | Action::Cas(..), _) => {
                 tokens.extend(held.get(&operation.client).map(|token| (index, *token)));
             }

@@ -20,7 +20,11 @@ pub(super) fn shapes(judged: &JudgedHistory, scene: &Scene, layout: &RowLayout) 
         }
         Kind::Open => translate!(language, "Dashed: never answered.", "虚线框：没有应答。"),
         Kind::Failed => translate!(language, "Struck out: failed.", "斜线：失败。"),
-        Kind::Culprit => translate!(language, "Thick red edge: violates the model.", "红色粗框：违反一致性模型。"),
+        Kind::Culprit => translate!(
+            language,
+            "Thick red edge: violates the model.",
+            "红色粗框：违反一致性模型。"
+        ),
     };
     let points = if layout.has_numbers {
         translate!(language, "Number: place in the order.", "数字：在顺序中的位置。")
@@ -36,12 +40,20 @@ pub(super) fn omissions(judged: &JudgedHistory, scene: &Scene) -> Vec<String> {
     let left_out = scene.left_out;
     let key = scene.key.filter(|_| keys > 1).map(key_name);
     let sentences = [
-        (!scene.axis.is_to_scale())
-            .then(|| translate!(language, "The time axis is not to scale.", "时间轴只保持先后，不按比例。")),
-        key.map(|key| translate!(language, "Key {key}, one of {keys}.", "图中为键 {key}，共 {keys} 个键。")),
+        (!scene.axis.is_to_scale()).then(|| {
+            translate!(language, "The time axis is not to scale.", "时间轴只保持先后，不按比例。")
+        }),
+        key.map(|key| {
+            translate!(language, "Key {key}, one of {keys}.", "图中为键 {key}，共 {keys} 个键。")
+        }),
         Some(window::describe(judged.labels.time_format, scene.window, scene.full_range)),
-        (left_out > 0)
-            .then(|| translate!(language, "Operations left out: {left_out}.", "另有 {left_out} 个操作未画出。")),
+        (left_out > 0).then(|| {
+            translate!(
+                language,
+                "Operations left out: {left_out}.",
+                "另有 {left_out} 个操作未画出。"
+            )
+        }),
     ];
     sentences.into_iter().flatten().collect()
 }

@@ -46,11 +46,15 @@ pub(crate) fn up_to_mismatch(history: &History, verdict: &Verdict) -> Verdict {
 ///
 /// A verdict's points often share one time. Each is therefore placed midway between the results of two passes, which spread the points to the right and to the left. Both passes preserve the order and keep every point within its bar.
 pub(super) fn points(judged: &JudgedHistory, scene: &Scene) -> Vec<Point> {
-    let position_of = |(bar_index, candidate): (usize, &Bar)| Some((candidate.order_position?, bar_index));
+    let position_of =
+        |(bar_index, candidate): (usize, &Bar)| Some((candidate.order_position?, bar_index));
     let mut placed: Vec<_> = scene.bars.iter().enumerate().filter_map(position_of).collect();
-    placed.retain(|((_, at), _)| at.is_none_or(|at| (scene.window.0..=scene.window.1).contains(&at)));
+    placed
+        .retain(|((_, at), _)| at.is_none_or(|at| (scene.window.0..=scene.window.1).contains(&at)));
     placed.sort_unstable();
-    let end = scene.violation_time.map_or(scene.axis.right, |violation_time| scene.axis.x(violation_time));
+    let end = scene
+        .violation_time
+        .map_or(scene.axis.right, |violation_time| scene.axis.x(violation_time));
     let range = |&(_, bar): &(_, usize)| {
         let bar = &scene.bars[bar];
         let is_open = judged.labels.operation(bar.operation).answered.is_none();
@@ -62,7 +66,8 @@ pub(super) fn points(judged: &JudgedHistory, scene: &Scene) -> Vec<Point> {
         (1..ranges.len()).rev().for_each(|i| ranges[i - 1].1 = ranges[i - 1].1.min(ranges[i].1));
         let bounds = ranges.clone();
         let gap = 20.0;
-        (1..ranges.len()).for_each(|i| ranges[i].0 = (ranges[i - 1].0 + gap).min(bounds[i].1).max(bounds[i].0));
+        (1..ranges.len())
+            .for_each(|i| ranges[i].0 = (ranges[i - 1].0 + gap).min(bounds[i].1).max(bounds[i].0));
         (1..ranges.len()).rev().for_each(|i| {
             ranges[i - 1].1 = (ranges[i].1 - gap).max(bounds[i - 1].0).min(bounds[i - 1].1);
         });
@@ -80,15 +85,25 @@ pub(super) fn points(judged: &JudgedHistory, scene: &Scene) -> Vec<Point> {
 }
 
 /// Replays the verdict's order and returns the segments of the band. Sets the entry in `colours` of each read-only operation to the colour of the state that it observes.
-pub(super) fn band(judged: &JudgedHistory, scene: &Scene, points: &[Point], colours: &mut [Colour]) -> Vec<Interval> {
+pub(super) fn band(
+    judged: &JudgedHistory,
+    scene: &Scene,
+    points: &[Point],
+    colours: &mut [Colour],
+) -> Vec<Interval> {
     let history = judged.labels.history;
-    let Some(key) = scene.key.filter(|_| history.model != Model::Transactions) else { return Vec::new() };
-    let order = judged.verdict.order.iter().filter(|point| history.operations[point.operation].key == *key);
+    let Some(key) = scene.key.filter(|_| history.model != Model::Transactions) else {
+        return Vec::new();
+    };
+    let order =
+        judged.verdict.order.iter().filter(|point| history.operations[point.operation].key == *key);
     let order: Option<Vec<_>> = order.map(|point| Some((point.operation, point.at?))).collect();
-    let has_violation_line = scene.violation_time.is_some_and(|violation_time| violation_time >= scene.window.0)
-        && judged.verdict.caveat.is_none();
-    let Some(order) = order.filter(|order| has_violation_line || (scene.violation_time.is_none() && !order.is_empty()))
-    else {
+    let has_violation_line =
+        scene.violation_time.is_some_and(|violation_time| violation_time >= scene.window.0)
+            && judged.verdict.caveat.is_none();
+    let Some(order) = order.filter(|order| {
+        has_violation_line || (scene.violation_time.is_none() && !order.is_empty())
+    }) else {
         return Vec::new();
     };
     let segment = |from, colour, state: &Value| Interval {
@@ -101,14 +116,24 @@ pub(super) fn band(judged: &JudgedHistory, scene: &Scene, points: &[Point], colo
     let first_visible = order.partition_point(|(_, at)| *at < scene.window.0);
     for &(operation, _) in &order[..first_visible] {
         history.model.apply(&mut state, &history.operations[operation]);
-        colour = if changes_state(&history.operations[operation]) { judged.index.colours[operation] } else { colour };
+        colour = if changes_state(&history.operations[operation]) {
+            judged.index.colours[operation]
+        } else {
+            colour
+        };
     }
     let mut band = vec![segment(scene.axis.left, colour, &state)];
-    for (position, &(operation, at)) in
-        order.iter().enumerate().skip(first_visible).take_while(|(_, (_, at))| *at <= scene.window.1)
+    for (position, &(operation, at)) in order
+        .iter()
+        .enumerate()
+        .skip(first_visible)
+        .take_while(|(_, (_, at))| *at <= scene.window.1)
     {
         history.model.apply(&mut state, &history.operations[operation]);
-        let point = points.binary_search_by_key(&(position + 1), |point| point.number).ok().map(|found| &points[found]);
+        let point = points
+            .binary_search_by_key(&(position + 1), |point| point.number)
+            .ok()
+            .map(|found| &points[found]);
         if changes_state(&history.operations[operation]) {
             let last = band[band.len() - 1].from;
             let from = point.map_or(scene.axis.x(at), |point| point.x).max(last);
@@ -133,10 +158,13 @@ pub(super) fn draw_band(canvas: &mut Canvas, band: &[Interval], name: &str, area
     let ends = band.iter().skip(1).map(|next| next.from).chain([area.right()]);
     for (segment, to) in band.iter().zip(ends) {
         let width = to.min(area.right()) - segment.from;
-        let area = Area { x: segment.from, width: if width > 3.0 { width - 1.0 } else { width }, ..area };
+        let area =
+            Area { x: segment.from, width: if width > 3.0 { width - 1.0 } else { width }, ..area };
         canvas.rect(area, 0.0, Style::fill(segment.colour));
-        if let Some(label) =
-            segment.labels.iter().find(|label| !label.is_empty() && font.width(label) + 3.0 <= area.width)
+        if let Some(label) = segment
+            .labels
+            .iter()
+            .find(|label| !label.is_empty() && font.width(label) + 3.0 <= area.width)
         {
             canvas.centred_text(area.middle(), font, Colour::OnClass, label);
         }

@@ -28,21 +28,27 @@ impl RowLayout {
     /// Lays out the rows, and sets the y coordinate and height of each bar in `scene`.
     pub fn new(judged: &JudgedHistory, scene: &mut Scene) -> Self {
         let points = order::points(judged, scene);
-        let numbers_fit = points.iter().filter(|point| point.number_fits).count() * 4 >= points.len() * 3;
-        let has_numbers =
-            (numbers_fit || scene.bars.len() <= FEW_BARS) && !points.is_empty() && scene.rows.len() <= FEW_ROWS;
+        let numbers_fit =
+            points.iter().filter(|point| point.number_fits).count() * 4 >= points.len() * 3;
+        let has_numbers = (numbers_fit || scene.bars.len() <= FEW_BARS)
+            && !points.is_empty()
+            && scene.rows.len() <= FEW_ROWS;
         let (mut labels, is_label_complete): (Vec<_>, Vec<_>) =
             scene.bars.iter().map(|bar| bars::lines(judged, scene, bar)).unzip();
-        let labels_fit = labels.iter().filter(|lines| !lines.is_empty()).count() * 2 >= labels.len();
+        let labels_fit =
+            labels.iter().filter(|lines| !lines.is_empty()).count() * 2 >= labels.len();
         let has_labels = (numbers_fit && labels_fit) || labels.len() <= FEW_BARS;
         let mut callouts = Vec::new();
         for (bar_index, (bar, lines)) in scene.bars.iter().zip(&mut labels).enumerate() {
             let is_mentioned = judged.index.is_mentioned(bar.operation);
             let is_culprit = judged.index.culprits.contains(&bar.operation);
             // The fill of a bar distinguishes a write from a read, but any other verb has to be spelled out.
-            let is_read_or_write =
-                matches!(judged.labels.operation(bar.operation).action, Action::Read | Action::Write(_));
-            let is_unclear = is_label_complete.len() <= FEW_BARS && (lines.is_empty() || !is_read_or_write);
+            let is_read_or_write = matches!(
+                judged.labels.operation(bar.operation).action,
+                Action::Read | Action::Write(_)
+            );
+            let is_unclear =
+                is_label_complete.len() <= FEW_BARS && (lines.is_empty() || !is_read_or_write);
             if !is_label_complete[bar_index] && (is_mentioned || is_unclear) {
                 callouts.push((!is_culprit, !is_mentioned, bar_index));
                 lines.clear();
@@ -53,7 +59,8 @@ impl RowLayout {
         callouts.sort_unstable();
         let callouts = callouts.into_iter().map(|(.., bar_index)| bar_index).collect();
         let top = if scene.violation_time.is_some() { 22.0 } else { 0.0 };
-        let mut layout = Self { points, has_numbers, labels, callouts, rows: Vec::new(), top, bottom: top };
+        let mut layout =
+            Self { points, has_numbers, labels, callouts, rows: Vec::new(), top, bottom: top };
         layout.stack_rows(judged, scene);
         layout
     }
@@ -77,7 +84,8 @@ impl RowLayout {
             let is_in_row = |bar: usize| scene.bars[bar].row == row;
             y += if self.callouts.iter().any(|&bar| is_in_row(bar)) { 15.0 } else { 0.0 };
             self.rows.push(y + height / 2.0);
-            let is_numbered = self.has_numbers && self.points.iter().any(|point| is_in_row(point.bar));
+            let is_numbered =
+                self.has_numbers && self.points.iter().any(|point| is_in_row(point.bar));
             y += height + gap + if is_numbered { NUMBER_HEIGHT } else { 0.0 };
         }
         self.bottom = y;

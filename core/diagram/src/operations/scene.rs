@@ -45,46 +45,62 @@ impl<'h> Scene<'h> {
         let key = judged.key(options);
         let is_shown = |&operation: &usize| key.is_none_or(|key| operations[operation].key == *key);
         let candidates: Vec<_> = (0..operations.len()).filter(is_shown).collect();
-        let mut starts: Vec<_> = candidates.iter().map(|&operation| operations[operation].called).collect();
+        let mut starts: Vec<_> =
+            candidates.iter().map(|&operation| operations[operation].called).collect();
         starts.sort_unstable();
         let ends = candidates.iter().map(|&operation| end_time(&operations[operation]));
         let full_range = (starts[0], ends.fold(starts[0], i64::max));
-        let budget = WindowBudget { show_all_max: 120, page_size: super::page_size(width), max: BARS_MAX };
+        let budget =
+            WindowBudget { show_all_max: 120, page_size: super::page_size(width), max: BARS_MAX };
         let focus = if index.culprits.iter().any(is_shown) { judged.focus() } else { Vec::new() };
         let window = budget.window(&starts, full_range, &focus, options.window);
 
         let mut order_positions = vec![None; operations.len()];
-        for (position, point) in judged.verdict.order.iter().filter(|point| is_shown(&point.operation)).enumerate() {
+        for (position, point) in
+            judged.verdict.order.iter().filter(|point| is_shown(&point.operation)).enumerate()
+        {
             order_positions[point.operation] = Some((position + 1, point.at));
         }
         // An unanswered operation never ends, so one called before the window is shown only if the order or the caption uses it.
         let is_inside = |&operation: &usize| {
             let effect = order_positions[operation].and_then(|(_, at)| at).unwrap_or(i64::MIN);
             let Operation { called, answered, .. } = operations[operation];
-            let last = answered.unwrap_or(if index.is_mentioned(operation) { i64::MAX } else { effect.max(called) });
+            let last = answered.unwrap_or(if index.is_mentioned(operation) {
+                i64::MAX
+            } else {
+                effect.max(called)
+            });
             let only_touches = called == window.1 && window.1 < full_range.1 && window.0 < window.1;
             called <= window.1 && last >= window.0 && !only_touches
         };
         let in_window: Vec<_> = candidates.into_iter().filter(is_inside).collect();
         let (rows, visible) = select_visible(judged, &in_window);
 
-        let names = rows.iter().map(|&client| judged.labels.row_heading(client)).chain([judged.band_name(key)]);
-        let left = names.map(|name| ROW_FONT.width(&name)).fold(8.0, f64::max).min(width * 0.18) + 10.0;
+        let names = rows
+            .iter()
+            .map(|&client| judged.labels.row_heading(client))
+            .chain([judged.band_name(key)]);
+        let left =
+            names.map(|name| ROW_FONT.width(&name)).fold(8.0, f64::max).min(width * 0.18) + 10.0;
         let axis = axis(judged, &visible, window, (left, width - 4.0));
-        let row = |operation: usize| rows.partition_point(|client| *client < operations[operation].client);
+        let row = |operation: usize| {
+            rows.partition_point(|client| *client < operations[operation].client)
+        };
         let bar = |&operation: &usize| Bar {
             operation,
             row: row(operation),
             order_position: order_positions[operation],
             area: Area::default(),
         };
-        let mismatch = judged.verdict.misfit.as_ref().map(|mismatch| mismatch.operation).filter(is_shown);
+        let mismatch =
+            judged.verdict.misfit.as_ref().map(|mismatch| mismatch.operation).filter(is_shown);
         let violation_time = mismatch
             .filter(|_| judged.consistency == Consistency::Linearizable)
             .map(|operation| end_time(&operations[operation]));
         let bars = visible.iter().map(bar).collect();
         let left_out = in_window.len() - visible.len();
-        let mut scene = Self { key, window, full_range, rows, bars, left_out, axis, violation_time };
+        let mut scene =
+            Self { key, window, full_range, rows, bars, left_out, axis, violation_time };
         scene.extend_open_bars(operations);
         scene
     }
@@ -115,7 +131,8 @@ fn select_visible(judged: &JudgedHistory, in_window: &[usize]) -> (Vec<usize>, V
     let mut visible = Vec::new();
     for operation in mentioned.into_iter().chain(others) {
         let client = judged.labels.operation(operation).client;
-        if visible.len() < BARS_MAX + ROWS_MAX && (rows.len() < ROWS_MAX || rows.contains(&client)) {
+        if visible.len() < BARS_MAX + ROWS_MAX && (rows.len() < ROWS_MAX || rows.contains(&client))
+        {
             rows.insert(client);
             visible.push(operation);
         }
@@ -127,18 +144,28 @@ fn select_visible(judged: &JudgedHistory, in_window: &[usize]) -> (Vec<usize>, V
 /// Builds the time axis, which is to scale unless long pauses would make the bars too narrow. The same bars overlap either way.
 fn axis(judged: &JudgedHistory, shown: &[usize], window: (i64, i64), edges: (f64, f64)) -> Axis {
     let operations = &judged.labels.history.operations;
-    let answered = || shown.iter().filter_map(|&index| Some([operations[index].called, operations[index].answered?]));
+    let answered = || {
+        shown
+            .iter()
+            .filter_map(|&index| Some([operations[index].called, operations[index].answered?]))
+    };
     let lower_quartile_width = |axis: &Axis| {
         let mut widths: Vec<_> = answered().map(|[from, to]| axis.x(to) - axis.x(from)).collect();
         widths.sort_by(f64::total_cmp);
         widths.get(widths.len() / 4).copied().unwrap_or(f64::MAX)
     };
-    let intervals: Vec<_> =
-        shown.iter().map(|&index| [operations[index].called, end_time(&operations[index])]).collect();
+    let intervals: Vec<_> = shown
+        .iter()
+        .map(|&index| [operations[index].called, end_time(&operations[index])])
+        .collect();
     let to_scale = Axis::to_scale(window, edges);
     let even = Axis::evenly_spaced(&intervals, window, edges);
     let min_width =
-        if judged.labels.shows_keys || judged.labels.history.model == Model::Transactions { 90.0 } else { 54.0 };
+        if judged.labels.shows_keys || judged.labels.history.model == Model::Transactions {
+            90.0
+        } else {
+            54.0
+        };
     if lower_quartile_width(&to_scale) < min_width
         && lower_quartile_width(&even) > 1.4 * lower_quartile_width(&to_scale)
     {

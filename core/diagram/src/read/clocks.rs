@@ -35,12 +35,20 @@ struct Event {
 
 impl Event {
     fn clock_entry(&self, host: usize) -> u64 {
-        self.clock.binary_search_by_key(&host, |(host, _)| *host).map_or(0, |found| self.clock[found].1)
+        self.clock
+            .binary_search_by_key(&host, |(host, _)| *host)
+            .map_or(0, |found| self.clock[found].1)
     }
 }
 
 impl Log {
-    pub fn push(&mut self, name: &str, clock: Clock, text: String, position: Place) -> Result<(), Error> {
+    pub fn push(
+        &mut self,
+        name: &str,
+        clock: Clock,
+        text: String,
+        position: Place,
+    ) -> Result<(), Error> {
         let Some(&local_count) = clock.get(name) else {
             return Err(error(
                 position,
@@ -52,14 +60,17 @@ impl Log {
             *self.host_indices.entry(name).or_insert(next)
         };
         let host = host_index(name.to_owned());
-        let mut clock: Vec<_> = clock.into_iter().map(|(name, count)| (host_index(name), count)).collect();
+        let mut clock: Vec<_> =
+            clock.into_iter().map(|(name, count)| (host_index(name), count)).collect();
         clock.sort_unstable();
         if let Some(first) = self.by_count.insert((host, local_count), self.events.len()) {
             let name = sanitised(name);
             let line = self.events[first].position.line;
             return Err(error(
                 position,
-                format!("{name} has counted {local_count} in line {line} already: expected each count once"),
+                format!(
+                    "{name} has counted {local_count} in line {line} already: expected each count once"
+                ),
             ));
         }
         let clock_sum = clock.iter().map(|(_, count)| u128::from(*count)).sum();
@@ -69,7 +80,8 @@ impl Log {
 
     pub fn into_recording(self) -> Result<Recording, Error> {
         let mut recording = Recording { scale: Scale::Steps, ..Recording::default() };
-        let names: BTreeMap<_, _> = self.host_indices.iter().map(|(name, host_index)| (*host_index, name)).collect();
+        let names: BTreeMap<_, _> =
+            self.host_indices.iter().map(|(name, host_index)| (*host_index, name)).collect();
         let mut lanes = BTreeMap::new();
         for event in &self.events {
             lanes.entry(event.host).or_insert_with(|| {
@@ -82,8 +94,10 @@ impl Log {
         let mut times = vec![0; order.len()];
         for index in order {
             let event = &self.events[index];
-            let previous =
-                self.by_count.range((event.host, 0)..(event.host, event.clock_entry(event.host))).next_back();
+            let previous = self
+                .by_count
+                .range((event.host, 0)..(event.host, event.clock_entry(event.host)))
+                .next_back();
             let previous = previous.map(|(_, &previous)| previous);
             let senders = self.senders(event, previous.map(|previous| &self.events[previous]));
             let causes = || previous.iter().chain(&senders);
@@ -91,16 +105,29 @@ impl Log {
                 let line = self.events[cause].position.line;
                 return Err(error(
                     event.position,
-                    format!("this event follows that of line {line}: expected a later clock than there"),
+                    format!(
+                        "this event follows that of line {line}: expected a later clock than there"
+                    ),
                 ));
             }
             let at = causes().map(|&cause| times[cause]).max().unwrap_or(0) + 1;
             let lane = lanes[&event.host];
             times[index] = at;
-            recording.marks.push(Mark { lane, at, text: Text::untranslated(&*event.text), tone: Severity::Plain });
+            recording.marks.push(Mark {
+                lane,
+                at,
+                text: Text::untranslated(&*event.text),
+                tone: Severity::Plain,
+            });
             recording.messages.extend(senders.iter().map(|&sender| {
                 let from = lanes[&self.events[sender].host];
-                Message { from, to: lane, sent: times[sender], arrived: Some(at), label: String::new() }
+                Message {
+                    from,
+                    to: lane,
+                    sent: times[sender],
+                    arrived: Some(at),
+                    label: String::new(),
+                }
             }));
         }
         recording.marks.sort_by_key(|mark| mark.at);
@@ -114,15 +141,20 @@ impl Log {
 
     /// Returns the events from which `event` directly received a message. If the log lacks the event that a clock entry refers to, the latest earlier event of that host is used.
     fn senders(&self, event: &Event, previous: Option<&Event>) -> Vec<usize> {
-        let newly_known = event.clock.iter().filter(|(host, _)| *host != event.host).filter_map(|&(host, count)| {
-            let (&(_, count), &sender) = self.by_count.range((host, 0)..=(host, count)).next_back()?;
-            (count > previous.map_or(0, |previous| previous.clock_entry(host))).then_some((sender, host, count))
-        });
+        let newly_known = event.clock.iter().filter(|(host, _)| *host != event.host).filter_map(
+            |&(host, count)| {
+                let (&(_, count), &sender) =
+                    self.by_count.range((host, 0)..=(host, count)).next_back()?;
+                (count > previous.map_or(0, |previous| previous.clock_entry(host)))
+                    .then_some((sender, host, count))
+            },
+        );
         let mut newly_known: Vec<_> = newly_known.collect();
         newly_known.sort_by_key(|(sender, ..)| Reverse(self.events[*sender].clock_sum));
         let mut senders: Vec<usize> = Vec::new();
         for (sender, host, count) in newly_known {
-            if senders.len() < SENDERS_MAX && senders.iter().all(|&other| self.events[other].clock_entry(host) < count)
+            if senders.len() < SENDERS_MAX
+                && senders.iter().all(|&other| self.events[other].clock_entry(host) < count)
             {
                 senders.push(sender);
             }
@@ -132,5 +164,6 @@ impl Log {
 }
 
 fn is_after(event: &Event, cause: &Event) -> bool {
-    event.clock_sum > cause.clock_sum && cause.clock_entry(event.host) < event.clock_entry(event.host)
+    event.clock_sum > cause.clock_sum
+        && cause.clock_entry(event.host) < event.clock_entry(event.host)
 }

@@ -8,7 +8,8 @@ use switchyard_history::{Error, Place};
 pub(super) const WORK_MAX: u64 = 16_000_000_000;
 const BYTES_MAX: usize = 64_000;
 const GROUPS_MAX: usize = 24;
-const TOO_LONG: &str = "matching would take too long: expected a simpler expression or a shorter log";
+const TOO_LONG: &str =
+    "matching would take too long: expected a simpler expression or a shorter log";
 
 pub(super) struct Expression {
     pub regex: Regex,
@@ -21,18 +22,25 @@ impl Expression {
     pub fn new(source: &str, position: Place) -> Result<Self, Error> {
         let pattern = escaped(source.trim());
         let build = |size| RegexBuilder::new(&pattern).multi_line(true).size_limit(size).build();
-        let regex =
-            build(BYTES_MAX).map_err(|cause| error(position, format!("expected a regular expression: {cause}")))?;
+        let regex = build(BYTES_MAX)
+            .map_err(|cause| error(position, format!("expected a regular expression: {cause}")))?;
         if regex.captures_len() > GROUPS_MAX {
             return Err(error(position, TOO_LONG));
         }
-        let mut sizes = std::iter::successors(Some(256), |size| (*size < BYTES_MAX).then_some(size + size / 4));
-        Ok(Self { regex, bytes: sizes.find(|size| build(*size).is_ok()).unwrap_or(BYTES_MAX) as u64, position })
+        let mut sizes =
+            std::iter::successors(Some(256), |size| (*size < BYTES_MAX).then_some(size + size / 4));
+        Ok(Self {
+            regex,
+            bytes: sizes.find(|size| build(*size).is_ok()).unwrap_or(BYTES_MAX) as u64,
+            position,
+        })
     }
 
     /// Deducts the cost of matching `text` from `budget` and returns the regex, or an error if the budget is exhausted.
     pub fn charge(&self, text: &str, budget: &mut u64) -> Result<&Regex, Error> {
-        *budget = budget.checked_sub(self.bytes * text.len() as u64).ok_or_else(|| error(self.position, TOO_LONG))?;
+        *budget = budget
+            .checked_sub(self.bytes * text.len() as u64)
+            .ok_or_else(|| error(self.position, TOO_LONG))?;
         Ok(&self.regex)
     }
 }
@@ -44,7 +52,8 @@ fn escaped(source: &str) -> String {
     let mut in_repetition = false;
     for (offset, ch) in source.char_indices() {
         if !is_escaped && matches!(ch, '{' | '}') {
-            let opens = ch == '{' && source[offset + 1..].starts_with(|next: char| next.is_ascii_digit());
+            let opens =
+                ch == '{' && source[offset + 1..].starts_with(|next: char| next.is_ascii_digit());
             pattern.extend((!opens && !in_repetition).then_some('\\'));
             in_repetition = opens;
         }

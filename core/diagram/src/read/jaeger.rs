@@ -9,7 +9,9 @@ use serde_json::{Value, json};
 use switchyard_history::Error;
 
 pub(super) fn is_trace(text: &str) -> bool {
-    text.trim_start().starts_with(['{', '[']) && text.contains("\"operationName\"") && text.contains("\"spanID\"")
+    text.trim_start().starts_with(['{', '['])
+        && text.contains("\"operationName\"")
+        && text.contains("\"spanID\"")
 }
 
 pub(super) fn read(text: &str) -> Result<Recording, Error> {
@@ -21,9 +23,11 @@ pub(super) fn read(text: &str) -> Result<Recording, Error> {
         for trace in traces.as_array().map_or(std::slice::from_ref(traces), Vec::as_slice) {
             for span in items(&trace["spans"]) {
                 let process = span.get("process").filter(|process| process.is_object());
-                let process = process.unwrap_or(&trace["processes"][str_or_empty(&span["processID"])]);
+                let process =
+                    process.unwrap_or(&trace["processes"][str_or_empty(&span["processID"])]);
                 records.push((services.len(), record(span)?));
-                services.push(sanitised(process["serviceName"].as_str().unwrap_or("unknown_service")));
+                services
+                    .push(sanitised(process["serviceName"].as_str().unwrap_or("unknown_service")));
             }
         }
     }
@@ -39,17 +43,28 @@ fn record(span: &Value) -> Result<Record, Error> {
         ));
     };
     let references = items(&span["references"]);
-    let parent = references.iter().find(|reference| reference["refType"] == "CHILD_OF").or(references.first());
+    let parent = references
+        .iter()
+        .find(|reference| reference["refType"] == "CHILD_OF")
+        .or(references.first());
     let tag = |key| field(&span["tags"], key);
-    let is_error = tag("error") == true || tag("error") == "true" || tag("otel.status_code") == "ERROR";
+    let is_error =
+        tag("error") == true || tag("error") == "true" || tag("otel.status_code") == "ERROR";
     let event = |log: &Value| {
-        let name = ["event", "message"].into_iter().find_map(|key| field(&log["fields"], key).as_str());
-        Some(Event { time: Time(nanoseconds(&log["timestamp"])?), name: name.unwrap_or("log").to_owned() })
+        let name =
+            ["event", "message"].into_iter().find_map(|key| field(&log["fields"], key).as_str());
+        Some(Event {
+            time: Time(nanoseconds(&log["timestamp"])?),
+            name: name.unwrap_or("log").to_owned(),
+        })
     };
     Ok(Record {
         trace: str_or_empty(&span["traceID"]).to_owned(),
         id,
-        parent: Some(str_or_empty(parent.map_or(&span["parentSpanID"], |parent| &parent["spanID"])).to_owned()),
+        parent: Some(
+            str_or_empty(parent.map_or(&span["parentSpanID"], |parent| &parent["spanID"]))
+                .to_owned(),
+        ),
         name: str_or_empty(&span["operationName"]).to_owned(),
         kind: format!("SPAN_KIND_{}", str_or_empty(tag("span.kind")).to_ascii_uppercase()).into(),
         start: Time(start),

@@ -29,7 +29,12 @@ struct Export {
 struct ResourceSpans {
     #[serde(default)]
     resource: Value,
-    #[serde(default, rename = "scopeSpans", alias = "scope_spans", alias = "instrumentationLibrarySpans")]
+    #[serde(
+        default,
+        rename = "scopeSpans",
+        alias = "scope_spans",
+        alias = "instrumentationLibrarySpans"
+    )]
     scopes: Vec<ScopeSpans>,
 }
 
@@ -80,7 +85,10 @@ impl TryFrom<Value> for Time {
 
     fn try_from(value: Value) -> Result<Self, Self::Error> {
         let number = value.as_i64().or_else(|| value.as_str()?.parse().ok());
-        number.filter(|number| *number >= 0).map(Self).ok_or("expected a whole number of nanoseconds since 1970")
+        number
+            .filter(|number| *number >= 0)
+            .map(Self)
+            .ok_or("expected a whole number of nanoseconds since 1970")
     }
 }
 
@@ -90,7 +98,12 @@ fn is_enum_value(value: &Value, number: i64, name: &str) -> bool {
 }
 
 pub(super) fn is_trace(text: &str) -> bool {
-    let names = ["\"resourceSpans\"", "\"resource_spans\"", "\"scopeSpans\"", "\"instrumentationLibrarySpans\""];
+    let names = [
+        "\"resourceSpans\"",
+        "\"resource_spans\"",
+        "\"scopeSpans\"",
+        "\"instrumentationLibrarySpans\"",
+    ];
     text.trim_start().starts_with('{') && names.iter().any(|name| text.contains(name))
 }
 
@@ -98,10 +111,17 @@ pub(super) fn read(text: &str) -> Result<Recording, Error> {
     let mut services = Vec::new();
     let mut records = Vec::new();
     for export in serde_json::Deserializer::from_str(text).into_iter::<Export>() {
-        let Export { resources, result } = export.map_err(|cause| json_error(text, START, &cause))?;
-        for resource in resources.into_iter().chain(result.into_iter().flat_map(|result| result.resources)) {
+        let Export { resources, result } =
+            export.map_err(|cause| json_error(text, START, &cause))?;
+        for resource in
+            resources.into_iter().chain(result.into_iter().flat_map(|result| result.resources))
+        {
             records.extend(
-                resource.scopes.into_iter().flat_map(|scope| scope.spans).map(|record| (services.len(), record)),
+                resource
+                    .scopes
+                    .into_iter()
+                    .flat_map(|scope| scope.spans)
+                    .map(|record| (services.len(), record)),
             );
             services.push(service(&resource.resource));
         }
@@ -110,11 +130,24 @@ pub(super) fn read(text: &str) -> Result<Recording, Error> {
 }
 
 /// Builds a recording from spans, each paired with the index of its service in `services`.
-pub(super) fn recording(services: &[String], mut records: Vec<(usize, Record)>) -> Result<Recording, Error> {
-    let last = records.iter().map(|(_, record)| record.end.map_or(0, |end| end.0).max(record.start.0)).max();
-    let end = |record: &Record| record.end.map(|end| end.0).or(last).unwrap_or_default().max(record.start.0);
+pub(super) fn recording(
+    services: &[String],
+    mut records: Vec<(usize, Record)>,
+) -> Result<Recording, Error> {
+    let last = records
+        .iter()
+        .map(|(_, record)| record.end.map_or(0, |end| end.0).max(record.start.0))
+        .max();
+    let end = |record: &Record| {
+        record.end.map(|end| end.0).or(last).unwrap_or_default().max(record.start.0)
+    };
     records.sort_by_key(|(_, record)| (record.start.0, Reverse(end(record))));
-    let origin = records.first().ok_or_else(|| error(START, "there is no span here: expected a trace"))?.1.start.0;
+    let origin = records
+        .first()
+        .ok_or_else(|| error(START, "there is no span here: expected a trace"))?
+        .1
+        .start
+        .0;
     let mut recording = Recording { scale: Scale::Nanoseconds, ..Recording::default() };
     let mut lanes = BTreeMap::new();
     for (service, record) in &records {
@@ -122,11 +155,12 @@ pub(super) fn recording(services: &[String], mut records: Vec<(usize, Record)>) 
             recording.lanes.push(services[*service].clone());
             recording.lanes.len() - 1
         });
-        let severity = if is_enum_value(&record.status["code"], STATUS_CODE_ERROR, "STATUS_CODE_ERROR") {
-            Severity::Fault
-        } else {
-            Severity::Plain
-        };
+        let severity =
+            if is_enum_value(&record.status["code"], STATUS_CODE_ERROR, "STATUS_CODE_ERROR") {
+                Severity::Fault
+            } else {
+                Severity::Plain
+            };
         let name = sanitised(&record.name);
         let mut text = if severity == Severity::Fault {
             text!("{name} (error)", "{name}（出错）")
@@ -144,8 +178,14 @@ pub(super) fn recording(services: &[String], mut records: Vec<(usize, Record)>) 
             tone: severity,
         });
         recording.marks.extend(record.events.iter().map(|event| {
-            let severity = if event.name == "exception" { Severity::Fault } else { Severity::Plain };
-            Mark { lane, at: event.time.0 - origin, text: Text::untranslated(sanitised(&event.name)), tone: severity }
+            let severity =
+                if event.name == "exception" { Severity::Fault } else { Severity::Plain };
+            Mark {
+                lane,
+                at: event.time.0 - origin,
+                text: Text::untranslated(sanitised(&event.name)),
+                tone: severity,
+            }
         }));
     }
     let records: Vec<_> = records.into_iter().map(|(_, record)| record).collect();
@@ -164,7 +204,9 @@ pub(super) fn recording(services: &[String], mut records: Vec<(usize, Record)>) 
 
 fn service(resource: &Value) -> String {
     let mut attributes = resource["attributes"].as_array().into_iter().flatten();
-    let value = attributes.find(|attribute| attribute["key"] == "service.name").map(|attribute| &attribute["value"]);
+    let value = attributes
+        .find(|attribute| attribute["key"] == "service.name")
+        .map(|attribute| &attribute["value"]);
     sanitised(
         value
             .and_then(|value| value["stringValue"].as_str().or(value["string_value"].as_str()))
@@ -175,13 +217,22 @@ fn service(resource: &Value) -> String {
 /// Infers messages from parent and child spans in different services. No message arrives before it is sent, even if the services' clocks disagree.
 fn messages(records: &[Record], spans: &[Span]) -> Vec<Message> {
     let pairs = || records.iter().zip(spans);
-    let by_id: BTreeMap<_, _> = pairs().map(|(record, span)| ((&record.trace, &record.id), (record, span))).collect();
+    let by_id: BTreeMap<_, _> =
+        pairs().map(|(record, span)| ((&record.trace, &record.id), (record, span))).collect();
     let mut messages = Vec::new();
     for (record, child) in pairs() {
-        let parent = record.parent.as_ref().filter(|id| !id.is_empty()).and_then(|id| by_id.get(&(&record.trace, id)));
-        let Some((parent_record, parent)) = parent.filter(|(_, parent)| parent.lane != child.lane) else { continue };
+        let parent = record
+            .parent
+            .as_ref()
+            .filter(|id| !id.is_empty())
+            .and_then(|id| by_id.get(&(&record.trace, id)));
+        let Some((parent_record, parent)) = parent.filter(|(_, parent)| parent.lane != child.lane)
+        else {
+            continue;
+        };
         let is_client = is_enum_value(&parent_record.kind, SPAN_KIND_CLIENT, "SPAN_KIND_CLIENT");
-        let is_sender = is_client || is_enum_value(&parent_record.kind, SPAN_KIND_PRODUCER, "SPAN_KIND_PRODUCER");
+        let is_sender = is_client
+            || is_enum_value(&parent_record.kind, SPAN_KIND_PRODUCER, "SPAN_KIND_PRODUCER");
         let sent = child.from.min(if is_sender { parent.from } else { parent.to });
         messages.push(Message {
             from: parent.lane,

@@ -14,8 +14,12 @@ use serde_json::{Value, json};
 use switchyard_history::Error;
 
 const KEY: &str = "\"switchyard_recording\"";
-const SEVERITIES: [(&str, Severity); 4] =
-    [("plain", Severity::Plain), ("good", Severity::Good), ("fault", Severity::Fault), ("bad", Severity::Bad)];
+const SEVERITIES: [(&str, Severity); 4] = [
+    ("plain", Severity::Plain),
+    ("good", Severity::Good),
+    ("fault", Severity::Fault),
+    ("bad", Severity::Bad),
+];
 /// The maximum time. Larger integers are not exact in JavaScript.
 const TIME_MAX: i64 = 1 << 53;
 
@@ -28,19 +32,32 @@ impl Recording {
         let severity_name = |severity: Severity| SEVERITIES[severity as usize].0;
         let lanes = json!(self.lanes);
         let facts = lines(&self.facts, |fact| json!([fact.en, fact.zh]));
-        let violation =
-            json!(self.broken.as_ref().map(|violation| json!([violation.at, violation.text.en, violation.text.zh])));
+        let violation = json!(self.broken.as_ref().map(|violation| json!([
+            violation.at,
+            violation.text.en,
+            violation.text.zh
+        ])));
         let marks = lines(&self.marks, |mark| {
             json!([mark.lane, mark.at, severity_name(mark.tone), mark.text.en, mark.text.zh])
         });
         let spans = lines(&self.spans, |span| {
-            json!([span.lane, span.from, severity_name(span.tone), span.text.en, span.text.zh, span.to])
+            json!([
+                span.lane,
+                span.from,
+                severity_name(span.tone),
+                span.text.en,
+                span.text.zh,
+                span.to
+            ])
         });
         let messages = lines(&self.messages, |message| {
             json!([message.from, message.to, message.sent, message.arrived, message.label])
         });
-        let lists = format!("\"marks\":[{marks}],\n\"spans\":[{spans}],\n\"messages\":[{messages}]");
-        format!("{{{KEY}:1,\"lanes\":{lanes},\"broken\":{violation},\n\"facts\":[{facts}],\n{lists}}}\n")
+        let lists =
+            format!("\"marks\":[{marks}],\n\"spans\":[{spans}],\n\"messages\":[{messages}]");
+        format!(
+            "{{{KEY}:1,\"lanes\":{lanes},\"broken\":{violation},\n\"facts\":[{facts}],\n{lists}}}\n"
+        )
     }
 }
 
@@ -49,26 +66,33 @@ pub(super) fn is_recording(text: &str) -> bool {
 }
 
 pub(super) fn read(text: &str) -> Result<Recording, Error> {
-    let file: Value = serde_json::from_str(text).map_err(|cause| json_error(text, START, &cause))?;
+    let file: Value =
+        serde_json::from_str(text).map_err(|cause| json_error(text, START, &cause))?;
     if file["switchyard_recording"] != 1 {
         return Err(error(START, "the recording has another version: expected 1"));
     }
     let mut recording = Recording { scale: Scale::Microseconds, ..Recording::default() };
     for list in ["lanes", "facts", "marks", "spans", "messages"] {
         for (index, row) in file[list].as_array().into_iter().flatten().enumerate() {
-            let invalid_entry =
-                || error(START, format!("entry {} of {list} is not as `switchyard test` writes it", index + 1));
+            let invalid_entry = || {
+                error(
+                    START,
+                    format!("entry {} of {list} is not as `switchyard test` writes it", index + 1),
+                )
+            };
             add(&mut recording, list, row).ok_or_else(invalid_entry)?;
         }
     }
     let violation = time(&file["broken"][0]).zip(text_at(&file["broken"], 1));
-    recording.broken = violation.map(|(at, text)| ViolatedProperty { promise: "workload", at, text });
+    recording.broken =
+        violation.map(|(at, text)| ViolatedProperty { promise: "workload", at, text });
     Ok(recording)
 }
 
 fn add(recording: &mut Recording, list: &str, row: &Value) -> Option<()> {
     let count = recording.lanes.len() as u64;
-    let lane = |column: usize| row[column].as_u64().filter(|lane| *lane < count).map(|lane| lane as usize);
+    let lane =
+        |column: usize| row[column].as_u64().filter(|lane| *lane < count).map(|lane| lane as usize);
     let mark = || {
         let (_, severity) = SEVERITIES.into_iter().find(|(name, _)| row[2] == *name)?;
         Some(Mark { lane: lane(0)?, at: time(&row[1])?, text: text_at(row, 3)?, tone: severity })
@@ -79,7 +103,13 @@ fn add(recording: &mut Recording, list: &str, row: &Value) -> Option<()> {
         "marks" => recording.marks.push(mark()?),
         "spans" => {
             let Mark { lane, at, text, tone: severity } = mark()?;
-            recording.spans.push(Span { lane, from: at, to: time(&row[5])?.max(at), text, tone: severity });
+            recording.spans.push(Span {
+                lane,
+                from: at,
+                to: time(&row[5])?.max(at),
+                text,
+                tone: severity,
+            });
         }
         _ => {
             let sent = time(&row[2])?;

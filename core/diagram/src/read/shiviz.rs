@@ -41,14 +41,21 @@ struct Parsed {
 
 pub(super) fn is_log(text: &str) -> bool {
     let has_clock = |line| {
-        split_host(line).is_some_and(|(host, json)| parse_clock(json).is_ok_and(|(clock, _)| clock.contains_key(host)))
+        split_host(line).is_some_and(|(host, json)| {
+            parse_clock(json).is_ok_and(|(clock, _)| clock.contains_key(host))
+        })
     };
-    text.lines().next().is_some_and(is_expression) || text.lines().take(HEAD_LINES_MAX).any(has_clock)
+    text.lines().next().is_some_and(is_expression)
+        || text.lines().take(HEAD_LINES_MAX).any(has_clock)
 }
 
 pub(super) fn read(text: &str, selection: &Selection) -> Result<Recording, Error> {
     let lines: Vec<_> = text.lines().collect();
-    let parsed = match selection.pattern.as_deref().or(lines.first().copied().filter(|line| is_expression(line))) {
+    let parsed = match selection
+        .pattern
+        .as_deref()
+        .or(lines.first().copied().filter(|line| is_expression(line)))
+    {
         Some(SWITCHYARD_EXPRESSION) if lines.starts_with(&[SWITCHYARD_EXPRESSION, ""]) => {
             Parsed { events: parse_by_layout(&lines)?, header_lines: 2, ..Parsed::default() }
         }
@@ -56,7 +63,10 @@ pub(super) fn read(text: &str, selection: &Selection) -> Result<Recording, Error
         None => Parsed { events: parse_by_layout(&lines)?, ..Parsed::default() },
     };
     if parsed.events.is_empty() {
-        return Err(error(START, "no event matches: expected an expression that fits the lines below it"));
+        return Err(error(
+            START,
+            "no event matches: expected an expression that fits the lines below it",
+        ));
     }
     let unused = unused_lines(&lines, &parsed);
     let mut executions = executions(&lines, parsed);
@@ -70,9 +80,13 @@ pub(super) fn read(text: &str, selection: &Selection) -> Result<Recording, Error
         log.push(&host, clock, text, position)?;
     }
     let mut recording = log.into_recording()?;
-    let execution_note =
-        text!("This is execution {number} of the log's {count}.", "日志中有 {count} 次执行，这里是第 {number} 次。");
-    recording.facts.extend((count > 1).then_some(execution_note).into_iter().chain(skipped_lines_note(&unused)));
+    let execution_note = text!(
+        "This is execution {number} of the log's {count}.",
+        "日志中有 {count} 次执行，这里是第 {number} 次。"
+    );
+    recording.facts.extend(
+        (count > 1).then_some(execution_note).into_iter().chain(skipped_lines_note(&unused)),
+    );
     Ok(recording)
 }
 
@@ -86,7 +100,8 @@ fn is_banner(line: &str) -> bool {
 
 /// Returns the numbers, counted from 1, of the non-blank lines that belong to no event, header or delimiter.
 fn unused_lines(lines: &[&str], parsed: &Parsed) -> Vec<usize> {
-    let mut is_used: Vec<_> = lines.iter().map(|line| line.trim().is_empty() || is_banner(line)).collect();
+    let mut is_used: Vec<_> =
+        lines.iter().map(|line| line.trim().is_empty() || is_banner(line)).collect();
     let event_lines = parsed.events.iter().flat_map(|event| event.lines.clone());
     (0..parsed.header_lines)
         .chain(parsed.delimiters.iter().copied())
@@ -100,15 +115,17 @@ fn executions(lines: &[&str], Parsed { events, mut delimiters, .. }: Parsed) -> 
     if !has_explicit_delimiters {
         delimiters.extend((0..lines.len()).filter(|&line| is_banner(lines[line])));
     }
-    let section_of = |event: &Event| delimiters.partition_point(|&line| line + 1 < event.position.line);
+    let section_of =
+        |event: &Event| delimiters.partition_point(|&line| line + 1 < event.position.line);
     let host_counter = |event: &Event| (event.host.clone(), event.clock.get(&event.host).copied());
     let mut executions = Vec::<Vec<Event>>::new();
     let mut seen_counters = BTreeSet::new();
     let mut events = events.into_iter().peekable();
     while let Some(number) = events.peek().map(section_of) {
-        let section: Vec<_> = std::iter::from_fn(|| events.next_if(|event| section_of(event) == number)).collect();
-        let is_new =
-            has_explicit_delimiters || section.iter().any(|event| seen_counters.contains(&host_counter(event)));
+        let section: Vec<_> =
+            std::iter::from_fn(|| events.next_if(|event| section_of(event) == number)).collect();
+        let is_new = has_explicit_delimiters
+            || section.iter().any(|event| seen_counters.contains(&host_counter(event)));
         if is_new {
             seen_counters.clear();
         }
@@ -128,12 +145,16 @@ fn parse_by_layout(lines: &[&str]) -> Result<Vec<Event>, Error> {
     let first = lines.iter().position(|line| !line.trim().is_empty() && !is_banner(line));
     for (number, line) in lines.iter().enumerate() {
         let Some((host, json)) = split_host(line) else { continue };
-        let position = position_at(line, Place { line: number + 1, column: 1 }, line.len() - json.len());
+        let position =
+            position_at(line, Place { line: number + 1, column: 1 }, line.len() - json.len());
         // An event's text may contain JSON too, so a parse error counts only if the JSON looks like a clock.
-        let is_clock = json.contains(&format!("\"{host}\":")) || json.contains(&format!("\"{host}\" :"));
+        let is_clock =
+            json.contains(&format!("\"{host}\":")) || json.contains(&format!("\"{host}\" :"));
         let (clock, rest) = match parse_clock(json) {
             Ok((clock, rest)) if clock.contains_key(host) || hosts.contains(host) => (clock, rest),
-            Err(cause) if is_clock && hosts.contains(host) => return Err(json_error(json, position, &cause)),
+            Err(cause) if is_clock && hosts.contains(host) => {
+                return Err(json_error(json, position, &cause));
+            }
             _ => continue,
         };
         hosts.extend(clock.keys().cloned());
@@ -147,7 +168,13 @@ fn parse_by_layout(lines: &[&str]) -> Result<Vec<Event>, Error> {
         };
         let text = if text_line == number { rest } else { lines[text_line] };
         let lines = text_line.min(number)..text_line.max(number) + 1;
-        events.push(Event { host: host.to_owned(), clock, text: event_text(text), position, lines });
+        events.push(Event {
+            host: host.to_owned(),
+            clock,
+            text: event_text(text),
+            position,
+            lines,
+        });
     }
     Ok(events)
 }
@@ -156,32 +183,39 @@ fn parse_by_expression(lines: &[&str], pattern: &str) -> Result<Parsed, Error> {
     let lines_per_event = (pattern.matches("\\n").count() + 1).min(EVENT_LINES_MAX);
     let expression = Expression::new(pattern, START)?;
     let mut budget = WORK_MAX;
-    let is_missing = |group: &&str| !expression.regex.capture_names().any(|name| name == Some(group));
+    let is_missing =
+        |group: &&str| !expression.regex.capture_names().any(|name| name == Some(group));
     if let Some(group) = ["host", "clock", "event"].into_iter().find(is_missing) {
         return Err(error(START, format!("the expression lacks a group: expected (?<{group}>…)")));
     }
-    let lines_from = |number: usize| lines[number..lines.len().min(number + lines_per_event)].join("\n");
-    let mut parsed =
-        Parsed { header_lines: lines.first().map_or(0, |line| is_expression(line).into()), ..Parsed::default() };
+    let lines_from =
+        |number: usize| lines[number..lines.len().min(number + lines_per_event)].join("\n");
+    let mut parsed = Parsed {
+        header_lines: lines.first().map_or(0, |line| is_expression(line).into()),
+        ..Parsed::default()
+    };
     let mut delimiter = None;
     if let Some(second) = lines.get(1).filter(|_| parsed.header_lines == 1) {
         // A file that was put together by hand may lack the second line.
         let is_blank = second.trim().is_empty();
         let excerpt = lines_from(1);
         if is_blank || !expression.charge(&excerpt, &mut budget)?.is_match(&excerpt) {
-            delimiter = (!is_blank).then(|| Expression::new(second, Place { line: 2, column: 1 })).transpose()?;
+            delimiter = (!is_blank)
+                .then(|| Expression::new(second, Place { line: 2, column: 1 }))
+                .transpose()?;
             parsed.header_lines = 2;
         }
     }
     let mut number = parsed.header_lines;
     while let Some(line) = lines.get(number) {
         let excerpt = lines_from(number);
-        if delimiter
-            .as_ref()
-            .map_or(Ok(false), |separator| separator.charge(line, &mut budget).map(|regex| regex.is_match(line)))?
-        {
+        if delimiter.as_ref().map_or(Ok(false), |separator| {
+            separator.charge(line, &mut budget).map(|regex| regex.is_match(line))
+        })? {
             parsed.delimiters.push(number);
-        } else if let Some(event) = event_at(expression.charge(&excerpt, &mut budget)?, &excerpt, number)? {
+        } else if let Some(event) =
+            event_at(expression.charge(&excerpt, &mut budget)?, &excerpt, number)?
+        {
             number = event.lines.end - 1;
             parsed.events.push(event);
         }
@@ -196,7 +230,8 @@ fn event_at(expression: &Regex, excerpt: &str, number: usize) -> Result<Option<E
     let captures = expression
         .captures(excerpt)
         .filter(|captures| captures.get(0).is_some_and(|full_match| full_match.start() <= first));
-    let Some((captures, json)) = captures.and_then(|captures| captures.name("clock").map(|json| (captures, json)))
+    let Some((captures, json)) =
+        captures.and_then(|captures| captures.name("clock").map(|json| (captures, json)))
     else {
         return Ok(None);
     };
@@ -206,7 +241,13 @@ fn event_at(expression: &Regex, excerpt: &str, number: usize) -> Result<Option<E
     let clock = serde_json::from_str(&json).map_err(|cause| json_error(&json, position, &cause))?;
     let group = |name| captures.name(name).map_or("", |group| group.as_str());
     let lines = number..number + captures[0].trim_end_matches('\n').matches('\n').count() + 1;
-    Ok(Some(Event { host: group("host").to_owned(), clock, text: event_text(group("event")), position, lines }))
+    Ok(Some(Event {
+        host: group("host").to_owned(),
+        clock,
+        text: event_text(group("event")),
+        position,
+        lines,
+    }))
 }
 
 /// Splits `line` into the host before the first brace and the rest from that brace on. Strips the brackets and path that some loggers put around a host.

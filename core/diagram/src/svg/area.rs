@@ -31,7 +31,10 @@ impl Area {
     }
 
     pub fn overlaps(self, other: Self) -> bool {
-        self.x < other.right() && other.x < self.right() && self.y < other.bottom() && other.y < self.bottom()
+        self.x < other.right()
+            && other.x < self.right()
+            && self.y < other.bottom()
+            && other.y < self.bottom()
     }
 
     /// Returns the area shrunk by `margin_x` on the left and right, and by `margin_y` at the top and bottom.
@@ -45,13 +48,20 @@ impl Area {
     pub fn split_top(self, height: f64, gap: f64) -> (Self, Self) {
         (
             Self { height, ..self },
-            Self { y: self.y + height + gap, height: (self.height - height - gap).max(0.0), ..self },
+            Self {
+                y: self.y + height + gap,
+                height: (self.height - height - gap).max(0.0),
+                ..self
+            },
         )
     }
 
     /// Splits the area into a left part of `width` and the remainder, separated by `gap`.
     pub fn split_left(self, width: f64, gap: f64) -> (Self, Self) {
-        (Self { width, ..self }, Self { x: self.x + width + gap, width: (self.width - width - gap).max(0.0), ..self })
+        (
+            Self { width, ..self },
+            Self { x: self.x + width + gap, width: (self.width - width - gap).max(0.0), ..self },
+        )
     }
 
     /// Divides the area into a grid of equal cells and returns the cell at `index`, in row-major order.

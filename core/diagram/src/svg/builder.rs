@@ -26,12 +26,24 @@ impl SvgBuilder {
 
     /// Creates a builder that resolves colours with `paint`, such as [`Colour::variable`], and emits no CSS classes.
     pub fn with_palette(paint: fn(Colour) -> &'static str) -> Self {
-        Self { paint, colour_scheme: None, elements: Vec::new(), fills: BTreeSet::new(), strokes: BTreeSet::new() }
+        Self {
+            paint,
+            colour_scheme: None,
+            elements: Vec::new(),
+            fills: BTreeSet::new(),
+            strokes: BTreeSet::new(),
+        }
     }
 
     pub fn rect(&mut self, area: impl Into<Area>, radius: f64, style: Style) {
         let Area { x, y, width, height } = area.into();
-        let geometry = [("x", x), ("y", y), ("width", width.max(0.0)), ("height", height.max(0.0)), ("rx", radius)];
+        let geometry = [
+            ("x", x),
+            ("y", y),
+            ("width", width.max(0.0)),
+            ("height", height.max(0.0)),
+            ("rx", radius),
+        ];
         self.shape("rect", &geometry[..if radius > 0.0 { 5 } else { 4 }], style);
     }
 
@@ -53,7 +65,13 @@ impl SvgBuilder {
     pub fn polyline(&mut self, points: &[(f64, f64)], style: Style) {
         let mut data = String::new();
         for (x, y) in points {
-            let _ = write!(data, "{}{} {}", if data.is_empty() { 'M' } else { 'L' }, number(*x), number(*y));
+            let _ = write!(
+                data,
+                "{}{} {}",
+                if data.is_empty() { 'M' } else { 'L' },
+                number(*x),
+                number(*y)
+            );
         }
         self.path(&data, style);
     }
@@ -80,8 +98,10 @@ impl SvgBuilder {
         let mut offset = step;
         while offset < width + height {
             // Each line runs from the top or right edge down to the left or bottom edge.
-            let (x1, y1) = if offset < width { (x + offset, y) } else { (x + width, y + offset - width) };
-            let (x2, y2) = if offset < height { (x, y + offset) } else { (x + offset - height, y + height) };
+            let (x1, y1) =
+                if offset < width { (x + offset, y) } else { (x + width, y + offset - width) };
+            let (x2, y2) =
+                if offset < height { (x, y + offset) } else { (x + offset - height, y + height) };
             let _ = write!(data, "M{} {}L{} {}", number(x1), number(y1), number(x2), number(y2));
             offset += step;
         }
@@ -90,13 +110,31 @@ impl SvgBuilder {
 
     /// Draws one line of text on the baseline `y`.
     pub fn text(&mut self, x: f64, y: f64, text_style: TextStyle, text: &str) {
-        self.text_element(Element::with_text("text", text), (x, y), text_style, Style::fill(text_style.colour));
+        self.text_element(
+            Element::with_text("text", text),
+            (x, y),
+            text_style,
+            Style::fill(text_style.colour),
+        );
     }
 
     /// Draws one line of text with a halo in the `background` colour, which hides lines close to the glyphs.
-    pub fn haloed_text(&mut self, at: (f64, f64), text_style: TextStyle, background: Colour, text: &str) {
-        let text = Element::with_text("text", text).with("stroke-linejoin", "round").with("paint-order", "stroke");
-        self.text_element(text, at, text_style, Style::fill(text_style.colour).edge(background, 3.0));
+    pub fn haloed_text(
+        &mut self,
+        at: (f64, f64),
+        text_style: TextStyle,
+        background: Colour,
+        text: &str,
+    ) {
+        let text = Element::with_text("text", text)
+            .with("stroke-linejoin", "round")
+            .with("paint-order", "stroke");
+        self.text_element(
+            text,
+            at,
+            text_style,
+            Style::fill(text_style.colour).edge(background, 3.0),
+        );
     }
 
     /// Wraps the output of `draw` in a group that is translated by `(x, y)` and scaled by `scale`.
@@ -158,17 +196,29 @@ impl SvgBuilder {
             escaped(description)
         );
         if let Some(colour_scheme) = self.colour_scheme {
-            svg += &format!("<style>\n{}</style>\n", colour_scheme.css_rules(&self.fills, &self.strokes));
+            svg += &format!(
+                "<style>\n{}</style>\n",
+                colour_scheme.css_rules(&self.fills, &self.strokes)
+            );
         }
         self.elements.iter().for_each(|element| element.write(&mut svg));
         svg + "</svg>\n"
     }
 
-    fn text_element(&mut self, mut text: Element, (x, y): (f64, f64), text_style: TextStyle, style: Style) {
+    fn text_element(
+        &mut self,
+        mut text: Element,
+        (x, y): (f64, f64),
+        text_style: TextStyle,
+        style: Style,
+    ) {
         if text.text.is_empty() {
             return;
         }
-        text = text.with("x", number(x)).with("y", number(y)).with("font-size", number(text_style.size));
+        text = text
+            .with("x", number(x))
+            .with("y", number(y))
+            .with("font-size", number(text_style.size));
         if text_style.bold {
             text = text.with("font-weight", "600");
         }
@@ -188,10 +238,16 @@ impl SvgBuilder {
     fn add(&mut self, mut element: Element, style: Style) {
         let mut set = |name, value: String| element.attributes.push((name, value));
         if self.colour_scheme.is_some() {
-            let class = |(prefix, colour): (&str, Option<Colour>)| Some(format!("{prefix}-{}", colour?.key()));
+            let class = |(prefix, colour): (&str, Option<Colour>)| {
+                Some(format!("{prefix}-{}", colour?.key()))
+            };
             set(
                 "class",
-                [("f", style.fill), ("s", style.stroke)].into_iter().filter_map(class).collect::<Vec<_>>().join(" "),
+                [("f", style.fill), ("s", style.stroke)]
+                    .into_iter()
+                    .filter_map(class)
+                    .collect::<Vec<_>>()
+                    .join(" "),
             );
             self.fills.extend(style.fill);
             self.strokes.extend(style.stroke);
@@ -223,7 +279,8 @@ mod tests {
         let mut svg = SvgBuilder::new(ColourScheme::Light);
         svg.hatch([10.0, 20.0, 30.0, 8.0], 5.0, Style::line(Colour::Soft, 1.0));
         let data = svg.elements[0].attribute("d").unwrap_or_default();
-        let numbers: Vec<f64> = data.split(['M', 'L', ' ']).filter_map(|part| part.parse().ok()).collect();
+        let numbers: Vec<f64> =
+            data.split(['M', 'L', ' ']).filter_map(|part| part.parse().ok()).collect();
         let points: Vec<_> = numbers.chunks_exact(2).collect();
         assert!(points.len() > 10, "{points:?}");
         assert!(points.iter().all(|point| (10.0..=40.0).contains(&point[0])), "{points:?}");

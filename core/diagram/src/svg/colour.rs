@@ -43,7 +43,8 @@ impl ColourScheme {
         let root = format!(".switchyard-{}", self.class_name());
         let declarations = |colour_scheme: Self| -> String {
             let used = fills.union(strokes);
-            used.map(|colour| format!("--{}:{};", colour.token(), colour.hex(colour_scheme))).collect()
+            used.map(|colour| format!("--{}:{};", colour.token(), colour.hex(colour_scheme)))
+                .collect()
         };
         // The light scheme inherits the colours of the surrounding page. The others are chosen explicitly, so they override them.
         if self != Self::Light {
@@ -140,8 +141,14 @@ colours! {
 impl Colour {
     /// Returns the colour of a consensus term, cycling through six colours.
     pub fn term(term: u64) -> Self {
-        const TERMS: [Colour; 6] =
-            [Colour::Term0, Colour::Term1, Colour::Term2, Colour::Term3, Colour::Term4, Colour::Term5];
+        const TERMS: [Colour; 6] = [
+            Colour::Term0,
+            Colour::Term1,
+            Colour::Term2,
+            Colour::Term3,
+            Colour::Term4,
+            Colour::Term5,
+        ];
         match term {
             0 => Self::Strong,
             term => TERMS[((term - 1) % 6) as usize],
@@ -176,7 +183,8 @@ mod tests {
         let (_, dark) = rest.split_once(":root[data-theme=\"dark\"]").unwrap();
         // `Wash`, the shading that shows how busy a node's card is, must be white in print, so it has no variable in the page's style sheet.
         for colour in Colour::ALL.iter().filter(|colour| **colour != Colour::Wash) {
-            for (part, colour_scheme) in [(light, ColourScheme::Light), (dark, ColourScheme::Dark)] {
+            for (part, colour_scheme) in [(light, ColourScheme::Light), (dark, ColourScheme::Dark)]
+            {
                 let line = format!("--{}: {};", colour.token(), colour.hex(colour_scheme));
                 assert!(part.contains(&line), "{line}");
             }

@@ -87,6 +87,9 @@ mod tests {
 
     #[test]
     fn numbers_are_short_and_never_exponents() {
-        assert_eq!([0.1 + 0.2, -0.001, 12.046, 1e7, -3.5].map(number), ["0.3", "0", "12.05", "10000000", "-3.5"]);
+        assert_eq!(
+            [0.1 + 0.2, -0.001, 12.046, 1e7, -3.5].map(number),
+            ["0.3", "0", "12.05", "10000000", "-3.5"]
+        );
     }
 }

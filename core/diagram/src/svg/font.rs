@@ -54,8 +54,15 @@ impl Font {
     /// Wraps `text` like [`Self::wrap`], but balances a two-line result so that the second line is not a short remainder.
     pub fn wrap_evenly(self, text: &str, max_width: f64, max_lines: usize) -> Vec<String> {
         let lines = self.wrap(text, max_width, max_lines);
-        let longest_word = text.split(|ch| ch == ' ' || is_wide(ch)).map(|word| self.width(word)).fold(0.0, f64::max);
-        let balanced = self.wrap(text, (self.width(text) * 0.65).max(longest_word + 1.0).min(max_width), max_lines);
+        let longest_word = text
+            .split(|ch| ch == ' ' || is_wide(ch))
+            .map(|word| self.width(word))
+            .fold(0.0, f64::max);
+        let balanced = self.wrap(
+            text,
+            (self.width(text) * 0.65).max(longest_word + 1.0).min(max_width),
+            max_lines,
+        );
         if lines.len() == 2 && balanced.len() == 2 { balanced } else { lines }
     }
 
@@ -66,9 +73,13 @@ impl Font {
         let mut previous = ' ';
         for (offset, ch) in text.char_indices() {
             let forbids_break = "，。：；？！、）”".contains(ch) || "（“".contains(previous);
-            let is_unit =
-                previous.is_ascii_digit() && [" ms", " µs", " ns"].iter().any(|unit| text[offset..].starts_with(unit));
-            if offset > 0 && (ch == ' ' || is_wide(ch) || is_wide(previous)) && !forbids_break && !is_unit {
+            let is_unit = previous.is_ascii_digit()
+                && [" ms", " µs", " ns"].iter().any(|unit| text[offset..].starts_with(unit));
+            if offset > 0
+                && (ch == ' ' || is_wide(ch) || is_wide(previous))
+                && !forbids_break
+                && !is_unit
+            {
                 last_break = Some(offset);
             }
             used += self.advance(ch);

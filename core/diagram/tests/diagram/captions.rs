@@ -11,22 +11,37 @@ fn stale_read_caption_rules_out_each_source_of_the_value() {
     let caption = judged_in_microseconds(STALE).caption(En);
     assert_eq!(caption.holds, Some(false));
     assert_eq!(&*caption.headline, "Not linearizable: B reads 2 after it has read 3.");
-    assert_eq!(caption.summary, "The first 10 operations have a valid order. The next fits nowhere.");
-    let reasons: Vec<_> = caption.reasons.iter().map(|(question, answer)| format!("{question} {answer}")).collect();
+    assert_eq!(
+        caption.summary,
+        "The first 10 operations have a valid order. The next fits nowhere."
+    );
+    let reasons: Vec<_> =
+        caption.reasons.iter().map(|(question, answer)| format!("{question} {answer}")).collect();
     let expected = [
         "2 from B's write 2? No: B's read 3 comes later, and was answered 5 ms before B asked.",
         "2 from another write? No: no other operation writes 2.",
     ];
     assert_eq!(reasons, expected);
-    assert_eq!(judged_in_microseconds(STALE).caption(Zh).headline, "不满足线性一致性：B 读到 3 之后又读到 2。");
+    assert_eq!(
+        judged_in_microseconds(STALE).caption(Zh).headline,
+        "不满足线性一致性：B 读到 3 之后又读到 2。"
+    );
 }
 
 #[test]
 fn the_headline_gives_the_plainest_reason() {
     let stale_history = "A,write,x,1,0,1\nA,write,x,2,2,3\nA,read,x,1,4,5";
     let cases = [
-        ("A,read,x,7,0,1", "linearizable", "Not linearizable: A reads 7, which no operation writes."),
-        ("A,read,x,7,0,1\nB,write,x,7,2,3", "linearizable", "Not linearizable: A reads 7 before it is written."),
+        (
+            "A,read,x,7,0,1",
+            "linearizable",
+            "Not linearizable: A reads 7, which no operation writes.",
+        ),
+        (
+            "A,read,x,7,0,1\nB,write,x,7,2,3",
+            "linearizable",
+            "Not linearizable: A reads 7 before it is written.",
+        ),
         ("A,read,x,7,0,1\nB,write,x,7,2,3", "sequential", "Sequentially consistent."),
         (
             "client,operation,value,called,answered,result\nA,write,1,0,1,ok\nA,write,2,2,3,ok\nA,write,1,4,5,fail\nB,read,1,6,7,ok",
@@ -34,11 +49,23 @@ fn the_headline_gives_the_plainest_reason() {
             "Not linearizable: B reads 1 after A has written 2.",
         ),
         (stale_history, "linearizable", "Not linearizable: A reads 1 after it has written 2."),
-        (stale_history, "read-your-writes", "Read your writes is violated: A's read 1 misses A's write 2."),
+        (
+            stale_history,
+            "read-your-writes",
+            "Read your writes is violated: A's read 1 misses A's write 2.",
+        ),
         (stale_history, "monotonic-reads", "Monotonic reads is satisfied."),
-        (stale_history, "bounded-staleness", "Not within the bound on staleness: A's read 1 is 1 version behind."),
+        (
+            stale_history,
+            "bounded-staleness",
+            "Not within the bound on staleness: A's read 1 is 1 version behind.",
+        ),
         (TWO_KEYS, "sequential", "Not sequentially consistent: B's read x = 0 fits nowhere."),
-        (UNFENCED, "fencing", "Not fenced: client 0 writes with token 33 after client 1 has written with token 34."),
+        (
+            UNFENCED,
+            "fencing",
+            "Not fenced: client 0 writes with token 33 after client 1 has written with token 34.",
+        ),
         (WRITE_SKEW, "serializable", "Not serializable: write skew."),
         (WRITE_SKEW, "snapshot-isolation", "Snapshot isolated."),
     ];
@@ -64,8 +91,11 @@ fn a_cycle_is_described_once() {
 fn recorded_violation_comes_first_in_the_caption_and_the_views() {
     let mut recording = samples::elections(3, 7).recording;
     recording.history = judged_in_microseconds("A,write,x,1,0,1").recording.history;
-    recording.broken =
-        Some(ViolatedProperty { promise: "one_leader", at: 7, text: text!("Two lead.", "两个领导者。") });
+    recording.broken = Some(ViolatedProperty {
+        promise: "one_leader",
+        at: 7,
+        text: text!("Two lead.", "两个领导者。"),
+    });
     let judged = Judged::new(recording.clone(), None).unwrap();
     let caption = judged.caption(En);
     assert_eq!(caption.holds, Some(false));
@@ -79,7 +109,9 @@ fn recorded_violation_comes_first_in_the_caption_and_the_views() {
 #[test]
 fn every_model_has_a_name_and_a_sentence_of_its_own_in_both_languages() {
     let definitions: Vec<_> = Criterion::all().map(definition_of).collect();
-    let all = definitions.iter().flat_map(|(name, sentence)| [&name.en, &name.zh, &sentence.en, &sentence.zh]);
+    let all = definitions
+        .iter()
+        .flat_map(|(name, sentence)| [&name.en, &name.zh, &sentence.en, &sentence.zh]);
     assert_eq!(all.collect::<BTreeSet<_>>().len(), 4 * 18);
 }
 
@@ -92,8 +124,10 @@ fn the_weakest_and_the_strongest_isolation_level_have_verdicts_of_their_own() {
         (WRITE_SKEW, "strong-serializable", "Not strictly serializable: "),
     ];
     for (history, name, expected) in cases {
-        let headline =
-            Judged::with_criterion(read(history).unwrap(), Criterion::named(name)).unwrap().caption(En).headline;
+        let headline = Judged::with_criterion(read(history).unwrap(), Criterion::named(name))
+            .unwrap()
+            .caption(En)
+            .headline;
         assert!(headline.starts_with(expected), "{name}: {headline}");
     }
 }
@@ -106,22 +140,31 @@ fn eventual_consistency_holds_only_where_the_replicas_were_compared() {
     assert_eq!(&*caption.facts[1], "A history does not show whether the replicas converge.");
     let default_question = Question::about(recording.history.as_ref().unwrap());
     for (work, eventual) in [(Work::DEFAULT, Some(true)), (Work(0), None)] {
-        recording.question = Some(Question { consistency: Consistency::EVENTUAL, work, ..default_question });
-        let holds = |consistency| Judged::new(recording.clone(), Some(consistency)).unwrap().caption(En).holds;
-        assert_eq!([Consistency::EVENTUAL, Consistency::Linearizable].map(holds), [eventual, Some(false)]);
+        recording.question =
+            Some(Question { consistency: Consistency::EVENTUAL, work, ..default_question });
+        let holds = |consistency| {
+            Judged::new(recording.clone(), Some(consistency)).unwrap().caption(En).holds
+        };
+        assert_eq!(
+            [Consistency::EVENTUAL, Consistency::Linearizable].map(holds),
+            [eventual, Some(false)]
+        );
     }
 }
 
 #[test]
 fn every_caption_sentence_has_a_chinese_translation() {
-    let is_chinese = |text: &str| text.is_empty() || text.chars().any(|ch| ('一'..='龥').contains(&ch));
+    let is_chinese =
+        |text: &str| text.is_empty() || text.chars().any(|ch| ('一'..='龥').contains(&ch));
     for (name, judged) in samples::all() {
         let english = judged.caption(En);
         let caption = judged.caption(Zh);
         assert_eq!(english.reasons.len(), caption.reasons.len());
         assert_eq!(english.facts.len(), caption.facts.len());
         let reasons = caption.reasons.iter().flat_map(|(question, answer)| [question, answer]);
-        for sentence in [&caption.headline, &caption.summary].into_iter().chain(reasons).chain(&caption.facts) {
+        for sentence in
+            [&caption.headline, &caption.summary].into_iter().chain(reasons).chain(&caption.facts)
+        {
             assert!(is_chinese(sentence), "{name}: {sentence}");
         }
     }

@@ -11,7 +11,8 @@ fn message(from: usize, to: usize, sent: i64, arrived: Option<i64>) -> Message {
 
 #[test]
 fn cause_is_drawn_above_its_effect_within_one_step() {
-    let mark = |lane, label| Mark { lane, at: 1, text: Text::untranslated(label), tone: Severity::Plain };
+    let mark =
+        |lane, label| Mark { lane, at: 1, text: Text::untranslated(label), tone: Severity::Plain };
     let recording = Recording {
         scale: Scale::Steps,
         lanes: vec!["a".into(), "b".into()],
@@ -32,8 +33,16 @@ fn cause_is_drawn_above_its_effect_within_one_step() {
     let [request, reply] = [1, 3].map(|id| path(find_stop(&document, id)));
     // Elements 1 and 3 of an arrow's path are the y coordinates of its start and end.
     assert!(
-        [sender_mark.bottom, request[1], request[3], receiver_mark.top, receiver_mark.bottom, reply[1], reply[3]]
-            .is_sorted()
+        [
+            sender_mark.bottom,
+            request[1],
+            request[3],
+            receiver_mark.top,
+            receiver_mark.bottom,
+            reply[1],
+            reply[3]
+        ]
+        .is_sorted()
     );
 }
 
@@ -46,7 +55,10 @@ fn short_recording_is_fully_shown_and_labelled_at_phone_width() {
     assert!(drawing.stops.is_sorted_by_key(|stop| stop.at));
     let document = parse(&drawing);
     let labels = text_contents(document.root());
-    assert_eq!(["RequestVote", "Vote"].map(|kind| labels.iter().filter(|label| *label == kind).count()), [5, 5]);
+    assert_eq!(
+        ["RequestVote", "Vote"].map(|kind| labels.iter().filter(|label| *label == kind).count()),
+        [5, 5]
+    );
     assert!(find_part(&document, "line").is_some());
     assert!(labels.contains(&"leads as well".to_owned()));
 }
@@ -71,8 +83,13 @@ fn many_undelivered_messages_are_counted_and_omitted() {
 fn violating_operation_is_marked_on_the_lane_of_its_client() {
     let lanes = vec!["B".into(), "n1".into()];
     let messages = vec![message(0, 1, 71_000, Some(75_000))];
-    let judged = Judged::new(Recording { lanes, messages, ..judged_in_microseconds(STALE).recording }, None).unwrap();
-    assert_eq!(draw_at_width(&judged, Messages, 700).stops.last().unwrap().sentence, "At 83 ms, B: read 2.");
+    let judged =
+        Judged::new(Recording { lanes, messages, ..judged_in_microseconds(STALE).recording }, None)
+            .unwrap();
+    assert_eq!(
+        draw_at_width(&judged, Messages, 700).stops.last().unwrap().sentence,
+        "At 83 ms, B: read 2."
+    );
 }
 
 #[test]
@@ -92,11 +109,15 @@ fn thousands_of_lanes_at_one_instant_make_a_small_picture() {
 fn a_finished_span_of_a_trace_shows_its_duration() {
     let spans = r#"[{"name": "pay", "startTimeUnixNano": 0, "endTimeUnixNano": 12345678},
         {"name": "wait", "startTimeUnixNano": 2000, "status": {"code": 2}}]"#;
-    let trace = read(&format!(r#"{{"resourceSpans": [{{"scopeSpans": [{{"spans": {spans}}}]}}]}}"#)).unwrap();
+    let trace =
+        read(&format!(r#"{{"resourceSpans": [{{"scopeSpans": [{{"spans": {spans}}}]}}]}}"#))
+            .unwrap();
     let drawing = draw_at_width(&Judged::new(trace, None).unwrap(), Messages, 700);
     let labels = text_contents(parse(&drawing).root());
     assert!(
-        ["12.3 ms · pay", "wait (error) (no end)"].iter().all(|label| labels.contains(&label.to_string())),
+        ["12.3 ms · pay", "wait (error) (no end)"]
+            .iter()
+            .all(|label| labels.contains(&label.to_string())),
         "{labels:?}"
     );
     assert_eq!(drawing.stops[0].sentence, "From 0 to 12.345678 ms, unknown_service: pay, 12.3 ms.");

@@ -1,6 +1,8 @@
 //! Tests of the diagram that draws a history's operations as bars.
 
-use crate::samples::{STALE, TWO_KEYS, UNFENCED, WRITE_SKEW, judged, judged_in_microseconds, register};
+use crate::samples::{
+    STALE, TWO_KEYS, UNFENCED, WRITE_SKEW, judged, judged_in_microseconds, register,
+};
 use crate::svg_helpers::{
     self, draw_at_width, elements_by_tag, find_part, find_stop, number, parse, rect, text_contents,
 };
@@ -13,8 +15,9 @@ fn order_numbers_lie_on_their_bars_above_the_matching_value() {
     let document = parse(&drawing);
     let band = find_part(&document, "band").unwrap();
     assert_eq!(text_contents(band), ["x", "x = 0", "x = 1", "x = 2", "x = 3"]);
-    let numbers: Vec<_> =
-        elements_by_tag(find_part(&document, "order").unwrap(), "text").map(|text| number(text, "x")).collect();
+    let numbers: Vec<_> = elements_by_tag(find_part(&document, "order").unwrap(), "text")
+        .map(|text| number(text, "x"))
+        .collect();
     assert!(numbers.len() == 10, "{numbers:?}");
     assert!(numbers.is_sorted(), "{numbers:?}");
     for (index, x) in numbers.into_iter().enumerate() {
@@ -23,8 +26,13 @@ fn order_numbers_lie_on_their_bars_above_the_matching_value() {
         assert!(left <= x);
         assert!(x <= right);
         assert!(drawing.stops[index].sentence.contains(&format!("Number {} ", index + 1)));
-        let value = elements_by_tag(band, "rect").filter(|segment| number(*segment, "x") <= x).count() - 1;
-        assert!(text_contents(bar)[0].ends_with(&value.to_string()), "{:?} over {value}", text_contents(bar));
+        let value =
+            elements_by_tag(band, "rect").filter(|segment| number(*segment, "x") <= x).count() - 1;
+        assert!(
+            text_contents(bar)[0].ends_with(&value.to_string()),
+            "{:?} over {value}",
+            text_contents(bar)
+        );
     }
     assert_eq!(drawing.stops[10].sentence, "B: read 2, from 71 ms to 83 ms. It fits nowhere.");
     let line = svg_helpers::path(find_part(&document, "line").unwrap())[0];
@@ -39,10 +47,15 @@ fn narrower_pictures_drop_labels_first_and_then_order_numbers() {
         let drawing = draw_at_width(&judged, Operations, width);
         let document = parse(&drawing);
         assert_eq!(drawing.stops.len(), 100);
-        let labelled = (0..100).filter(|&id| !text_contents(find_stop(&document, id)).is_empty()).count();
-        stages.push((labelled > 3, !text_contents(find_part(&document, "order").unwrap()).is_empty()));
+        let labelled =
+            (0..100).filter(|&id| !text_contents(find_stop(&document, id)).is_empty()).count();
+        stages.push((
+            labelled > 3,
+            !text_contents(find_part(&document, "order").unwrap()).is_empty(),
+        ));
         assert!(
-            text_contents(find_part(&document, "line").unwrap()).contains(&"from here no order is left".to_owned())
+            text_contents(find_part(&document, "line").unwrap())
+                .contains(&"from here no order is left".to_owned())
         );
         assert!(elements_by_tag(find_part(&document, "band").unwrap(), "rect").count() > 30);
         assert!(find_part(&document, "culprit").is_some());
@@ -79,14 +92,16 @@ fn long_history_shows_a_movable_window_around_the_violation() {
 
 #[test]
 fn thousands_of_operations_at_one_instant_make_a_bounded_picture() {
-    let drawing = draw_at_width(&judged(&"A,append,x,word,0,0\n".repeat(2000), ""), Operations, 700);
+    let drawing =
+        draw_at_width(&judged(&"A,append,x,word,0,0\n".repeat(2000), ""), Operations, 700);
     assert!(drawing.svg.len() < 250_000, "{}", drawing.legend);
     assert!(drawing.legend.contains("Operations left out: 1540."), "{}", drawing.legend);
 }
 
 #[test]
 fn operations_after_an_early_violation_are_omitted() {
-    let drawing = draw_at_width(&judged_in_microseconds(&register(5, 100, Some(20))), Operations, 700);
+    let drawing =
+        draw_at_width(&judged_in_microseconds(&register(5, 100, Some(20))), Operations, 700);
     assert!((21..30).contains(&drawing.stops.len()), "{:?}", drawing.window);
     assert!(drawing.window.0 == drawing.whole.0, "{:?}", drawing.window);
 }
@@ -97,11 +112,16 @@ fn linearizability_shows_one_key_and_sequential_consistency_all() {
     let linearizable = judged(history, "linearizable");
     assert_eq!(linearizable.keys(), vec!["b".to_owned(), "a".to_owned()]);
     assert!(linearizable.shows_one_key());
-    let bars = |key: &str| linearizable.draw(&Options { key: Some(key.to_owned()), ..Options::default() }).stops.len();
+    let bars = |key: &str| {
+        linearizable.draw(&Options { key: Some(key.to_owned()), ..Options::default() }).stops.len()
+    };
     assert_eq!([bars("a"), bars("b"), bars("none")], [1, 3, 3]);
     let drawing = draw_at_width(&judged(TWO_KEYS, "sequential"), Operations, 700);
     let labels = text_contents(parse(&drawing).root());
-    assert!(["write x = 1", "read y = 0"].iter().all(|label| labels.contains(&(*label).to_owned())), "{labels:?}");
+    assert!(
+        ["write x = 1", "read y = 0"].iter().all(|label| labels.contains(&(*label).to_owned())),
+        "{labels:?}"
+    );
 }
 
 #[test]
@@ -111,14 +131,24 @@ fn findings_are_arrows_between_their_operations() {
     assert!(drawing.svg.contains(">rw x<"));
     assert!(drawing.svg.contains(">rw y<"));
     let drawing = draw_at_width(&judged(UNFENCED, "fencing"), Operations, 390);
-    assert!(text_contents(find_part(&parse(&drawing), "culprit").unwrap()).contains(&"token 33".to_owned()));
+    assert!(
+        text_contents(find_part(&parse(&drawing), "culprit").unwrap())
+            .contains(&"token 33".to_owned())
+    );
 }
 
 #[test]
 fn client_pause_is_drawn_in_its_row() {
-    let pause = |lane| Span { lane, from: 2, to: 8, text: text!("paused", "暂停"), tone: Severity::Fault };
+    let pause =
+        |lane| Span {
+            lane, from: 2, to: 8, text: text!("paused", "暂停"), tone: Severity::Fault
+        };
     let history = judged("A,write,x,1,0,1\nB,write,x,2,3,6\nA,read,x,2,9,10", "").recording;
-    let recording = Recording { lanes: vec!["n1".into(), "A".into()], spans: vec![pause(0), pause(1)], ..history };
+    let recording = Recording {
+        lanes: vec!["n1".into(), "A".into()],
+        spans: vec![pause(0), pause(1)],
+        ..history
+    };
     let drawing = draw_at_width(&Judged::new(recording, None).unwrap(), Operations, 700);
     assert_eq!(drawing.stops.len(), 4);
     assert_eq!(drawing.stops[3].row, 0);
@@ -128,9 +158,15 @@ fn client_pause_is_drawn_in_its_row() {
 
 #[test]
 fn long_pauses_do_not_make_the_bars_too_narrow() {
-    let drawing =
-        draw_at_width(&judged("A,write,x,1,0,1\nB,read,x,1,5000,5001\nA,read,x,1,90000,90001", ""), Operations, 390);
+    let drawing = draw_at_width(
+        &judged("A,write,x,1,0,1\nB,read,x,1,5000,5001\nA,read,x,1,90000,90001", ""),
+        Operations,
+        390,
+    );
     let document = parse(&drawing);
-    assert_eq!([0, 1, 2].map(|id| text_contents(find_stop(&document, id)).concat()), ["write 1", "read 1", "read 1"]);
+    assert_eq!(
+        [0, 1, 2].map(|id| text_contents(find_stop(&document, id)).concat()),
+        ["write 1", "read 1", "read 1"]
+    );
     assert!(drawing.legend.contains("not to scale"));
 }

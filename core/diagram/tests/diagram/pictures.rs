@@ -3,7 +3,8 @@
 use crate::samples::{self, Lcg, curve, judged};
 use crate::svg_helpers::{assert_is_tidy, elements_by_tag, parse, text_contents};
 use switchyard_diagram::{
-    Judged, Language, Mark, Message, Options, Recording, Scale, Severity, Span, Text, Theme, ViolatedProperty,
+    Judged, Language, Mark, Message, Options, Recording, Scale, Severity, Span, Text, Theme,
+    ViolatedProperty,
 };
 use switchyard_diagram::{View, chances, point_of_no_return, read};
 use switchyard_history::Consistency;
@@ -32,10 +33,12 @@ fn no_text_overlaps_another_or_leaves_the_picture() {
 #[test]
 fn page_theme_uses_css_variables_and_standalone_themes_use_their_values() {
     let tokens = include_str!("../../../../static/styles/tokens.css");
-    let values =
-        |token: &str| -> Vec<_> { tokens.split(&format!(" {token}: ")).skip(1).map(|rest| &rest[..7]).collect() };
+    let values = |token: &str| -> Vec<_> {
+        tokens.split(&format!(" {token}: ")).skip(1).map(|rest| &rest[..7]).collect()
+    };
     for (name, judged) in samples::all().into_iter().filter(|(name, _)| *name != "long") {
-        let draw = |theme| judged.draw(&Options { view: judged.views()[0], theme, ..Options::default() });
+        let draw =
+            |theme| judged.draw(&Options { view: judged.views()[0], theme, ..Options::default() });
         let page = draw(Theme::Page);
         let light = draw(Theme::Light);
         let dark = draw(Theme::Dark);
@@ -50,7 +53,10 @@ fn page_theme_uses_css_variables_and_standalone_themes_use_their_values() {
         }
         let document = parse(&light);
         let headline = judged.caption(Language::En).headline;
-        assert_eq!(elements_by_tag(document.root(), "title").next().unwrap().text(), Some(&*headline));
+        assert_eq!(
+            elements_by_tag(document.root(), "title").next().unwrap().text(),
+            Some(&*headline)
+        );
         assert!(elements_by_tag(document.root(), "desc").count() == 1);
         assert!(text_contents(document.root()).join(" ").starts_with(&headline));
     }
@@ -59,13 +65,28 @@ fn page_theme_uses_css_variables_and_standalone_themes_use_their_values() {
 #[test]
 fn markup_in_names_and_values_stays_text() {
     let markup = "<b>&\"'\u{1}\u{ffff}]]>";
-    let mut recording = judged("<b>&,write,<i>,<u>&amp;,0,1\n<b>&,read,<i>,</text>,2,3", "").recording;
+    let mut recording =
+        judged("<b>&,write,<i>,<u>&amp;,0,1\n<b>&,read,<i>,</text>,2,3", "").recording;
     recording.lanes = vec![markup.into(), "b".into()];
-    recording.messages.push(Message { from: 0, to: 1, sent: 0, arrived: Some(1), label: markup.into() });
-    recording.marks.push(Mark { lane: 0, at: 1, text: Text::untranslated(markup), tone: Severity::Bad });
-    recording.broken = Some(ViolatedProperty { promise: "p", at: 1, text: Text::untranslated(markup) });
+    recording.messages.push(Message {
+        from: 0,
+        to: 1,
+        sent: 0,
+        arrived: Some(1),
+        label: markup.into(),
+    });
+    recording.marks.push(Mark {
+        lane: 0,
+        at: 1,
+        text: Text::untranslated(markup),
+        tone: Severity::Bad,
+    });
+    recording.broken =
+        Some(ViolatedProperty { promise: "p", at: 1, text: Text::untranslated(markup) });
     let judged = Judged::new(recording, None).unwrap();
-    for (view, theme) in judged.views().into_iter().flat_map(|view| [(view, Theme::Page), (view, Theme::Print)]) {
+    for (view, theme) in
+        judged.views().into_iter().flat_map(|view| [(view, Theme::Page), (view, Theme::Print)])
+    {
         let drawing = judged.draw(&Options { view, theme, ..Options::default() });
         let allowed_tags = ["svg", "title", "desc", "g", "rect", "path", "circle", "text"];
         let document = parse(&drawing);
@@ -82,10 +103,18 @@ fn markup_in_names_and_values_stays_text() {
 const TIMES: [i64; 8] = [i64::MIN, -1, 0, 1, 2, 7, i64::MAX - 1, i64::MAX];
 
 fn options(rng: &mut Lcg, view: View) -> Options {
-    let window = (rng.below(3) == 0).then(|| (TIMES[rng.below(8)], [3, 20, i64::MAX][rng.below(3)]));
+    let window =
+        (rng.below(3) == 0).then(|| (TIMES[rng.below(8)], [3, 20, i64::MAX][rng.below(3)]));
     let width = [0, 390, 700, u32::MAX][rng.below(4)];
     let language = [Language::En, Language::Zh][rng.below(2)];
-    Options { view, width, language, window, theme: [Theme::Page, Theme::Light][rng.below(2)], key: None }
+    Options {
+        view,
+        width,
+        language,
+        window,
+        theme: [Theme::Page, Theme::Light][rng.below(2)],
+        key: None,
+    }
 }
 
 #[test]
@@ -100,8 +129,11 @@ fn random_histories_are_drawn_tidily_under_every_model() {
             let key = ["x", "x", "y"][rng.below(3)];
             let called = idle_from[client] + rng.below(6);
             idle_from[client] = called + rng.below(9);
-            let (verb, value) = if rng.below(2) == 0 { ("write", written) } else { ("read", rng.below(written)) };
-            let end = [",unknown".to_owned(), format!("{},fail", idle_from[client])].get(rng.below(9)).cloned();
+            let (verb, value) =
+                if rng.below(2) == 0 { ("write", written) } else { ("read", rng.below(written)) };
+            let end = [",unknown".to_owned(), format!("{},fail", idle_from[client])]
+                .get(rng.below(9))
+                .cloned();
             table += &format!(
                 "c{client},{verb},{key},{value},{called},{}\n",
                 end.unwrap_or(format!("{},ok", idle_from[client]))
@@ -110,7 +142,9 @@ fn random_histories_are_drawn_tidily_under_every_model() {
         let mut recording = read(&table).unwrap();
         if round % 7 == 0 {
             // Spread the times over the whole range of `i64`, preserving their order.
-            let stretch = |time: i64| (i128::from(i64::MIN) + i128::from(time) * (1 << 59)).min(i64::MAX.into()) as i64;
+            let stretch = |time: i64| {
+                (i128::from(i64::MIN) + i128::from(time) * (1 << 59)).min(i64::MAX.into()) as i64
+            };
             for operation in &mut recording.history.as_mut().unwrap().operations {
                 operation.called = stretch(operation.called);
                 operation.answered = operation.answered.map(stretch);
@@ -132,8 +166,11 @@ fn disorderly_recordings_with_extreme_times_are_drawn_tidily() {
     for _ in 0..200 {
         let lanes = rng.below(14);
         let scale = [Scale::Plain, Scale::Steps, Scale::Microseconds][rng.below(3)];
-        let mut recording =
-            Recording { scale, lanes: (0..lanes).map(|i| "lane".repeat(i)).collect(), ..Recording::default() };
+        let mut recording = Recording {
+            scale,
+            lanes: (0..lanes).map(|i| "lane".repeat(i)).collect(),
+            ..Recording::default()
+        };
         for _ in 0..rng.below(12) {
             let [from, to] = [(); 2].map(|()| rng.below(lanes + 1));
             let [at, end] = [(); 2].map(|()| TIMES[rng.below(8)]);
@@ -142,7 +179,13 @@ fn disorderly_recordings_with_extreme_times_are_drawn_tidily() {
             let severity = [Severity::Plain, Severity::Bad][rng.below(2)];
             match rng.below(5) {
                 0 => recording.marks.push(Mark { lane: from, at, text, tone: severity }),
-                1 => recording.spans.push(Span { lane: from, from: at, to: end, text, tone: severity }),
+                1 => recording.spans.push(Span {
+                    lane: from,
+                    from: at,
+                    to: end,
+                    text,
+                    tone: severity,
+                }),
                 2 => recording.broken = Some(ViolatedProperty { promise: "p", at, text }),
                 choice => recording.messages.push(Message {
                     from,
@@ -155,7 +198,10 @@ fn disorderly_recordings_with_extreme_times_are_drawn_tidily() {
         }
         let options = options(&mut rng, View::Messages);
         let name = format!("{recording:?}");
-        assert_is_tidy(&Judged::new(recording, None).unwrap().draw(&options), &format!("{options:?} {name}"));
+        assert_is_tidy(
+            &Judged::new(recording, None).unwrap().draw(&options),
+            &format!("{options:?} {name}"),
+        );
     }
 }
 
@@ -174,5 +220,7 @@ fn point_of_no_return_is_where_failure_becomes_certain_or_rises_most() {
     let drawing = chances(&curve(&[3, 40, 40]), Scale::Microseconds, &Options::default());
     let expected = "From 20 ms, 40 of 40 futures go wrong. Just before: n1 crashes. This is the point of no return.";
     assert_eq!(drawing.stops[1].sentence, expected);
-    assert!(chances(&[], Scale::Steps, &Options::default()).svg.contains("No futures were sampled."));
+    assert!(
+        chances(&[], Scale::Steps, &Options::default()).svg.contains("No futures were sampled.")
+    );
 }

@@ -1,7 +1,9 @@
 //! Tests of parsing logs and traces.
 
 use crate::samples::{GOVECTOR, OTLP, STALE, WRITE_SKEW};
-use switchyard_diagram::{Judged, Language, Options, Recording, Selection, Severity, View, read, read_with};
+use switchyard_diagram::{
+    Judged, Language, Options, Recording, Selection, Severity, View, read, read_with,
+};
 
 /// Formats each message as `from@sent>to@arrived`.
 fn messages(recording: &Recording) -> Vec<String> {
@@ -9,7 +11,13 @@ fn messages(recording: &Recording) -> Vec<String> {
     let arrows = recording.messages.iter();
     arrows
         .map(|message| {
-            format!("{}@{}>{}@{}", name(message.from), message.sent, name(message.to), message.arrived.unwrap_or(-1))
+            format!(
+                "{}@{}>{}@{}",
+                name(message.from),
+                message.sent,
+                name(message.to),
+                message.arrived.unwrap_or(-1)
+            )
         })
         .collect()
 }
@@ -31,7 +39,9 @@ fn every_layout_of_a_log_gives_the_same_events() {
         format!("b {b}\nhears\n\na {a}\nasks\n"),
         format!(" \n=== Execution #1 ===\na {a}\nasks\n \n=== Execution #1 ===\nb {b}\nhears"),
         format!("=== one ===\nasks\na {a}\nhears\nb {b}\n=== two ===\nagain\na {a}"),
-        format!("(?<event>.*)\\n(?<host>\\S*) (?<clock>{{.*}})\n\nc {{\"c\":1}}\nasks\na {a}\nhears\nb {b}"),
+        format!(
+            "(?<event>.*)\\n(?<host>\\S*) (?<clock>{{.*}})\n\nc {{\"c\":1}}\nasks\na {a}\nhears\nb {b}"
+        ),
         format!(
             "(?<host>.)\\n-\\n-\\n-\\n(?<clock>.*)\\n(?<event>.*)\n\na\n-\n-\n-\n{a}\nasks\nb\n-\n-\n-\n{b}\nhears"
         ),
@@ -46,7 +56,11 @@ fn every_layout_of_a_log_gives_the_same_events() {
     for log in layouts {
         let recording = read(&log).unwrap_or_else(|error| panic!("{error}\n{log}"));
         assert_eq!(messages(&recording), ["a@1>b@2"], "{log}");
-        assert_eq!(recording.marks.iter().map(|mark| &mark.text.en).collect::<Vec<_>>(), ["asks", "hears"], "{log}");
+        assert_eq!(
+            recording.marks.iter().map(|mark| &mark.text.en).collect::<Vec<_>>(),
+            ["asks", "hears"],
+            "{log}"
+        );
     }
 }
 
@@ -66,7 +80,10 @@ fn services_are_lanes_and_calls_between_them_messages() {
     ];
     assert_eq!(messages(&recording), expected);
     let severities: Vec<_> = recording.spans.iter().map(|span| span.tone).collect();
-    assert_eq!(severities, vec![Severity::Plain, Severity::Plain, Severity::Fault, Severity::Plain]);
+    assert_eq!(
+        severities,
+        vec![Severity::Plain, Severity::Plain, Severity::Fault, Severity::Plain]
+    );
     assert_eq!(recording.marks.len(), 1);
 }
 
@@ -78,11 +95,19 @@ fn histories_are_not_taken_for_logs() {
 
 #[test]
 fn an_error_has_its_line_and_column() {
-    let spans = |span: &str| format!("{{\"resourceSpans\":[{{\"scopeSpans\":[{{\"spans\":[\n{span}]}}]}}]}}");
+    let spans = |span: &str| {
+        format!("{{\"resourceSpans\":[{{\"scopeSpans\":[{{\"spans\":[\n{span}]}}]}}]}}")
+    };
     let cases = [
         ("a {\"a\":1}\nx\na {\"a\":2,}\ny".to_owned(), "line 3, column 10: trailing comma"),
-        ("a {\"a\":1}\nx\na {\"a\":1}\ny".to_owned(), "line 3, column 3: a has counted 1 in line 1 already"),
-        ("a {\"a\":1}\nx\na {\"b\":1}\ny".to_owned(), "line 3, column 3: the clock lacks its own host"),
+        (
+            "a {\"a\":1}\nx\na {\"a\":1}\ny".to_owned(),
+            "line 3, column 3: a has counted 1 in line 1 already",
+        ),
+        (
+            "a {\"a\":1}\nx\na {\"b\":1}\ny".to_owned(),
+            "line 3, column 3: the clock lacks its own host",
+        ),
         (
             "a {\"a\":1,\"b\":1}\nx\nb {\"a\":1,\"b\":1}\ny".to_owned(),
             "line 1, column 3: this event follows that of line 3",
@@ -92,13 +117,22 @@ fn an_error_has_its_line_and_column() {
             "line 1, column 1: the expression lacks a group: expected (?<event>",
         ),
         ("(?<host>.* (?<clock>\n".to_owned(), "line 1, column 1: expected a regular expression"),
-        ("(?<host>a)(?<clock>b)(?<event>c)\n\nnothing".to_owned(), "line 1, column 1: no event matches"),
+        (
+            "(?<host>a)(?<clock>b)(?<event>c)\n\nnothing".to_owned(),
+            "line 1, column 1: no event matches",
+        ),
         (
             format!("(?<host>.{{400}})(?<clock>b)(?<event>c)\n\n{}", "x".repeat(2_000_000)),
             "line 1, column 1: matching would take too long",
         ),
-        (spans(r#"{"name":"结账","endTimeUnixNano":"1"}"#), "line 2, column 35: missing field `startTimeUnixNano`"),
-        (spans(r#"{"startTimeUnixNano":"soon"}"#), "line 2, column 28: expected a whole number of nanoseconds"),
+        (
+            spans(r#"{"name":"结账","endTimeUnixNano":"1"}"#),
+            "line 2, column 35: missing field `startTimeUnixNano`",
+        ),
+        (
+            spans(r#"{"startTimeUnixNano":"soon"}"#),
+            "line 2, column 28: expected a whole number of nanoseconds",
+        ),
         (spans(""), "line 1, column 1: there is no span here"),
     ];
     for (text, expected) in cases {
@@ -123,7 +157,8 @@ fn selection_chooses_execution_and_pattern_and_skipped_lines_are_reported() {
     let mut selection = Selection::default();
     selection.execution = 1;
     selection.pattern = Some("(?<event>.*)@(?<host>.*)@(?<clock>.*)".to_owned());
-    let caption = Judged::new(read_with(log, &selection).unwrap(), None).unwrap().caption(Language::En);
+    let caption =
+        Judged::new(read_with(log, &selection).unwrap(), None).unwrap().caption(Language::En);
     assert_eq!(read_with(log, &selection).unwrap().marks[0].text.en, "second");
     assert_eq!(caption.summary, "Nothing was checked: a trace specifies no property.");
     let facts = [
@@ -132,7 +167,12 @@ fn selection_chooses_execution_and_pattern_and_skipped_lines_are_reported() {
     ];
     assert_eq!(caption.facts[1..], facts);
     selection.execution = 2;
-    assert!(read_with(log, &selection).unwrap_err().to_string().ends_with("there is no execution 3: expected 1 to 2"));
+    assert!(
+        read_with(log, &selection)
+            .unwrap_err()
+            .to_string()
+            .ends_with("there is no execution 3: expected 1 to 2")
+    );
 }
 
 #[test]
@@ -148,7 +188,9 @@ fn jaegers_two_forms_are_read() {
     assert_eq!(&*recording.spans[1].text.en, "pay (error)");
     assert_eq!(&*recording.marks[0].text.en, "declined");
     let spans = r#"[{"name": "open", "startTimeUnixNano": 1}, {"startTimeUnixNano": 2, "endTimeUnixNano": 8}]"#;
-    let answer = read(&format!(r#"{{"result": {{"resourceSpans": [{{"scopeSpans": [{{"spans": {spans}}}]}}]}}}}"#));
+    let answer = read(&format!(
+        r#"{{"result": {{"resourceSpans": [{{"scopeSpans": [{{"spans": {spans}}}]}}]}}}}"#
+    ));
     let open = answer.unwrap().spans.remove(0);
     assert_eq!(&*open.text.en, "open (no end)");
     assert_eq!(open.to, 7);
@@ -156,14 +198,17 @@ fn jaegers_two_forms_are_read() {
 
 #[test]
 fn the_pages_of_a_long_recording_show_all_of_it() {
-    let log: String = (1..=300).map(|count| format!("event{count}.\na {{\"a\":{count}}}\n")).collect();
-    let table: String = (1..=100).map(|i| format!("A,write,x,{i},{},{}\n", 2 * i, 2 * i + 1)).collect();
+    let log: String =
+        (1..=300).map(|count| format!("event{count}.\na {{\"a\":{count}}}\n")).collect();
+    let table: String =
+        (1..=100).map(|i| format!("A,write,x,{i},{},{}\n", 2 * i, 2 * i + 1)).collect();
     for (text, view, event_count) in [(log, View::Messages, 300), (table, View::Operations, 100)] {
         let judged = Judged::new(read(&text).unwrap(), None).unwrap();
         let options = Options { view, ..Options::default() };
         let pages = judged.pages(&options);
-        let stops =
-            pages.iter().flat_map(|page| judged.draw(&Options { window: Some(*page), ..options.clone() }).stops);
+        let stops = pages.iter().flat_map(|page| {
+            judged.draw(&Options { window: Some(*page), ..options.clone() }).stops
+        });
         let shown: std::collections::BTreeSet<_> = stops.map(|stop| stop.at).collect();
         assert_eq!(pages.len(), 4);
         assert_eq!(shown.len(), event_count);
@@ -172,7 +217,8 @@ fn the_pages_of_a_long_recording_show_all_of_it() {
 
 #[test]
 fn a_long_log_opens_on_its_first_page() {
-    let log: String = (1..=300).map(|count| format!("event-{count}-\na {{\"a\":{count}}}\n")).collect();
+    let log: String =
+        (1..=300).map(|count| format!("event-{count}-\na {{\"a\":{count}}}\n")).collect();
     let judged = Judged::new(read(&log).unwrap(), None).unwrap();
     let options = Options { view: View::Messages, ..Options::default() };
     let drawing = judged.draw(&options);
@@ -180,5 +226,7 @@ fn a_long_log_opens_on_its_first_page() {
     assert_eq!(pages.len(), 4);
     assert_eq!(drawing.window, pages[0]);
     assert!(drawing.svg.contains(">event-1-<"));
-    assert!(judged.draw(&Options { window: Some(pages[2]), ..options }).svg.contains(">event-200-<"));
+    assert!(
+        judged.draw(&Options { window: Some(pages[2]), ..options }).svg.contains(">event-200-<")
+    );
 }

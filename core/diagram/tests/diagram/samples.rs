@@ -6,7 +6,8 @@ use switchyard_diagram::{
 use switchyard_history::Consistency;
 
 /// A history in which B reads 2 after it has read 3. Times are in microseconds.
-pub const STALE: &str = "A,write,x,1,4000,17000\nB,read,x,0,5000,16000\nC,read,x,1,13000,25000\nA,read,x,1,21000,32000
+pub const STALE: &str =
+    "A,write,x,1,4000,17000\nB,read,x,0,5000,16000\nC,read,x,1,13000,25000\nA,read,x,1,21000,32000
 B,write,x,2,22000,37000\nC,read,x,2,31000,43000\nA,write,x,3,44000,60000\nC,read,x,2,47000,58000
 B,read,x,3,52000,66000\nC,read,x,3,66000,78000\nB,read,x,2,71000,83000\nA,read,x,3,74000,89000";
 
@@ -18,7 +19,8 @@ pub const UNFENCED: &str =
 {:process 1 :type :invoke :f :write :key file :value 2} {:process 1 :type :ok :f :write :key file :value 2}
 {:process 0 :type :invoke :f :write :key file :value 1} {:process 0 :type :ok :f :write :key file :value 1}";
 
-pub const WRITE_SKEW: &str = "{:process 0 :type :invoke :f :txn :value [[:r :x nil] [:append :y 1]]}
+pub const WRITE_SKEW: &str =
+    "{:process 0 :type :invoke :f :txn :value [[:r :x nil] [:append :y 1]]}
 {:process 1 :type :invoke :f :txn :value [[:r :y nil] [:append :x 1]]}
 {:process 0 :type :ok :f :txn :value [[:r :x []] [:append :y 1]]}
 {:process 1 :type :ok :f :txn :value [[:r :y []] [:append :x 1]]}
@@ -54,7 +56,8 @@ pub struct Lcg(pub u64);
 
 impl Lcg {
     pub fn below(&mut self, bound: usize) -> usize {
-        self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+        self.0 =
+            self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
         (self.0 >> 33) as usize % bound
     }
 }
@@ -64,7 +67,8 @@ pub fn judged(text: &str, consistency: &str) -> Judged {
 }
 
 pub fn judged_in_microseconds(text: &str) -> Judged {
-    Judged::new(Recording { scale: Scale::Microseconds, ..read(text).expect("a sample") }, None).expect("a sample")
+    Judged::new(Recording { scale: Scale::Microseconds, ..read(text).expect("a sample") }, None)
+        .expect("a sample")
 }
 
 /// Returns a CSV history of a register whose operations take effect a millisecond apart. The operation at index `stale`, if any, reads the first value written.
@@ -101,9 +105,16 @@ pub fn elections(nodes: usize, steps: i64) -> Judged {
         let others = || (0..nodes).filter(|to| *to != lane);
         others().for_each(|to| send(lane, to, at, (to == voter).then_some(at + 1), "RequestVote"));
         send(voter, lane, at + 1, Some(at + 2), "Vote");
-        others().for_each(|to| send(lane, to, at + 2, (rng.below(2) == 0).then_some(at + 2), "AppendEntries"));
+        others().for_each(|to| {
+            send(lane, to, at + 2, (rng.below(2) == 0).then_some(at + 2), "AppendEntries")
+        });
         recording.marks.extend([
-            Mark { lane, at, text: text!("stands in term {term}", "在任期 {term} 参选"), tone: Severity::Plain },
+            Mark {
+                lane,
+                at,
+                text: text!("stands in term {term}", "在任期 {term} 参选"),
+                tone: Severity::Plain,
+            },
             Mark {
                 lane,
                 at: at + 2,
@@ -112,7 +123,13 @@ pub fn elections(nodes: usize, steps: i64) -> Judged {
             },
         ]);
     }
-    recording.spans.push(Span { lane: 0, from: 2, to: 4, text: text!("paused", "暂停"), tone: Severity::Fault });
+    recording.spans.push(Span {
+        lane: 0,
+        from: 2,
+        to: 4,
+        text: text!("paused", "暂停"),
+        tone: Severity::Fault,
+    });
     recording.marks.push(Mark {
         lane: 1,
         at: steps,
@@ -126,14 +143,16 @@ pub fn elections(nodes: usize, steps: i64) -> Judged {
 
 pub fn curve(hits: &[u32]) -> Vec<Chance> {
     let estimate = |(index, &hits): (usize, &u32)| {
-        let causes = Vec::from_iter((index % 2 == 1).then(|| text!("n{index} crashes", "n{index} 崩溃")));
+        let causes =
+            Vec::from_iter((index % 2 == 1).then(|| text!("n{index} crashes", "n{index} 崩溃")));
         Chance { at: 20_000 * index as i64, hits, samples: 40, causes }
     };
     hits.iter().enumerate().map(estimate).collect()
 }
 
 pub fn all() -> Vec<(&'static str, Judged)> {
-    let queue = "client,operation,value,called,answered,result\nA,enqueue,1,0,10,ok\nA,enqueue,2,12,22,ok
+    let queue =
+        "client,operation,value,called,answered,result\nA,enqueue,1,0,10,ok\nA,enqueue,2,12,22,ok
 C,enqueue,3,3,15,fail\nC,enqueue,4,18,,unknown\nB,dequeue,2,25,35,ok";
     vec![
         ("stale", judged_in_microseconds(STALE)),

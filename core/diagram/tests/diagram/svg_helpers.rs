@@ -21,7 +21,9 @@ pub fn parse(drawing: &Drawing) -> Document<'_> {
 }
 
 pub fn number(node: Node, name: &str) -> f64 {
-    node.attribute(name).and_then(|value| value.parse().ok()).unwrap_or_else(|| panic!("no {name} in {node:?}"))
+    node.attribute(name)
+        .and_then(|value| value.parse().ok())
+        .unwrap_or_else(|| panic!("no {name} in {node:?}"))
 }
 
 pub fn find_part<'d>(document: &'d Document, name: &str) -> Option<Node<'d, 'd>> {
@@ -29,10 +31,16 @@ pub fn find_part<'d>(document: &'d Document, name: &str) -> Option<Node<'d, 'd>>
 }
 
 pub fn find_stop<'d>(document: &'d Document, id: usize) -> Node<'d, 'd> {
-    document.descendants().find(|node| node.attribute("data-stop") == Some(&id.to_string())).expect("a stop's element")
+    document
+        .descendants()
+        .find(|node| node.attribute("data-stop") == Some(&id.to_string()))
+        .expect("a stop's element")
 }
 
-pub fn elements_by_tag<'d>(node: Node<'d, 'd>, tag: &'static str) -> impl Iterator<Item = Node<'d, 'd>> {
+pub fn elements_by_tag<'d>(
+    node: Node<'d, 'd>,
+    tag: &'static str,
+) -> impl Iterator<Item = Node<'d, 'd>> {
     node.descendants().filter(move |node| node.has_tag_name(tag))
 }
 
@@ -45,7 +53,8 @@ pub fn text_contents(node: Node) -> Vec<String> {
 
 /// Returns the bounds of the first rectangle within `node`.
 pub fn rect(node: Node) -> Bounds {
-    let rect = node.descendants().find(|element| element.has_tag_name("rect")).expect("a rectangle");
+    let rect =
+        node.descendants().find(|element| element.has_tag_name("rect")).expect("a rectangle");
     let [x, y, width, height] = ["x", "y", "width", "height"].map(|name| number(rect, name));
     Bounds { left: x, top: y, right: x + width, bottom: y + height }
 }
@@ -59,17 +68,20 @@ pub fn path(node: Node) -> Vec<f64> {
 /// Estimates the bounds of a text element from approximate Helvetica widths, which are independent of the widths that the layout uses.
 pub fn text_bounds(text: Node) -> Bounds {
     let ems = |ch: char| match ch {
-        'i' | 'j' | 'l' | 'I' | 'f' | 't' | 'r' | ' ' | '.' | ',' | ':' | ';' | '\'' | '(' | ')' | '[' | ']' | '/'
-        | '-' => 0.28,
+        'i' | 'j' | 'l' | 'I' | 'f' | 't' | 'r' | ' ' | '.' | ',' | ':' | ';' | '\'' | '('
+        | ')' | '[' | ']' | '/' | '-' => 0.28,
         'A'..='Z' | 'm' | 'w' => 0.7,
         '\u{2e80}'.. => 1.0,
         _ => 0.55,
     };
     let size = number(text, "font-size");
     let width = size * text.text().unwrap_or("").chars().map(ems).sum::<f64>();
-    let translation = text.ancestors().find_map(|element| element.attribute("transform")).unwrap_or("(0 0)");
-    let translation: Vec<f64> = translation.split(['(', ' ', ')']).filter_map(|part| part.parse().ok()).collect();
-    let x = number(text, "x") + translation[0] - if text.has_attribute("text-anchor") { width / 2.0 } else { 0.0 };
+    let translation =
+        text.ancestors().find_map(|element| element.attribute("transform")).unwrap_or("(0 0)");
+    let translation: Vec<f64> =
+        translation.split(['(', ' ', ')']).filter_map(|part| part.parse().ok()).collect();
+    let x = number(text, "x") + translation[0]
+        - if text.has_attribute("text-anchor") { width / 2.0 } else { 0.0 };
     let y = number(text, "y") + translation[1];
     Bounds { left: x, top: y - 0.8 * size, right: x + width, bottom: y + 0.2 * size }
 }
@@ -78,7 +90,8 @@ pub fn text_bounds(text: Node) -> Bounds {
 pub fn assert_is_tidy(drawing: &Drawing, name: &str) {
     let document = parse(drawing);
     let root = document.root_element();
-    let texts: Vec<_> = elements_by_tag(root, "text").map(|text| (text.text(), text_bounds(text))).collect();
+    let texts: Vec<_> =
+        elements_by_tag(root, "text").map(|text| (text.text(), text_bounds(text))).collect();
     let width = number(root, "width");
     let height = number(root, "height");
     for (index, (text, a)) in texts.iter().enumerate() {
@@ -93,8 +106,10 @@ pub fn assert_is_tidy(drawing: &Drawing, name: &str) {
             );
         }
     }
-    let mut ids: Vec<usize> =
-        root.descendants().filter_map(|element| element.attribute("data-stop")?.parse().ok()).collect();
+    let mut ids: Vec<usize> = root
+        .descendants()
+        .filter_map(|element| element.attribute("data-stop")?.parse().ok())
+        .collect();
     ids.sort_unstable();
     assert_eq!(ids, drawing.stops.iter().map(|stop| stop.id).collect::<Vec<_>>(), "{name}");
 }

@@ -17,7 +17,10 @@ pub fn search(checker: &str, case: &str, threads: usize) -> u64 {
     let (model, size) = case.split_once('-').expect("a case such as commit-7");
     let size = size.parse().expect("a size");
     match (checker, model) {
-        ("ours", "commit") => run_our_checker(&TwoPhaseCommit { managers: size, ..TwoPhaseCommit::default() }, threads),
+        ("ours", "commit") => run_our_checker(
+            &TwoPhaseCommit { managers: size, ..TwoPhaseCommit::default() },
+            threads,
+        ),
         ("ours", "paxos") => run_our_checker(&Paxos { clients: size, ..Paxos::default() }, threads),
         (_, "commit") => commit::search(checker, size.into(), threads),
         (_, "paxos") => paxos::search(checker, size.into(), threads),

@@ -46,11 +46,19 @@ impl Clients {
         let can_extend_with = |client: usize| {
             let mut extended = linearized;
             extended[client] += 1;
-            let predecessors_done =
-                || linearized.iter().zip(self.before_read[client]).all(|(linearized, before)| *linearized >= before);
+            let predecessors_done = || {
+                linearized
+                    .iter()
+                    .zip(self.before_read[client])
+                    .all(|(linearized, before)| *linearized >= before)
+            };
             match linearized[client] {
                 0 => self.can_finish(extended, Some(client as Value)),
-                1 => self.read[client] == register && predecessors_done() && self.can_finish(extended, register),
+                1 => {
+                    self.read[client] == register
+                        && predecessors_done()
+                        && self.can_finish(extended, register)
+                }
                 _ => false,
             }
         };

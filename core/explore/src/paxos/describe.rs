@@ -17,20 +17,26 @@ impl Describe for Paxos {
         let received = Some((step.from.into(), label));
         let mut description = Description { words: text, lane, received, ..Description::default() };
         if let Some((after, outbox)) = self.deliver(before, step) {
-            description.sent = outbox.iter().map(|&(to, message)| (to.into(), self::label(message))).collect();
+            description.sent =
+                outbox.iter().map(|&(to, message)| (to.into(), self::label(message))).collect();
             description.becomes = describe_change(before, step, &after);
         }
         description
     }
 
     fn sent_at_start(&self) -> Vec<(usize, usize, String)> {
-        self.start().network.iter().map(|put| (put.from.into(), put.to.into(), label(put.message))).collect()
+        self.start()
+            .network
+            .iter()
+            .map(|put| (put.from.into(), put.to.into(), label(put.message)))
+            .collect()
     }
 }
 
 fn describe_change(before: &State, step: &Envelope, after: &State) -> Option<(String, String)> {
-    let bilingual =
-        |english: &str, chinese: &str, object: String| (format!("{english} {object}"), format!("{chinese} {object}"));
+    let bilingual = |english: &str, chinese: &str, object: String| {
+        (format!("{english} {object}"), format!("{chinese} {object}"))
+    };
     match step.message {
         Message::PutOk => return Some(bilingual("wrote", "已写入", value_name(step.to - SERVERS))),
         Message::GetOk(value) => return Some(bilingual("read", "读到", value_name(value))),
@@ -41,19 +47,26 @@ fn describe_change(before: &State, step: &Envelope, after: &State) -> Option<(St
     match step.message {
         Message::Put(_) => Some(bilingual("leads ballot", "发起提案", ballot(new.ballot))),
         Message::Prepare(promised) => Some(bilingual("promises", "承诺", ballot(promised))),
-        _ if new.decided != old.decided => Some(bilingual("decides", "选定", value_name(new.accepted?.value))),
-        _ if new.accepted != old.accepted => Some(bilingual("accepts", "接受", value_name(new.accepted?.value))),
+        _ if new.decided != old.decided => {
+            Some(bilingual("decides", "选定", value_name(new.accepted?.value)))
+        }
+        _ if new.accepted != old.accepted => {
+            Some(bilingual("accepts", "接受", value_name(new.accepted?.value)))
+        }
         _ => None,
     }
 }
 
 fn label(message: Message) -> String {
-    let proposal = |proposal: Proposal| format!("{} {}", ballot(proposal.ballot), value_name(proposal.value));
+    let proposal =
+        |proposal: Proposal| format!("{} {}", ballot(proposal.ballot), value_name(proposal.value));
     match message {
         Message::Put(value) => format!("Put {}", value_name(value)),
         Message::Prepare(number) => format!("Prepare {}", ballot(number)),
         Message::Promise(number, None) => format!("Promise {}", ballot(number)),
-        Message::Promise(number, Some(accepted)) => format!("Promise {} ({})", ballot(number), proposal(accepted)),
+        Message::Promise(number, Some(accepted)) => {
+            format!("Promise {} ({})", ballot(number), proposal(accepted))
+        }
         Message::Accept(proposed) => format!("Accept {}", proposal(proposed)),
         Message::Accepted(number) => format!("Accepted {}", ballot(number)),
         Message::Decided(chosen) => format!("Decided {}", value_name(chosen.value)),

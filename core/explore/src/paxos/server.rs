@@ -21,7 +21,11 @@ pub struct Server {
 impl Server {
     /// Handles a message and returns the messages to send. Returns `None`, changing nothing, if the message is ignored.
     #[inline]
-    pub fn on_message(&mut self, rules: &Paxos, &Envelope { from, to: me, message }: &Envelope) -> Option<Outbox> {
+    pub fn on_message(
+        &mut self,
+        rules: &Paxos,
+        &Envelope { from, to: me, message }: &Envelope,
+    ) -> Option<Outbox> {
         let reply = |message| Outbox::from_iter([(from, message)]);
         Some(match message {
             Message::Get if self.decided => reply(Message::GetOk(self.accepted?.value)),
@@ -38,7 +42,11 @@ impl Server {
             }
             Message::Promise(ballot, accepted) if ballot == self.ballot => {
                 self.promises[usize::from(from)] = Some(accepted);
-                if self.promises.iter().flatten().count() == MAJORITY { self.propose(rules, me) } else { Outbox::new() }
+                if self.promises.iter().flatten().count() == MAJORITY {
+                    self.propose(rules, me)
+                } else {
+                    Outbox::new()
+                }
             }
             Message::Accept(proposal) if proposal.ballot >= self.ballot => {
                 self.accept(proposal);
@@ -46,7 +54,11 @@ impl Server {
             }
             Message::Accepted(ballot) if ballot == self.ballot => {
                 self.accepts |= 1 << from;
-                if self.accepts.count_ones() as usize == MAJORITY { self.decide(me) } else { Outbox::new() }
+                if self.accepts.count_ones() as usize == MAJORITY {
+                    self.decide(me)
+                } else {
+                    Outbox::new()
+                }
             }
             Message::Decided(proposal) => {
                 self.accept(proposal);
@@ -63,7 +75,10 @@ impl Server {
         if let Some(latest) = latest.filter(|_| !rules.own_value) {
             self.value = Some(latest.value);
         }
-        let proposal = Proposal { ballot: self.ballot, value: self.value.expect("a ballot begins with a Put") };
+        let proposal = Proposal {
+            ballot: self.ballot,
+            value: self.value.expect("a ballot begins with a Put"),
+        };
         self.accept(proposal);
         self.accepts |= 1 << me;
         to_peers(me, Message::Accept(proposal))

@@ -19,7 +19,10 @@ pub struct Node<M: Model> {
 impl<M: Model> Node<M> {
     /// Creates the node for `state`, given the properties that were `unmet` on the path before it.
     pub fn new(model: &M, state: M::State, unmet: u64) -> Self {
-        let unmet = set_bits(unmet).filter(|index| !model.holds(*index, &state)).map(|index| 1 << index).sum();
+        let unmet = set_bits(unmet)
+            .filter(|index| !model.holds(*index, &state))
+            .map(|index| 1 << index)
+            .sum();
         Self { state, unmet }
     }
 
@@ -80,7 +83,9 @@ impl<M: Model> Tree<M> {
     pub fn cache_if_narrow(&mut self, model: &M) {
         if self.width() <= CACHED_WIDTH_MAX {
             let mut walk = Walk::new();
-            self.cached = (0..self.width()).map(|index| walk.advance_to(model, self, index).clone()).collect();
+            self.cached = (0..self.width())
+                .map(|index| walk.advance_to(model, self, index).clone())
+                .collect();
             self.cached_depth = self.depth();
         }
     }
@@ -152,7 +157,11 @@ impl Cursor {
         while self.count <= index {
             let number = self.read(level);
             let inline_distance = number % (INLINE_DISTANCES + 1);
-            self.edge.parent += if inline_distance == INLINE_DISTANCES { self.read(level) } else { inline_distance };
+            self.edge.parent += if inline_distance == INLINE_DISTANCES {
+                self.read(level)
+            } else {
+                inline_distance
+            };
             self.edge.step = number / (INLINE_DISTANCES + 1);
             self.count += 1;
         }
@@ -196,9 +205,19 @@ impl<M: Model> Walk<M> {
     }
 
     /// Moves to the node at `index` of the last level and returns it.
-    pub fn advance_to<'a>(&'a mut self, model: &M, tree: &'a Tree<M>, mut index: usize) -> &'a Node<M> {
+    pub fn advance_to<'a>(
+        &'a mut self,
+        model: &M,
+        tree: &'a Tree<M>,
+        mut index: usize,
+    ) -> &'a Node<M> {
         let levels = &tree.levels[tree.cached_depth..];
-        let empty_frame = || Frame { cursor: Cursor::default(), node: None, steps: Vec::new(), parent_index: None };
+        let empty_frame = || Frame {
+            cursor: Cursor::default(),
+            node: None,
+            steps: Vec::new(),
+            parent_index: None,
+        };
         self.frames.resize_with(levels.len(), empty_frame);
 
         // Climb to the nearest ancestor that is already computed, then replay the steps back down.
@@ -208,14 +227,19 @@ impl<M: Model> Walk<M> {
             index = self.frames[top].cursor.seek(&levels[top], index).parent;
         }
         let (above, below) = self.frames.split_at_mut(top);
-        let mut node = above.last().and_then(|frame| frame.node.as_ref()).unwrap_or_else(|| &tree.cached[index]);
+        let mut node = above
+            .last()
+            .and_then(|frame| frame.node.as_ref())
+            .unwrap_or_else(|| &tree.cached[index]);
         for frame in below {
             let Edge { parent, step } = frame.cursor.edge;
             if frame.parent_index.replace(parent) != Some(parent) {
                 frame.steps.clear();
                 model.steps(&node.state, &mut frame.steps);
             }
-            let state = model.next(&node.state, &frame.steps[step]).expect("the step led to a state before");
+            let state = model
+                .next(&node.state, &frame.steps[step])
+                .expect("the step led to a state before");
             node = frame.node.insert(Node::new(model, state, node.unmet));
         }
         node

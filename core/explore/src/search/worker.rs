@@ -42,25 +42,35 @@ pub struct Candidate {
 
 impl<M: Model> Batch<'_, M> {
     /// Expands `parents` in parallel and returns the results in parent order.
-    pub fn expand(&self, parents: Range<usize>, workers: &mut [Worker<M>]) -> impl Iterator<Item = Expansion> + use<M> {
+    pub fn expand(
+        &self,
+        parents: Range<usize>,
+        workers: &mut [Worker<M>],
+    ) -> impl Iterator<Item = Expansion> + use<M> {
         let next_parent = AtomicUsize::new(parents.start);
         let work = |worker: &mut Worker<M>| -> Vec<_> {
-            let chunk_starts = std::iter::repeat_with(|| next_parent.fetch_add(CHUNK, Ordering::Relaxed));
+            let chunk_starts =
+                std::iter::repeat_with(|| next_parent.fetch_add(CHUNK, Ordering::Relaxed));
             let chunks = chunk_starts.take_while(|first| *first < parents.end);
-            chunks.map(|first| (first, worker.expand(self, first..parents.end.min(first + CHUNK)))).collect()
+            chunks
+                .map(|first| (first, worker.expand(self, first..parents.end.min(first + CHUNK))))
+                .collect()
         };
-        let (local_worker, others) = workers.split_first_mut().expect("the caller's thread is a worker");
+        let (local_worker, others) =
+            workers.split_first_mut().expect("the caller's thread is a worker");
         let helpers = others.len().min(parents.len().div_ceil(CHUNK) - 1);
         let mut chunks = if helpers == 0 {
             work(local_worker)
         } else {
             thread::scope(|scope| {
                 // If a thread cannot be spawned, the other threads take its chunks.
-                let spawn = |worker| thread::Builder::new().spawn_scoped(scope, move || work(worker)).ok();
+                let spawn =
+                    |worker| thread::Builder::new().spawn_scoped(scope, move || work(worker)).ok();
                 let threads: Vec<_> = others[..helpers].iter_mut().filter_map(spawn).collect();
                 let mut chunks = work(local_worker);
                 for thread in threads {
-                    chunks.extend(thread.join().unwrap_or_else(|cause| panic::resume_unwind(cause)));
+                    chunks
+                        .extend(thread.join().unwrap_or_else(|cause| panic::resume_unwind(cause)));
                 }
                 chunks
             })
@@ -81,7 +91,11 @@ pub struct Worker<M: Model> {
 impl<M: Model> Worker<M> {
     pub fn new() -> Self {
         // Each slot starts with the complement of its index, which cannot equal a key that maps to that slot.
-        Self { walk: Walk::new(), steps: Vec::new(), recent: (0..RECENT_SLOTS as u64).map(|slot| !slot).collect() }
+        Self {
+            walk: Walk::new(),
+            steps: Vec::new(),
+            recent: (0..RECENT_SLOTS as u64).map(|slot| !slot).collect(),
+        }
     }
 
     /// Prepares for the next level.
@@ -104,7 +118,8 @@ impl<M: Model> Worker<M> {
                 let node = Node::new(model, state, from.unmet);
                 let key = node.key(fingerprint);
                 let mixed_key = mix(key);
-                if std::mem::replace(&mut self.recent[mixed_key as usize % RECENT_SLOTS], mixed_key) != mixed_key
+                if std::mem::replace(&mut self.recent[mixed_key as usize % RECENT_SLOTS], mixed_key)
+                    != mixed_key
                     && !seen.contains(key)
                 {
                     let settles = open.settled_by(model, &node.state);

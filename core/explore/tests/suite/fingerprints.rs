@@ -24,12 +24,18 @@ fn runs_of_zeros_differ_by_their_length() {
 
 #[test]
 fn similar_values_collide_as_seldom_as_random_numbers() {
-    let digits =
-        |number: u32| [0, 2, 4, 6, 8, 10, 12, 14].map(|shift| Some(number >> shift & 3).filter(|digit| *digit > 0));
+    let digits = |number: u32| {
+        [0, 2, 4, 6, 8, 10, 12, 14]
+            .map(|shift| Some(number >> shift & 3).filter(|digit| *digit > 0))
+    };
     let hashes: Vec<_> = (0..1 << 16).map(|number| fingerprint(&digits(number))).collect();
     // 2^31 pairs in 2^24 values make 128 collisions, with a standard deviation of 11.
     for shift in [0, 20, 40] {
         let parts: BTreeSet<_> = hashes.iter().map(|hash| hash >> shift & 0xff_ffff).collect();
-        assert!((80..180).contains(&(hashes.len() - parts.len())), "{}", hashes.len() - parts.len());
+        assert!(
+            (80..180).contains(&(hashes.len() - parts.len())),
+            "{}",
+            hashes.len() - parts.len()
+        );
     }
 }

@@ -30,7 +30,10 @@ impl Model for Graph {
     }
 
     fn properties(&self) -> Vec<Property> {
-        self.properties.iter().map(|(expect, _)| Property { name: "marked", expect: *expect }).collect()
+        self.properties
+            .iter()
+            .map(|(expect, _)| Property { name: "marked", expect: *expect })
+            .collect()
     }
 
     fn holds(&self, property: usize, state: &u32) -> bool {
@@ -46,8 +49,13 @@ impl Graph {
     /// Generates a graph in which one node in `terminal_one_in` has no edges. The others have three, some of which lead out of the graph.
     fn random(seed: u32, nodes: u32, terminal_one_in: u64) -> Self {
         let edges = |node| {
-            let target = |step| (fingerprint(&(seed, node, step)) % u64::from(nodes + nodes / 16)) as u32;
-            (0..if node > 0 && fingerprint(&(seed, node)).is_multiple_of(terminal_one_in) { 0 } else { 3 })
+            let target =
+                |step| (fingerprint(&(seed, node, step)) % u64::from(nodes + nodes / 16)) as u32;
+            (0..if node > 0 && fingerprint(&(seed, node)).is_multiple_of(terminal_one_in) {
+                0
+            } else {
+                3
+            })
                 .map(target)
                 .collect()
         };
@@ -66,7 +74,8 @@ impl Graph {
     /// Returns the length of the shortest path that proves or refutes a property, using the reference search.
     fn shortest(&self, property: usize) -> Option<usize> {
         let expect = self.properties[property].0;
-        let levels = levels(self, |node| expect != Expect::Eventually || !self.holds(property, node));
+        let levels =
+            levels(self, |node| expect != Expect::Eventually || !self.holds(property, node));
         levels.iter().position(|level| level.iter().any(|node| self.is_settled_at(property, *node)))
     }
 
@@ -80,7 +89,10 @@ impl Graph {
 
     fn check_path(&self, property: usize, path: &[u32]) {
         let nodes = [&[0], path].concat();
-        assert!(nodes.windows(2).all(|pair| successors(self, &pair[0]).contains(&pair[1])), "{path:?}");
+        assert!(
+            nodes.windows(2).all(|pair| successors(self, &pair[0]).contains(&pair[1])),
+            "{path:?}"
+        );
         assert!(self.is_settled_at(property, nodes[path.len()]), "{path:?}");
         if self.properties[property].0 == Expect::Eventually {
             assert!(nodes.iter().all(|node| !self.holds(property, node)), "{path:?}");
@@ -109,7 +121,8 @@ fn counts_and_shortest_paths_match_the_reference_search() {
                 .with_property(Expect::Eventually, one_in(5, !seed)),
         };
         let report = graph.explore(Limits::default());
-        let shortest: Vec<_> = (0..graph.properties.len()).map(|property| graph.shortest(property)).collect();
+        let shortest: Vec<_> =
+            (0..graph.properties.len()).map(|property| graph.shortest(property)).collect();
         let first = shortest.iter().flatten().min().copied();
         for (property, finding) in report.findings.iter().enumerate() {
             let expected = shortest[property].filter(|length| Some(*length) == first);
@@ -118,11 +131,14 @@ fn counts_and_shortest_paths_match_the_reference_search() {
         }
         assert_eq!(report.complete, kind == 1 || first.is_none(), "seed {seed}");
         let mut levels = levels(&graph, |_| true);
-        levels.truncate(first.filter(|_| kind != 1).map_or(usize::MAX, |length| length + 1 + kind / 2));
+        levels.truncate(
+            first.filter(|_| kind != 1).map_or(usize::MAX, |length| length + 1 + kind / 2),
+        );
         assert_eq!(report.states, levels.concat().len() as u64, "seed {seed}");
         assert_eq!(report.depth, levels.len() as u32 - 1, "seed {seed}");
         if kind == 1 {
-            let transitions: usize = levels.concat().iter().map(|node| successors(&graph, node).len()).sum();
+            let transitions: usize =
+                levels.concat().iter().map(|node| successors(&graph, node).len()).sum();
             assert_eq!(report.transitions, transitions as u64, "seed {seed}");
         }
         outcomes[kind][usize::from(first.is_some())] += 1;
@@ -132,7 +148,8 @@ fn counts_and_shortest_paths_match_the_reference_search() {
 
 #[test]
 fn the_report_does_not_depend_on_the_number_of_threads() {
-    let base_graph = || Graph::random(1, 20_000, u64::MAX).with_property(Expect::Sometimes, one_in(9000, 1));
+    let base_graph =
+        || Graph::random(1, 20_000, u64::MAX).with_property(Expect::Sometimes, one_in(9000, 1));
     let graphs = [
         base_graph(),
         base_graph().with_property(Expect::Always, |node| node != 12_345),
@@ -151,8 +168,8 @@ fn the_report_does_not_depend_on_the_number_of_threads() {
 
 #[test]
 fn a_path_that_misses_the_goal_is_found_although_a_shorter_one_passes_it() {
-    let graph =
-        Graph::from_edges(&[&[1, 2], &[4], &[3], &[4], &[]]).with_property(Expect::Eventually, |node| node == 1);
+    let graph = Graph::from_edges(&[&[1, 2], &[4], &[3], &[4], &[]])
+        .with_property(Expect::Eventually, |node| node == 1);
     let report = graph.explore(Limits::default());
     assert_eq!(report.states, 5);
     assert_eq!(report.findings[0].path.clone(), Some(vec![2, 3, 4]));
@@ -168,29 +185,39 @@ fn a_cycle_is_no_counterexample_to_eventually() {
 
 #[test]
 fn a_search_is_complete_exactly_when_its_limits_leave_nothing_out() {
-    let graph = Graph::from_edges(&[&[1, 2], &[3], &[3], &[0]]).with_property(Expect::Eventually, |node| node == 0);
+    let graph = Graph::from_edges(&[&[1, 2], &[3], &[3], &[0]])
+        .with_property(Expect::Eventually, |node| node == 0);
     let within = |depth, states| {
         let report = graph.explore(Limits { depth, states, threads: 1 });
         (report.states, report.depth, report.findings[0].holds(report.complete))
     };
-    assert_eq!([0, 1, 2].map(|depth| within(Some(depth), 9)), [(1, 0, None), (3, 1, None), (4, 2, Some(true))]);
-    assert_eq!([0, 2, 4].map(|states| within(None, states)), [(1, 0, None), (2, 1, None), (4, 2, Some(true))]);
+    assert_eq!(
+        [0, 1, 2].map(|depth| within(Some(depth), 9)),
+        [(1, 0, None), (3, 1, None), (4, 2, Some(true))]
+    );
+    assert_eq!(
+        [0, 2, 4].map(|states| within(None, states)),
+        [(1, 0, None), (2, 1, None), (4, 2, Some(true))]
+    );
 }
 
 #[test]
 fn a_path_that_the_depth_cuts_off_has_not_ended() {
     let graph = Graph::from_edges(&[&[1], &[2], &[]]).with_property(Expect::Eventually, |_| false);
-    let path = |depth| graph.explore(Limits { depth: Some(depth), ..Limits::default() }).findings.remove(0).path;
+    let path = |depth| {
+        graph.explore(Limits { depth: Some(depth), ..Limits::default() }).findings.remove(0).path
+    };
     assert_eq!([path(1), path(2)], [None, Some(vec![1, 2])]);
 }
 
 #[test]
 fn cancelling_stops_at_the_last_reported_counts() {
     let mut reported = Progress::default();
-    let report = explore(&Graph::random(2, 20_000, u64::MAX), &Limits::default(), &mut |progress| {
-        reported = progress;
-        progress.states < 5000
-    });
+    let report =
+        explore(&Graph::random(2, 20_000, u64::MAX), &Limits::default(), &mut |progress| {
+            reported = progress;
+            progress.states < 5000
+        });
     assert_eq!(report.states, reported.states);
     assert_eq!(report.transitions, reported.transitions);
     assert!(!report.complete);
@@ -199,13 +226,16 @@ fn cancelling_stops_at_the_last_reported_counts() {
 
 #[test]
 fn a_long_chain_and_a_wide_fan_give_their_paths() {
-    let chain = Graph { edges: (1..=30_000).map(|next| vec![next]).collect(), properties: Vec::new() };
-    let mut report = chain.with_property(Expect::Always, |node| node != 29_999).explore(Limits::default());
+    let chain =
+        Graph { edges: (1..=30_000).map(|next| vec![next]).collect(), properties: Vec::new() };
+    let mut report =
+        chain.with_property(Expect::Always, |node| node != 29_999).explore(Limits::default());
     assert_eq!(report.findings.remove(0).path, Some((1..30_000).collect()));
 
     let mut fan = Graph { edges: vec![Vec::new(); 20_001], properties: Vec::new() };
     fan.edges[0] = (1..20_000).collect();
     fan.edges[19_000] = vec![20_000];
-    let mut report = fan.with_property(Expect::Sometimes, |node| node == 20_000).explore(Limits::default());
+    let mut report =
+        fan.with_property(Expect::Sometimes, |node| node == 20_000).explore(Limits::default());
     assert_eq!(report.findings.remove(0).path, Some(vec![19_000, 20_000]));
 }

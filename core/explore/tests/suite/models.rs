@@ -38,19 +38,19 @@ fn counterexample<M: Describe<Step: Debug>>(model: &M) -> Vec<String> {
     for step in explore_fully(model).findings.remove(0).path.expect("a counterexample") {
         let mut steps = Vec::new();
         model.steps(&state, &mut steps);
-        let step_texts: BTreeSet<_> = steps.iter().map(|step| model.tell(&state, step).words).collect();
+        let step_texts: BTreeSet<_> =
+            steps.iter().map(|step| model.tell(&state, step).words).collect();
         assert_eq!(step_texts.len(), steps.len(), "{step_texts:?}");
         let description = model.tell(&state, &step);
         assert!(description.lane < model.lanes().len());
         if let Some((from, label)) = description.received {
             assert!(in_flight.remove(&(from, description.lane, label)), "{step:?} was not sent");
         }
-        in_flight.extend(description.sent.into_iter().map(|(to, label)| (description.lane, to, label)));
-        lines.push(
-            description
-                .becomes
-                .map_or(description.words.clone(), |(change, _)| format!("{}: {change}", description.words)),
-        );
+        in_flight
+            .extend(description.sent.into_iter().map(|(to, label)| (description.lane, to, label)));
+        lines.push(description.becomes.map_or(description.words.clone(), |(change, _)| {
+            format!("{}: {change}", description.words)
+        }));
         state = model.next(&state, &step).expect("a step of a path leads somewhere");
     }
     assert!(!model.holds(0, &state));
@@ -64,7 +64,10 @@ fn two_phase_commit_has_the_published_numbers_of_states() {
         assert_eq!(report.states, states);
         assert_eq!(verdicts(&report), vec![Some(true); 3]);
         // Each manager prepares, is counted and learns; the coordinator decides once.
-        assert_eq!(report.findings[1].path.as_ref().map(Vec::len), Some(3 * usize::from(managers) + 1));
+        assert_eq!(
+            report.findings[1].path.as_ref().map(Vec::len),
+            Some(3 * usize::from(managers) + 1)
+        );
     }
 }
 
@@ -88,7 +91,9 @@ fn symmetry_leaves_one_state_of_each_orbit() {
     for managers in 1..=4_u8 {
         let model = commit(managers);
         let size = u32::from(managers);
-        let names = |code: u32| (0..size).map(|digit| (code / size.pow(digit) % size) as u8).collect::<Vec<_>>();
+        let names = |code: u32| {
+            (0..size).map(|digit| (code / size.pow(digit) % size) as u8).collect::<Vec<_>>()
+        };
         let is_permutation = |names: &Vec<u8>| (0..managers).all(|name| names.contains(&name));
         let mut renamings: Vec<_> = (0..size.pow(size)).map(names).filter(is_permutation).collect();
         // The first copy keeps its names.
@@ -104,7 +109,9 @@ fn symmetry_leaves_one_state_of_each_orbit() {
             let mut steps = Vec::new();
             model.steps(&copies[0], &mut steps);
             for step in steps {
-                let take = |(state, names): (_, &Vec<u8>)| model.next(state, &renamed(step, names)).unwrap();
+                let take = |(state, names): (_, &Vec<u8>)| {
+                    model.next(state, &renamed(step, names)).unwrap()
+                };
                 open.push(copies.iter().zip(&renamings).map(take).collect());
             }
         }
@@ -143,5 +150,8 @@ fn sizes_outside_the_bounds_count_as_the_nearest_bound() {
     let largest = TwoPhaseCommit { symmetry: true, ..commit(u8::MAX) };
     assert_eq!(largest.lanes().len(), 16);
     assert_eq!(verdicts(&explore_fully(&largest)), vec![Some(true); 3]);
-    assert_eq!(Paxos { clients: u8::MAX, own_value: false }.lanes(), ["S1", "S2", "S3", "C1", "C2", "C3"]);
+    assert_eq!(
+        Paxos { clients: u8::MAX, own_value: false }.lanes(),
+        ["S1", "S2", "S3", "C1", "C2", "C3"]
+    );
 }

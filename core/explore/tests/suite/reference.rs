@@ -4,7 +4,10 @@ use std::collections::BTreeSet;
 use switchyard_explore::Model;
 
 /// Returns the states at each distance from the initial state, on paths that stay within `allowed`.
-pub fn levels<M: Model<State: Ord>>(model: &M, allowed: impl Fn(&M::State) -> bool) -> Vec<Vec<M::State>> {
+pub fn levels<M: Model<State: Ord>>(
+    model: &M,
+    allowed: impl Fn(&M::State) -> bool,
+) -> Vec<Vec<M::State>> {
     let mut levels = Vec::new();
     let mut seen = BTreeSet::new();
     let mut level = vec![model.start()];

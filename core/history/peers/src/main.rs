@@ -16,16 +16,24 @@ const ROUNDS: usize = 7;
 fn main() -> Result<(), Box<dyn Error>> {
     let folder = std::env::args().nth(1).ok_or("expected the folder test_data of porcupine-rs")?;
     let folder = Path::new(&folder);
-    let mut paths: Vec<_> =
-        fs::read_dir(folder.join("jepsen"))?.map(|file| Ok(file?.path())).collect::<Result<_, std::io::Error>>()?;
+    let mut paths: Vec<_> = fs::read_dir(folder.join("jepsen"))?
+        .map(|file| Ok(file?.path()))
+        .collect::<Result<_, std::io::Error>>()?;
     paths.sort();
     let texts: Vec<_> = paths.iter().map(fs::read_to_string).collect::<Result<_, _>>()?;
-    let logs: Vec<_> = texts.iter().filter(|text| !text.is_empty()).map(|text| read(text)).collect::<Result<_, _>>()?;
+    let logs: Vec<_> = texts
+        .iter()
+        .filter(|text| !text.is_empty())
+        .map(|text| read(text))
+        .collect::<Result<_, _>>()?;
     println!("median of {ROUNDS} rounds in ms; the ratio with its least and its most");
     let peer_input: Vec<_> = logs.iter().map(models::operations::<Register>).collect();
     let name = format!("{} etcd logs", logs.len());
-    compare(&name, &logs, "porcupine-rs", &|index| porcupine_rs::check_operations(&peer_input[index]));
-    let peer_input: Vec<_> = peer_input.iter().map(|operations| models::actions(operations)).collect();
+    compare(&name, &logs, "porcupine-rs", &|index| {
+        porcupine_rs::check_operations(&peer_input[index])
+    });
+    let peer_input: Vec<_> =
+        peer_input.iter().map(|operations| models::actions(operations)).collect();
     compare(&name, &logs, "todc-utils", &|index| {
         todc_utils::WGLChecker::<Register>::is_linearizable(peer_input[index].clone())
     });
@@ -39,7 +47,9 @@ fn main() -> Result<(), Box<dyn Error>> {
 
 fn compare(name: &str, histories: &[History], peer: &str, peer_check: &dyn Fn(usize) -> bool) {
     let our_check = |index: usize| {
-        let holds = order::linearizable(&histories[index], Work::DEFAULT).expect("registers and appends").holds;
+        let holds = order::linearizable(&histories[index], Work::DEFAULT)
+            .expect("registers and appends")
+            .holds;
         assert_ne!(holds, Holds::Unknown, "{name}");
         holds == Holds::Yes
     };

@@ -13,7 +13,8 @@ pub trait Translated: Model {
 
 pub fn operations<M: Translated>(history: &History) -> Vec<Operation<M>> {
     let is_relevant = |operation: &&ours::Operation| {
-        operation.answer().is_some() || (operation.outcome == Outcome::Unknown && operation.action != Action::Read)
+        operation.answer().is_some()
+            || (operation.outcome == Outcome::Unknown && operation.action != Action::Read)
     };
     let translate = |operation: &ours::Operation| Operation {
         client_id: Some(operation.client as u32),
@@ -28,11 +29,16 @@ pub fn operations<M: Translated>(history: &History) -> Vec<Operation<M>> {
 pub fn actions(operations: &[Operation<Register>]) -> todc_utils::History<Step> {
     use todc_utils::Action::{Call, Response};
     let call_and_response = |(number, operation): (usize, &Operation<Register>)| {
-        [(operation.call_time, number, Call(operation.op)), (operation.return_time, number, Response(operation.op))]
+        [
+            (operation.call_time, number, Call(operation.op)),
+            (operation.return_time, number, Response(operation.op)),
+        ]
     };
     let mut events: Vec<_> = operations.iter().enumerate().flat_map(call_and_response).collect();
     events.sort_by_key(|(time, ..)| *time);
-    todc_utils::History::from_actions(events.into_iter().map(|(_, number, action)| (number, action)).collect())
+    todc_utils::History::from_actions(
+        events.into_iter().map(|(_, number, action)| (number, action)).collect(),
+    )
 }
 
 #[derive(Clone)]
@@ -82,7 +88,8 @@ impl todc_utils::Specification for Register {
 
 impl Translated for Register {
     fn translate(operation: &ours::Operation) -> Step {
-        let number = |value: &Value| if let Value::Int(number) = value { *number as i32 } else { EMPTY };
+        let number =
+            |value: &Value| if let Value::Int(number) = value { *number as i32 } else { EMPTY };
         match (&operation.action, operation.answer()) {
             (Action::Write(value), _) => Step::Write(number(value)),
             (Action::Cas(from, to), Some(_)) => Step::Cas(number(from), number(to)),
@@ -109,7 +116,9 @@ impl Model for KeyValue {
 
     fn partition_operations(history: &[Operation<Self>]) -> Vec<Vec<Operation<Self>>> {
         let mut keys: BTreeMap<&str, Vec<_>> = BTreeMap::new();
-        history.iter().for_each(|operation| keys.entry(&operation.op.0).or_default().push(operation.clone()));
+        history
+            .iter()
+            .for_each(|operation| keys.entry(&operation.op.0).or_default().push(operation.clone()));
         keys.into_values().collect()
     }
 
@@ -128,7 +137,9 @@ impl Model for KeyValue {
 
 impl Translated for KeyValue {
     fn translate(operation: &ours::Operation) -> Self::Op {
-        let text = |value: &Value| if let Value::Text(text) = value { text.clone() } else { String::new() };
+        let text = |value: &Value| {
+            if let Value::Text(text) = value { text.clone() } else { String::new() }
+        };
         let request = match &operation.action {
             Action::Write(value) => Request::Put(text(value)),
             Action::Append(value) => Request::Append(text(value)),

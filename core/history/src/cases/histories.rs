@@ -20,9 +20,17 @@ pub(super) fn session(case: &JsonInput) -> Result<Json, Problem> {
             let [verb_input, key, value] = step.tuple()?;
             if is_write(&verb_input)? {
                 writes.entry(value.value()).or_default().push(builder.history.operations.len());
-                builder.add(&step, key.text()?.into(), Action::Write(value.required_value("a value")?), Value::Nil);
+                builder.add(
+                    &step,
+                    key.text()?.into(),
+                    Action::Write(value.required_value("a value")?),
+                    Value::Nil,
+                );
             } else {
-                let reads = key.fields()?.into_iter().map(|(key, value)| Access::Read(key.into(), value.value()));
+                let reads = key
+                    .fields()?
+                    .into_iter()
+                    .map(|(key, value)| Access::Read(key.into(), value.value()));
                 builder.add(&step, Value::Nil, Action::Transaction(reads.collect()), Value::Nil);
             }
         }
@@ -31,10 +39,16 @@ pub(super) fn session(case: &JsonInput) -> Result<Json, Problem> {
         Some(&[write]) => Ok(write),
         _ => Err(value.expected_error("a value that is written once")),
     };
-    let order: Vec<_> = case.field("order")?.items()?.iter().map(write).collect::<Result<_, _>>()?;
+    let order: Vec<_> =
+        case.field("order")?.items()?.iter().map(write).collect::<Result<_, _>>()?;
     let satisfies = |guarantees: &[Guarantee]| {
         builder
-            .locate_error(crate::session::check(&builder.history, &order, guarantees, Work::DEFAULT))
+            .locate_error(crate::session::check(
+                &builder.history,
+                &order,
+                guarantees,
+                Work::DEFAULT,
+            ))
             .map(|verdict| holds(&verdict))
     };
     Ok(json!({
@@ -74,7 +88,9 @@ pub(super) fn causal(case: &JsonInput) -> Result<Json, Problem> {
     } else {
         holds(&builder.locate_error(order::sequential(&builder.history, Work::DEFAULT))?)
     };
-    Ok(json!({"causal": causal, "convergent": convergent, "memory": memory, "sequential": sequential}))
+    Ok(
+        json!({"causal": causal, "convergent": convergent, "memory": memory, "sequential": sequential}),
+    )
 }
 
 pub(super) fn staleness(case: &JsonInput) -> Result<Json, Problem> {
@@ -86,9 +102,16 @@ pub(super) fn staleness(case: &JsonInput) -> Result<Json, Problem> {
         let called = called.integer()?;
         let answered = answered.integer()?;
         if called < std::mem::replace(&mut previous_end_ms, answered) || answered < called {
-            return Err(step.problem("expected a call after the last answer, and an answer after the call"));
+            return Err(
+                step.problem("expected a call after the last answer, and an answer after the call")
+            );
         }
-        let write = builder.add(&step, Value::Nil, Action::Write(value.required_value("a value")?), Value::Nil);
+        let write = builder.add(
+            &step,
+            Value::Nil,
+            Action::Write(value.required_value("a value")?),
+            Value::Nil,
+        );
         write.called = called;
         write.answered = Some(answered);
     }
@@ -101,9 +124,11 @@ pub(super) fn staleness(case: &JsonInput) -> Result<Json, Problem> {
     }
     builder.history.operations.sort_by_key(|operation| operation.called);
     let lags = builder.locate_error(crate::staleness::lags(&builder.history, Work::DEFAULT))?;
-    let mut lags = lags.ok_or_else(|| case.problem("the reads miss too many writes to count them"))?;
+    let mut lags =
+        lags.ok_or_else(|| case.problem("the reads miss too many writes to count them"))?;
     lags.sort_by_key(|lag| builder.history.operations[lag.read].place.line);
-    let (versions, behind): (Vec<_>, Vec<_>) = lags.iter().map(|lag| (lag.versions, lag.behind)).unzip();
+    let (versions, behind): (Vec<_>, Vec<_>) =
+        lags.iter().map(|lag| (lag.versions, lag.behind)).unzip();
     Ok(json!({"versions": versions, "behindMs": behind}))
 }
 
@@ -123,7 +148,8 @@ pub(super) fn anomalies(case: &JsonInput) -> Result<Json, Problem> {
         };
         let accesses = ops.items()?.iter().map(access).collect::<Result<_, _>>()?;
         builder.next_client();
-        let added = builder.add(&transaction, Value::Nil, Action::Transaction(accesses), Value::Nil);
+        let added =
+            builder.add(&transaction, Value::Nil, Action::Transaction(accesses), Value::Nil);
         match status.optional().map(JsonInput::text).transpose()? {
             None | Some("committed") => {}
             Some("aborted") => added.outcome = Outcome::Failed,
@@ -144,10 +170,9 @@ pub(super) fn anomalies(case: &JsonInput) -> Result<Json, Problem> {
         return Err(builder.steps[*read].problem("a value is read that no operation wrote"));
     }
     let has_anomaly = |wanted| {
-        let is_found = verdict
-            .findings
-            .iter()
-            .any(|finding| matches!(finding, Finding::Anomaly { anomaly, .. } if *anomaly == wanted));
+        let is_found = verdict.findings.iter().any(
+            |finding| matches!(finding, Finding::Anomaly { anomaly, .. } if *anomaly == wanted),
+        );
         (is_found || verdict.caveat.is_none()).then_some(is_found)
     };
     Ok(json!({
@@ -177,7 +202,8 @@ struct Builder<'a> {
 
 impl<'a> Builder<'a> {
     fn new(model: Model, initial: Value) -> Self {
-        let history = History { model, initial, clients: Vec::new(), operations: Vec::new(), decimals: 0 };
+        let history =
+            History { model, initial, clients: Vec::new(), operations: Vec::new(), decimals: 0 };
         Self { history, steps: Vec::new() }
     }
 
@@ -185,7 +211,13 @@ impl<'a> Builder<'a> {
         self.history.clients.push(Value::Int(self.history.clients.len() as i64));
     }
 
-    fn add(&mut self, step: &JsonInput<'a>, key: Value, action: Action, answer: Value) -> &mut Operation {
+    fn add(
+        &mut self,
+        step: &JsonInput<'a>,
+        key: Value,
+        action: Action,
+        answer: Value,
+    ) -> &mut Operation {
         let line = self.steps.len();
         let client = self.history.clients.len() - 1;
         let name = if matches!(action, Action::Write(_)) { "write" } else { "read" };

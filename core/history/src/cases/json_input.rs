@@ -21,7 +21,11 @@ impl<'a> JsonInput<'a> {
         let fields = self.json.as_object().ok_or_else(|| self.expected_error("an object"))?;
         let dot = if self.path.is_empty() { "" } else { "." };
         (self.on_lookup)(self.json, name);
-        Ok(Self { json: fields.get(name).unwrap_or(&Json::Null), path: format!("{}{dot}{name}", self.path), ..*self })
+        Ok(Self {
+            json: fields.get(name).unwrap_or(&Json::Null),
+            path: format!("{}{dot}{name}", self.path),
+            ..*self
+        })
     }
 
     pub(super) fn fields(&self) -> Result<Vec<(&'a str, Self)>, Problem> {
@@ -42,7 +46,9 @@ impl<'a> JsonInput<'a> {
     /// Returns the items of a list that has at most `limit` of them. Use this where the answer can grow quadratically with the length.
     pub(super) fn items_at_most(&self, limit: usize) -> Result<Vec<Self>, Problem> {
         match self.json.as_array().ok_or_else(|| self.expected_error("a list"))?.len() {
-            length if length > limit => Err(self.problem(format!("expected at most {limit} items, not {length}"))),
+            length if length > limit => {
+                Err(self.problem(format!("expected at most {limit} items, not {length}")))
+            }
             length => Ok((0..length).map(|index| self.item(index)).collect()),
         }
     }
@@ -103,7 +109,11 @@ impl<'a> JsonInput<'a> {
     }
 
     fn item(&self, index: usize) -> Self {
-        Self { json: self.json.get(index).unwrap_or(&Json::Null), path: format!("{}[{index}]", self.path), ..*self }
+        Self {
+            json: self.json.get(index).unwrap_or(&Json::Null),
+            path: format!("{}[{index}]", self.path),
+            ..*self
+        }
     }
 }
 
@@ -113,14 +123,16 @@ fn value(json: &Json) -> Value {
         Json::Bool(flag) => Value::Flag(*flag),
         Json::Number(number) => {
             // An `f64` represents integers exactly only up to about 9e15.
-            let integer =
-                number.as_f64().filter(|float| float.trunc() == *float && float.abs() < 9e15).map(|float| float as i64);
+            let integer = number
+                .as_f64()
+                .filter(|float| float.trunc() == *float && float.abs() < 9e15)
+                .map(|float| float as i64);
             number.as_i64().or(integer).map_or_else(|| Value::Text(number.to_string()), Value::Int)
         }
         Json::String(text) => text.as_str().into(),
         Json::Array(items) => Value::List(items.iter().map(value).collect()),
-        Json::Object(fields) => {
-            Value::Map(fields.iter().map(|(key, field)| (key.as_str().into(), value(field))).collect())
-        }
+        Json::Object(fields) => Value::Map(
+            fields.iter().map(|(key, field)| (key.as_str().into(), value(field))).collect(),
+        ),
     }
 }

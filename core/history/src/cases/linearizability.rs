@@ -15,7 +15,8 @@ pub(super) fn check(case: &JsonInput) -> Result<Json, Problem> {
     let model = case.field("model")?;
     let events = case.field("events")?.items()?;
     let names = || Model::ALL.map(|(name, _)| name).join(", ");
-    let model = Model::named(model.text()?).ok_or_else(|| model.expected_error(&format!("one of {}", names())))?;
+    let model = Model::named(model.text()?)
+        .ok_or_else(|| model.expected_error(&format!("one of {}", names())))?;
     let history = History { initial: case.field("init")?.value(), ..history(model, &events)? };
     let problem = |error: Error| events[error.place.line].problem(error.message);
     let linearizable = order::linearizable(&history, Work::DEFAULT).map_err(problem)?;
@@ -40,13 +41,20 @@ fn history(model: Model, events: &[JsonInput]) -> Result<History, Problem> {
         let time = line as i64;
         let added = match kind.text()? {
             "call" => {
-                let verb = verbs::verb(verb_or_result.text()?).map_err(|message| verb_or_result.problem(message))?;
+                let verb = verbs::verb(verb_or_result.text()?)
+                    .map_err(|message| verb_or_result.problem(message))?;
                 let argument = match second_argument.optional() {
-                    Some(second_argument) => Value::List(vec![argument.value(), second_argument.value()]),
+                    Some(second_argument) => {
+                        Value::List(vec![argument.value(), second_argument.value()])
+                    }
                     None => argument.value(),
                 };
                 let (key, argument) = split_key(model, verb.0, argument);
-                builder.call(&client, Call { verb, key, argument, position: Place { line, column: 0 } }, time)
+                builder.call(
+                    &client,
+                    Call { verb, key, argument, position: Place { line, column: 0 } },
+                    time,
+                )
             }
             "ret" => builder.answer(&client, Outcome::Ok(verb_or_result.value()), time),
             "fail" => builder.answer(&client, Outcome::Failed, time),
@@ -62,7 +70,9 @@ fn history(model: Model, events: &[JsonInput]) -> Result<History, Problem> {
 fn split_key(model: Model, verb: Verb, argument: Value) -> (Value, Value) {
     match (model, verb, argument.items()) {
         (Model::KeyValue, _, [key]) => (key.clone(), Value::Nil),
-        (Model::KeyValue, Verb::Cas, [_, single]) if single.items().len() != 2 => (Value::Nil, argument),
+        (Model::KeyValue, Verb::Cas, [_, single]) if single.items().len() != 2 => {
+            (Value::Nil, argument)
+        }
         (Model::KeyValue, _, [key, value]) => (key.clone(), value.clone()),
         (Model::KeyValue, _, [key, values @ ..]) => (key.clone(), Value::List(values.to_vec())),
         (Model::KeyValue, Verb::Read | Verb::Delete, []) => (argument, Value::Nil),

@@ -32,18 +32,23 @@ pub(super) fn zookeeper(case: &JsonInput) -> Result<Json, Problem> {
             Ok(Answer::Set(version) | Answer::Data(_, version)) => json!(version),
             Ok(Answer::Exists(exists)) => json!(exists),
             Ok(Answer::Children(names)) => json!(names),
-            Err(Refusal::BadArguments) => return Err(path.expected_error("a path below the root, such as /a/b")),
+            Err(Refusal::BadArguments) => {
+                return Err(path.expected_error("a path below the root, such as /a/b"));
+            }
             Err(refusal) => json!(format!("{refusal:?}")),
         });
     }
-    let events =
-        events.iter().map(|event| json!([sessions.names[event.session], format!("{:?}", event.change), event.path]));
+    let events = events.iter().map(|event| {
+        json!([sessions.names[event.session], format!("{:?}", event.change), event.path])
+    });
     Ok(json!({"results": results, "events": events.collect::<Vec<_>>()}))
 }
 
 fn command(verb: &JsonInput, options: &JsonInput) -> Result<Command, Problem> {
     // ZooKeeper spells "any version" as -1.
-    let version = || Ok(options.optional().map(JsonInput::integer).transpose()?.filter(|version| *version != -1));
+    let version = || {
+        Ok(options.optional().map(JsonInput::integer).transpose()?.filter(|version| *version != -1))
+    };
     Ok(match verb.text()? {
         "create" => {
             let mut mode = Mode::default();
@@ -71,7 +76,8 @@ pub(super) fn etcd(case: &JsonInput) -> Result<Json, Problem> {
     let mut results = Vec::new();
     for step in case.field("steps")?.items()? {
         let [verb, argument, then, otherwise] = step.tuple()?;
-        let requests = |list: &JsonInput| list.items()?.iter().map(request).collect::<Result<_, _>>();
+        let requests =
+            |list: &JsonInput| list.items()?.iter().map(request).collect::<Result<_, _>>();
         let command = match verb.text()? {
             "grant" => etcd::Command::Grant(argument.integer()?),
             "expire" | "revoke" => etcd::Command::Revoke(argument.integer()?),
@@ -84,13 +90,18 @@ pub(super) fn etcd(case: &JsonInput) -> Result<Json, Problem> {
             _ => return Err(verb.expected_error("put, delete, grant, expire or txn")),
         };
         let succeeded = store.apply(command).is_ok_and(|answer| answer.succeeded);
-        results.push(if verb.json == "txn" { json!([succeeded, store.revision()]) } else { json!(store.revision()) });
+        results.push(if verb.json == "txn" {
+            json!([succeeded, store.revision()])
+        } else {
+            json!(store.revision())
+        });
     }
     let entry = |entry: &etcd::Entry| {
         let etcd::Entry { value, create_revision, mod_revision, version, .. } = entry;
         json!({"value": value, "createRevision": create_revision, "modRevision": mod_revision, "version": version})
     };
-    let keys: BTreeMap<_, _> = store.keys().iter().map(|(key, stored)| (key, entry(stored))).collect();
+    let keys: BTreeMap<_, _> =
+        store.keys().iter().map(|(key, stored)| (key, entry(stored))).collect();
     Ok(json!({"results": results, "keys": keys}))
 }
 
@@ -100,7 +111,8 @@ fn request(step: &JsonInput) -> Result<Request, Problem> {
     Ok(match verb.text()? {
         "put" => {
             // etcd spells "no lease" as 0.
-            let lease = lease.optional().map(JsonInput::integer).transpose()?.filter(|lease| *lease != 0);
+            let lease =
+                lease.optional().map(JsonInput::integer).transpose()?.filter(|lease| *lease != 0);
             Request::Put(key, value.required_value("a value")?, lease)
         }
         "delete" => Request::Delete(key),
@@ -117,7 +129,11 @@ fn compare(input: &JsonInput) -> Result<Compare, Problem> {
         "modRevision" => Target::ModRevision(value.integer()?),
         "version" => Target::Version(value.integer()?),
         "lease" => Target::Lease(value.integer()?),
-        _ => return Err(field.expected_error("value, createRevision, modRevision, version or lease")),
+        _ => {
+            return Err(
+                field.expected_error("value, createRevision, modRevision, version or lease")
+            );
+        }
     };
     let accepts: &[_] = match relation.text()? {
         "=" => &[Equal],

@@ -15,37 +15,56 @@ const NODES_MAX: usize = 100;
 const STEPS_MAX: usize = 2_000;
 
 pub(super) fn version_vectors(case: &JsonInput) -> Result<Json, Problem> {
-    let mut key = Siblings::new(if case.field("dotted")?.flag_or_false()? { Rule::Dotted } else { Rule::Plain });
+    let mut key = Siblings::new(if case.field("dotted")?.flag_or_false()? {
+        Rule::Dotted
+    } else {
+        Rule::Plain
+    });
     let mut clocks: BTreeMap<&str, Clock> = BTreeMap::new();
     for put in case.field("puts")?.items_at_most(PUTS_MAX)? {
         let [value, node, read] = put.tuple()?;
         let mut context = Clock::default();
         for read in read.items_at_most(PUTS_MAX)? {
-            context.merge(clocks.get(read.name()?).ok_or_else(|| read.expected_error("a value that was put before"))?);
+            context.merge(
+                clocks
+                    .get(read.name()?)
+                    .ok_or_else(|| read.expected_error("a value that was put before"))?,
+            );
         }
         if clocks.insert(value.name()?, key.put(value.value(), node.name()?, &context)).is_some() {
             return Err(value.expected_error("a value that is put once"));
         }
     }
     let siblings: BTreeSet<_> = key.versions().iter().map(|version| &version.value).collect();
-    let clocks: BTreeMap<_, _> = clocks.into_iter().map(|(value, clock)| (value, clock.0)).collect();
+    let clocks: BTreeMap<_, _> =
+        clocks.into_iter().map(|(value, clock)| (value, clock.0)).collect();
     Ok(json!({"clocks": clocks, "siblings": siblings}))
 }
 
 pub(super) fn quorum(case: &JsonInput) -> Result<Json, Problem> {
     let nodes_input = case.field("nodes")?;
-    let nodes: Vec<_> = nodes_input.items_at_most(NODES_MAX)?.iter().map(JsonInput::name).collect::<Result<_, _>>()?;
+    let nodes: Vec<_> = nodes_input
+        .items_at_most(NODES_MAX)?
+        .iter()
+        .map(JsonInput::name)
+        .collect::<Result<_, _>>()?;
     if nodes.iter().collect::<BTreeSet<_>>().len() < nodes.len() {
         return Err(nodes_input.expected_error("each node once"));
     }
     let size = |name| {
         let size = case.field(name)?;
-        let within = usize::try_from(size.count()?).ok().filter(|size| (1..=nodes.len()).contains(size));
-        within.ok_or_else(|| size.expected_error(&format!("a whole number from 1 to {}", nodes.len())))
+        let within =
+            usize::try_from(size.count()?).ok().filter(|size| (1..=nodes.len()).contains(size));
+        within.ok_or_else(|| {
+            size.expected_error(&format!("a whole number from 1 to {}", nodes.len()))
+        })
     };
     let reached = |list: &JsonInput| -> Result<BTreeSet<_>, Problem> {
         let node_index = |node: &JsonInput| {
-            nodes.iter().position(|name| node.json == name).ok_or_else(|| node.expected_error("a node"))
+            nodes
+                .iter()
+                .position(|name| node.json == name)
+                .ok_or_else(|| node.expected_error("a node"))
         };
         list.items()?.iter().map(node_index).collect()
     };
@@ -56,21 +75,31 @@ pub(super) fn quorum(case: &JsonInput) -> Result<Json, Problem> {
         let [verb, first, second, third] = step.tuple()?;
         if is_write(&verb)? {
             let value = if first.json.is_number() { first.value() } else { first.name()?.into() };
-            acknowledged.push(store.write(&Stamped { timestamp: second.integer()?, value }, &reached(&third)?).is_ok());
+            acknowledged.push(
+                store
+                    .write(&Stamped { timestamp: second.integer()?, value }, &reached(&third)?)
+                    .is_ok(),
+            );
         } else {
             let repair = if second.flag_or_false()? { Repair::WriteBack } else { Repair::None };
             let read = store.read(&reached(&first)?, repair);
-            reads.push(read.map_or(json!("failed"), |latest| json!(latest.map(|latest| latest.value))));
+            reads.push(
+                read.map_or(json!("failed"), |latest| json!(latest.map(|latest| latest.value))),
+            );
         }
     }
-    let values = store.replicas().iter().map(|replica| replica.as_ref().map(|latest| &latest.value));
+    let values =
+        store.replicas().iter().map(|replica| replica.as_ref().map(|latest| &latest.value));
     let stores: BTreeMap<_, _> = nodes.iter().zip(values).collect();
-    Ok(json!({"acknowledged": acknowledged, "reads": reads, "stores": stores, "overlap": store.overlaps()}))
+    Ok(
+        json!({"acknowledged": acknowledged, "reads": reads, "stores": stores, "overlap": store.overlaps()}),
+    )
 }
 
 pub(super) fn lock(case: &JsonInput) -> Result<Json, Problem> {
     let mut lock = Lock::new(case.field("ttlMs")?.count()?);
-    let mut resource = if case.field("fencing")?.flag()? { Resource::Fenced(0) } else { Resource::Trusting };
+    let mut resource =
+        if case.field("fencing")?.flag()? { Resource::Fenced(0) } else { Resource::Trusting };
     let mut tokens = BTreeMap::new();
     let mut results = Vec::new();
     let mut last_ms = 0;

@@ -11,12 +11,18 @@ impl Describer<'_> {
     pub(super) fn finding(&self, finding: &Finding) -> Vec<String> {
         let name = |operation: &usize| self.name(*operation);
         let line = match finding {
-            Finding::ThinAir { read } => format!("{} returns a value that no operation had written.", name(read)),
+            Finding::ThinAir { read } => {
+                format!("{} returns a value that no operation had written.", name(read))
+            }
             Finding::Missed { read, missed } => {
                 format!("{} must see {}, but returns an older value.", name(read), name(missed))
             }
             Finding::Reordered { earlier, later } => {
-                format!("The store orders {} before {}, which its client had already seen.", name(later), name(earlier))
+                format!(
+                    "The store orders {} before {}, which its client had already seen.",
+                    name(later),
+                    name(earlier)
+                )
             }
             Finding::Stale { read, missed, versions, behind } => format!(
                 "{} is {} behind: {} was answered {} before it began.",
@@ -29,10 +35,15 @@ impl Describer<'_> {
                 format!("{} got no higher token than {}.", name(later), name(earlier))
             }
             Finding::NotFenced { write, token, newer, highest } => {
-                format!("{} was accepted with token {token}, after {} with token {highest}.", name(write), name(newer))
+                format!(
+                    "{} was accepted with token {token}, after {} with token {highest}.",
+                    name(write),
+                    name(newer)
+                )
             }
             Finding::Circle { operations } => {
-                let heading = "Each of these has to come before the next, and the last before the first:";
+                let heading =
+                    "Each of these has to come before the next, and the last before the first:";
                 return format_steps(heading, operations.iter().map(name));
             }
             Finding::Anomaly { anomaly, edges } => return self.anomaly(finding, *anomaly, edges),
@@ -51,9 +62,15 @@ impl Describer<'_> {
         for edge in edges {
             // Describing an edge can take a pass over the history, so steps that are only counted stay empty.
             lines.push(if lines.len() < STEPS_MAX { self.edge(edge) } else { String::new() });
-            lines.extend(real_time_edges.next_if(|(earlier, _)| *earlier == edge.to).map(|(earlier, later)| {
-                format!("{} was answered before {} was called (real time)", self.name(*earlier), self.location(*later))
-            }));
+            lines.extend(real_time_edges.next_if(|(earlier, _)| *earlier == edge.to).map(
+                |(earlier, later)| {
+                    format!(
+                        "{} was answered before {} was called (real time)",
+                        self.name(*earlier),
+                        self.location(*later)
+                    )
+                },
+            ));
         }
         format_steps(heading.as_deref().unwrap_or(meaning(anomaly)), lines.into_iter())
     }
@@ -65,8 +82,13 @@ impl Describer<'_> {
         match edge.dependency {
             _ if edge.from == edge.to => format!("{from}, on {key}"),
             Dependency::Ww => format!("{from} {} (ww)", self.write_evidence(edge)),
-            Dependency::Wr => format!("{from} wrote {key}, and {} read that (wr)", self.location(edge.to)),
-            Dependency::Rw => format!("{from} read {key} and did not see a write of {} (rw)", self.location(edge.to)),
+            Dependency::Wr => {
+                format!("{from} wrote {key}, and {} read that (wr)", self.location(edge.to))
+            }
+            Dependency::Rw => format!(
+                "{from} read {key} and did not see a write of {} (rw)",
+                self.location(edge.to)
+            ),
             Dependency::Rr => format!("{from} and {to}, on {key}"),
         }
     }
@@ -84,12 +106,20 @@ impl Describer<'_> {
             }
             WriteEvidence::MissingItem { reader, item } => {
                 let reader = self.location(reader);
-                format!("appended to {key}, and {reader} read a list that has that item but lacks the {item} of {to}")
+                format!(
+                    "appended to {key}, and {reader} read a list that has that item but lacks the {item} of {to}"
+                )
             }
-            WriteEvidence::Overwritten => format!("wrote {key}, and {to} read that and overwrote it"),
-            WriteEvidence::SameRead => format!("and {to} both read the same value of {key} and then wrote it"),
+            WriteEvidence::Overwritten => {
+                format!("wrote {key}, and {to} read that and overwrote it")
+            }
+            WriteEvidence::SameRead => {
+                format!("and {to} both read the same value of {key} and then wrote it")
+            }
             WriteEvidence::RealTime => {
-                format!("wrote {key}, and was answered before {to}, which also wrote it, was called")
+                format!(
+                    "wrote {key}, and was answered before {to}, which also wrote it, was called"
+                )
             }
             WriteEvidence::Unobserved => format!("and {to} both wrote {key}"),
         }
@@ -97,14 +127,17 @@ impl Describer<'_> {
 
     /// Summarises a cycle that contains real-time edges. Only a cycle with a single data dependency shows which transactions are at fault.
     fn real_time_meaning(&self, edges: &[Edge]) -> &'static str {
-        const CYCLE: &str = "no order of these transactions agrees with both the reads and real time";
+        const CYCLE: &str =
+            "no order of these transactions agrees with both the reads and real time";
         let [edge] = edges else { return CYCLE };
         match edge.dependency {
             Dependency::Ww => match WriteEvidence::find(self.history, edge) {
                 WriteEvidence::MissingItem { .. } => {
                     "an acknowledged append is missing from a list that has a later one"
                 }
-                WriteEvidence::ListOrder { .. } => "a list has two appends in the opposite order to real time",
+                WriteEvidence::ListOrder { .. } => {
+                    "a list has two appends in the opposite order to real time"
+                }
                 _ => CYCLE,
             },
             Dependency::Wr => "a transaction sees the effect of one that was called after its end",
@@ -115,27 +148,46 @@ impl Describer<'_> {
 }
 
 fn format_steps(heading: &str, steps: impl ExactSizeIterator<Item = String>) -> Vec<String> {
-    let omitted =
-        steps.len().checked_sub(STEPS_MAX).filter(|omitted| *omitted > 0).map(|omitted| format!("and {omitted} more"));
+    let omitted = steps
+        .len()
+        .checked_sub(STEPS_MAX)
+        .filter(|omitted| *omitted > 0)
+        .map(|omitted| format!("and {omitted} more"));
     let steps = steps.take(STEPS_MAX).chain(omitted).map(|step| format!("  {step}"));
     [heading.to_owned()].into_iter().chain(steps).collect()
 }
 
 fn meaning(anomaly: Anomaly) -> &'static str {
     match anomaly {
-        Anomaly::G0 => "G0, dirty write: no order of these transactions explains what became of their writes.",
+        Anomaly::G0 => {
+            "G0, dirty write: no order of these transactions explains what became of their writes."
+        }
         Anomaly::G1a => "G1a, aborted read: a write was read whose transaction failed.",
-        Anomaly::G1b => "G1b, intermediate read: a write was read that its own transaction went on to change.",
-        Anomaly::G1c => "G1c, circular information flow: each transaction depends on the one before, in a cycle.",
-        Anomaly::IncompatibleOrder => "Incompatible order: two reads of a list disagree on how it began.",
+        Anomaly::G1b => {
+            "G1b, intermediate read: a write was read that its own transaction went on to change."
+        }
+        Anomaly::G1c => {
+            "G1c, circular information flow: each transaction depends on the one before, in a cycle."
+        }
+        Anomaly::IncompatibleOrder => {
+            "Incompatible order: two reads of a list disagree on how it began."
+        }
         Anomaly::Duplicate => "Duplicate: a list has an item twice that was appended once.",
         Anomaly::Internal => "Internal: a read contradicts the writes of its own transaction.",
-        Anomaly::LostUpdate => "Lost update: a transaction read and wrote a key without seeing another's change to it.",
+        Anomaly::LostUpdate => {
+            "Lost update: a transaction read and wrote a key without seeing another's change to it."
+        }
         Anomaly::GSingle => {
             "G-single, read skew: a transaction has to follow another, and yet misses one of its writes."
         }
-        Anomaly::GNonadjacent => "G-nonadjacent, long fork: transactions see writes in orders that no snapshots give.",
-        Anomaly::WriteSkew => "Write skew: each of two transactions overwrites what the other read.",
-        Anomaly::G2 => "G2, anti-dependency cycle: each transaction has to come before the next, in a cycle.",
+        Anomaly::GNonadjacent => {
+            "G-nonadjacent, long fork: transactions see writes in orders that no snapshots give."
+        }
+        Anomaly::WriteSkew => {
+            "Write skew: each of two transactions overwrites what the other read."
+        }
+        Anomaly::G2 => {
+            "G2, anti-dependency cycle: each transaction has to come before the next, in a cycle."
+        }
     }
 }

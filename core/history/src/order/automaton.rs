@@ -46,7 +46,15 @@ impl<'h> Automaton<'h> {
         let prefixes = Prefixes::new(history, indices);
         let suffixes = Vec::with_capacity(if prefixes.is_some() { indices.len() } else { 0 });
         let (numbers, values, transitions) = Default::default();
-        Self { model: history.model, prefixes, suffixes, numbers, values, transitions, unpaid_work: 0 }
+        Self {
+            model: history.model,
+            prefixes,
+            suffixes,
+            numbers,
+            values,
+            transitions,
+            unpaid_work: 0,
+        }
     }
 
     pub(super) fn rule(&mut self, operation: &'h Operation) -> Rule {
@@ -79,7 +87,8 @@ impl<'h> Automaton<'h> {
             Rule::Swap(from, to) => (state == from).then_some(to),
             Rule::IsNot(other) => (state != other).then_some(state),
             Rule::Append(index) => {
-                let (next, cost) = self.prefixes.as_ref()?.append(state, &self.suffixes[index as usize]);
+                let (next, cost) =
+                    self.prefixes.as_ref()?.append(state, &self.suffixes[index as usize]);
                 self.unpaid_work += cost;
                 Some(next)
             }

@@ -51,7 +51,9 @@ impl Items {
         automaton: &mut Automaton<'h>,
     ) -> Self {
         let operations = &history.operations;
-        let answer = |(call, &index): (usize, &usize)| (operations[index].answered.unwrap_or(i64::MAX), call);
+        let answer = |(call, &index): (usize, &usize)| {
+            (operations[index].answered.unwrap_or(i64::MAX), call)
+        };
         let mut by_answer: Vec<_> = indices.iter().enumerate().map(answer).collect();
         by_answer.sort_unstable();
         let mut objects = BTreeMap::new();
@@ -74,7 +76,11 @@ impl Items {
                 rule: automaton.rule(operation),
                 is_read_only: operation.is_read_only(),
                 called: operation.called,
-                deadline: if constraints == OrderConstraints::RealTime { answered_at } else { i64::MAX },
+                deadline: if constraints == OrderConstraints::RealTime {
+                    answered_at
+                } else {
+                    i64::MAX
+                },
                 lane: NONE,
                 next_in_lane: NONE,
                 predecessor: NONE,
@@ -82,7 +88,8 @@ impl Items {
             }
         };
         let all: Vec<_> = by_answer.iter().enumerate().map(item).collect();
-        let answered_count = all.partition_point(|item| operations[item.operation].answered.is_some());
+        let answered_count =
+            all.partition_point(|item| operations[item.operation].answered.is_some());
         let mut items = Self { all, answered_count, lane_heads: Vec::new(), states };
         items.link(history, &by_call);
         items
@@ -102,20 +109,24 @@ impl Items {
                 last_of_client.get(&operation.client).copied()
             };
             // An item that does not precede this call precedes no earlier call either, so `client_predecessor` is still the end of its lane.
-            let client_predecessor = last.filter(|&last| !self.all[last].precedes(&self.all[item_index]));
+            let client_predecessor =
+                last.filter(|&last| !self.all[last].precedes(&self.all[item_index]));
             if is_answered {
                 while self.all[first_end].next_in_lane != NONE {
                     first_end += 1;
                 }
                 self.append(
-                    client_predecessor.or(self.all[first_end].precedes(&self.all[item_index]).then_some(first_end)),
+                    client_predecessor.or(self.all[first_end]
+                        .precedes(&self.all[item_index])
+                        .then_some(first_end)),
                     item_index,
                 );
             } else if let Some(client_predecessor) = client_predecessor {
                 self.all[item_index].predecessor = client_predecessor;
             } else {
-                self.all[item_index].earlier_duplicate =
-                    last_duplicate.insert((&operation.key, &operation.action), item_index).unwrap_or(NONE);
+                self.all[item_index].earlier_duplicate = last_duplicate
+                    .insert((&operation.key, &operation.action), item_index)
+                    .unwrap_or(NONE);
             }
         }
     }

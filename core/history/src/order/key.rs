@@ -36,9 +36,14 @@ impl<'h> KeySearch<'h> {
     }
 
     /// Continues the search for `work_per_operation` units per operation, but for at most a quarter of the remaining `work`.
-    pub(super) fn take_turn(&mut self, work: &mut Work, work_per_operation: u64) -> Option<SearchOutcome> {
+    pub(super) fn take_turn(
+        &mut self,
+        work: &mut Work,
+        work_per_operation: u64,
+    ) -> Option<SearchOutcome> {
         let history = self.history;
-        let turn_budget = work_per_operation.saturating_mul(self.indices.len().max(TURN_LENGTH_MIN) as u64);
+        let turn_budget =
+            work_per_operation.saturating_mul(self.indices.len().max(TURN_LENGTH_MIN) as u64);
         let pause_at = |work: Work| Work(work.0 - turn_budget.min(work.0.div_ceil(4)));
         if let Some(outcome) = self.search.run(work, pause_at(*work)) {
             return Some(outcome);
@@ -50,13 +55,18 @@ impl<'h> KeySearch<'h> {
                 return Some(SearchOutcome::Found(order));
             }
             self.blocker = first_stale_read(history, self.indices);
-            self.relaxed = Search::new(history, self.indices, OrderConstraints::RealTime).relaxed().map(Box::new);
+            self.relaxed = Search::new(history, self.indices, OrderConstraints::RealTime)
+                .relaxed()
+                .map(Box::new);
         }
-        if let Some(outcome) = self.relaxed.as_mut().and_then(|relaxed| relaxed.run(work, pause_at(*work))) {
+        if let Some(outcome) =
+            self.relaxed.as_mut().and_then(|relaxed| relaxed.run(work, pause_at(*work)))
+        {
             self.relaxed = None;
             if let SearchOutcome::Stuck(dead_end) = outcome {
                 let blockers = self.blocker.into_iter().chain([dead_end.operation]);
-                self.blocker = blockers.min_by_key(|&blocker| (history.operations[blocker].answered, blocker));
+                self.blocker =
+                    blockers.min_by_key(|&blocker| (history.operations[blocker].answered, blocker));
             }
         }
         self.blocker
@@ -74,9 +84,12 @@ fn first_stale_read(history: &History, indices: &[usize]) -> Option<usize> {
     }
     // For each value: the call times of its writes, each with the latest response time of those writes so far.
     let start = history.start(&operations[*indices.first()?].key);
-    let mut sources: BTreeMap<Value, Vec<(i64, i64)>> = BTreeMap::from([(start, vec![(i64::MIN, i64::MIN)])]);
+    let mut sources: BTreeMap<Value, Vec<(i64, i64)>> =
+        BTreeMap::from([(start, vec![(i64::MIN, i64::MIN)])]);
     for operation in indices.iter().map(|&index| &operations[index]) {
-        if let Some(calls) = written_state(model, operation).map(|value| sources.entry(value).or_default()) {
+        if let Some(calls) =
+            written_state(model, operation).map(|value| sources.entry(value).or_default())
+        {
             let latest = calls.last().map_or(i64::MIN, |(_, latest)| *latest);
             calls.push((operation.called, latest.max(operation.answered.unwrap_or(i64::MAX))));
         }
@@ -96,9 +109,13 @@ fn first_stale_read(history: &History, indices: &[usize]) -> Option<usize> {
             observed.truncate(2);
         }
         required_state(model, operation).is_some_and(|needed| {
-            let since = observed.iter().find(|(_, value)| *value != needed).map_or(i64::MIN, |(called, _)| *called);
+            let since = observed
+                .iter()
+                .find(|(_, value)| *value != needed)
+                .map_or(i64::MIN, |(called, _)| *called);
             let calls = sources.get(&needed).map_or(&[][..], Vec::as_slice);
-            let in_time = &calls[..calls.partition_point(|(called, _)| Some(*called) <= operation.answered)];
+            let in_time =
+                &calls[..calls.partition_point(|(called, _)| Some(*called) <= operation.answered)];
             in_time.last().is_none_or(|(_, latest)| *latest < since)
         })
     };

@@ -12,20 +12,31 @@ const EARLIER_MAX: usize = 3;
 /// Maximum number of listed sources that were called after the mismatched operation returned.
 const LATER_MAX: usize = 1;
 
-pub(super) fn explain(history: &History, dead_end: &DeadEnd, constraints: OrderConstraints) -> Mismatch {
+pub(super) fn explain(
+    history: &History,
+    dead_end: &DeadEnd,
+    constraints: OrderConstraints,
+) -> Mismatch {
     let mismatched = &history.operations[dead_end.operation];
     let mut reached = history.start(&mismatched.key);
-    for operation in
-        dead_end.prefix.iter().map(|&index| &history.operations[index]).filter(|other| other.key == mismatched.key)
+    for operation in dead_end
+        .prefix
+        .iter()
+        .map(|&index| &history.operations[index])
+        .filter(|other| other.key == mismatched.key)
     {
         history.model.apply(&mut reached, operation);
     }
     let mut states = vec![reached.clone()];
     states.extend(dead_end.states.iter().filter(|state| **state != reached).cloned());
-    let appends = |other: &Operation| other.key == mismatched.key && matches!(other.action, Action::Append(_));
-    let required = required_state(history.model, mismatched).filter(|_| !history.operations.iter().any(appends));
+    let appends = |other: &Operation| {
+        other.key == mismatched.key && matches!(other.action, Action::Append(_))
+    };
+    let required = required_state(history.model, mismatched)
+        .filter(|_| !history.operations.iter().any(appends));
     let explainer = Explainer { history, mismatch: dead_end.operation, constraints };
-    let alternatives = required.as_ref().map_or_else(Vec::new, |required| explainer.alternatives(required));
+    let alternatives =
+        required.as_ref().map_or_else(Vec::new, |required| explainer.alternatives(required));
     Mismatch { operation: dead_end.operation, states, needs: required, alternatives }
 }
 
@@ -52,13 +63,16 @@ impl Explainer<'_> {
                 && other.key == mismatched.key
                 && written_state(model, other).as_ref() == Some(required)
         };
-        let (later, earlier): (Vec<_>, Vec<_>) =
-            (0..operations.len()).filter(provides).partition(|&source| self.is_before(self.mismatch, source));
+        let (later, earlier): (Vec<_>, Vec<_>) = (0..operations.len())
+            .filter(provides)
+            .partition(|&source| self.is_before(self.mismatch, source));
         let initial = (self.history.start(&mismatched.key) == *required).then_some(None);
         let earlier: Vec<_> = initial.into_iter().chain(earlier.into_iter().map(Some)).collect();
         let nearest = earlier[earlier.len().saturating_sub(EARLIER_MAX)..].iter().copied();
         let sources = nearest.chain(later.into_iter().take(LATER_MAX).map(Some));
-        sources.map(|source| Alternative { source, obstacle: self.obstacle(source, required) }).collect()
+        sources
+            .map(|source| Alternative { source, obstacle: self.obstacle(source, required) })
+            .collect()
     }
 
     fn obstacle(&self, source: Option<usize>, required: &Value) -> Obstacle {
@@ -74,7 +88,9 @@ impl Explainer<'_> {
         match source {
             Some(source) if operations[source].outcome == Outcome::Failed => Obstacle::Failed,
             Some(source) if self.is_before(self.mismatch, source) => Obstacle::TooLate,
-            _ => (0..operations.len()).rfind(is_between).map_or(Obstacle::OtherAnswers, Obstacle::Between),
+            _ => (0..operations.len())
+                .rfind(is_between)
+                .map_or(Obstacle::OtherAnswers, Obstacle::Between),
         }
     }
 
@@ -82,8 +98,11 @@ impl Explainer<'_> {
     fn is_before(&self, first: usize, second: usize) -> bool {
         let first_operation = &self.history.operations[first];
         let second_operation = &self.history.operations[second];
-        (first_operation.client == second_operation.client && first < second && first_operation.answered.is_some())
-            || (self.constraints == OrderConstraints::RealTime && first_operation.precedes(second_operation))
+        (first_operation.client == second_operation.client
+            && first < second
+            && first_operation.answered.is_some())
+            || (self.constraints == OrderConstraints::RealTime
+                && first_operation.precedes(second_operation))
     }
 }
 

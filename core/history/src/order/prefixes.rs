@@ -23,9 +23,14 @@ impl<'h> Prefixes<'h> {
     pub(super) fn new(history: &'h History, indices: &[usize]) -> Option<Self> {
         let operations = || indices.iter().map(|&index| &history.operations[index]);
         let makes_list = |operation: &Operation| {
-            if let Action::Append(item) = &operation.action { Some(item.as_text().is_none()) } else { None }
+            if let Action::Append(item) = &operation.action {
+                Some(item.as_text().is_none())
+            } else {
+                None
+            }
         };
-        let holds_lists = operations().find_map(makes_list).filter(|_| history.model == Model::KeyValue)?;
+        let holds_lists =
+            operations().find_map(makes_list).filter(|_| history.model == Model::KeyValue)?;
         let has_expected_type = |value: &Value| match value {
             Value::Text(_) => !holds_lists,
             Value::List(_) => holds_lists,
@@ -40,7 +45,8 @@ impl<'h> Prefixes<'h> {
                 Action::Write(value) => (None, Some(value)),
                 _ => (None, None),
             };
-            let mut values = read.into_iter().chain(written).chain([history.initial_of(&operation.key)]);
+            let mut values =
+                read.into_iter().chain(written).chain([history.initial_of(&operation.key)]);
             if !values.all(has_expected_type) || makes_list(operation) == Some(!holds_lists) {
                 return None;
             }
@@ -76,7 +82,8 @@ impl<'h> Prefixes<'h> {
         if rest.starts_with(suffix) {
             return (state + suffix.len() as State, 4 + suffix.len() / 32);
         }
-        let is_less = |other: &Cow<[u8]>| other.strip_prefix(prefix).is_some_and(|rest| rest < suffix);
+        let is_less =
+            |other: &Cow<[u8]>| other.strip_prefix(prefix).is_some_and(|rest| rest < suffix);
         let index = first + self.read_values[first..].partition_point(is_less);
         let found = self
             .read_values
@@ -90,7 +97,10 @@ impl<'h> Prefixes<'h> {
     /// Returns the string that `state` represents, or `None` for [`UNREAD`] and for lists.
     pub(super) fn value(&self, state: State) -> Option<Value> {
         let (first, length) = self.locate(state).filter(|_| !self.holds_lists)?;
-        Some(Model::KeyValue.canonical_state(&str::from_utf8(&self.read_values[first][..length]).ok()?.into()))
+        Some(
+            Model::KeyValue
+                .canonical_state(&str::from_utf8(&self.read_values[first][..length]).ok()?.into()),
+        )
     }
 
     fn locate(&self, state: State) -> Option<(usize, usize)> {

@@ -22,11 +22,14 @@ pub(super) fn order(history: &History, indices: &[usize], mut work: Work) -> Opt
     // Each move is an item, with the length of the path that it continues.
     let mut visited = VisitedSet::default();
     let mut moves = Vec::new();
-    while let Some(front) = search.items.lane_heads.iter().copied().min().filter(|front| *front != NONE) {
+    while let Some(front) =
+        search.items.lane_heads.iter().copied().min().filter(|front| *front != NONE)
+    {
         let mut cost = 0;
         if visited.insert_if_new(search.hash, &[], &mut cost) {
             let depth = search.path.len();
-            moves.extend(search.moves(front, &mut cost).into_iter().rev().map(|item| (depth, item)));
+            moves
+                .extend(search.moves(front, &mut cost).into_iter().rev().map(|item| (depth, item)));
         }
         let (depth, item) = moves.pop()?;
         work.spend(cost + 16 * search.transactions[item].size()).ok()?;
@@ -82,7 +85,12 @@ impl Transaction {
 
 impl Search {
     fn new(history: &History, indices: &[usize]) -> Option<Self> {
-        let items = Items::new(history, indices, OrderConstraints::RealTime, &mut Automaton::new(history, indices));
+        let items = Items::new(
+            history,
+            indices,
+            OrderConstraints::RealTime,
+            &mut Automaton::new(history, indices),
+        );
         let (transactions, versions, registers, optional, path) = Default::default();
         let mut search = Self { items, transactions, versions, registers, optional, path, hash: 0 };
         let mut keys = BTreeMap::new();
@@ -94,8 +102,11 @@ impl Search {
             for access in operation.accesses() {
                 let key = *keys.entry(access.key()).or_insert(search.registers.len());
                 if key == search.registers.len() {
-                    let initial = search.intern_version(&mut numbers, key, history.initial_of(access.key()));
-                    search.registers.push(Register { versions: vec![initial], writers: BTreeSet::new() });
+                    let initial =
+                        search.intern_version(&mut numbers, key, history.initial_of(access.key()));
+                    search
+                        .registers
+                        .push(Register { versions: vec![initial], writers: BTreeSet::new() });
                 }
                 match access {
                     Access::Append(..) => return None,
@@ -103,16 +114,22 @@ impl Search {
                         writes.insert(key, search.intern_version(&mut numbers, key, value));
                     }
                     Access::Read(..) if operation.answer().is_none() => {}
-                    Access::Read(_, value) => match (search.intern_version(&mut numbers, key, value), writes.get(&key))
-                    {
-                        (read, None) => drop(reads.insert(read)),
-                        (read, Some(written)) if read == *written => {}
-                        _ => return None,
-                    },
+                    Access::Read(_, value) => {
+                        match (search.intern_version(&mut numbers, key, value), writes.get(&key)) {
+                            (read, None) => drop(reads.insert(read)),
+                            (read, Some(written)) if read == *written => {}
+                            _ => return None,
+                        }
+                    }
                 }
             }
-            search
-                .add(item, Transaction { reads: reads.into_iter().collect(), writes: writes.into_values().collect() });
+            search.add(
+                item,
+                Transaction {
+                    reads: reads.into_iter().collect(),
+                    writes: writes.into_values().collect(),
+                },
+            );
         }
         Some(search)
     }
@@ -124,10 +141,12 @@ impl Search {
         key: usize,
         value: &'h Value,
     ) -> usize {
-        *numbers.entry((key, if value.is_empty() { &Value::Nil } else { value })).or_insert_with(|| {
-            self.versions.push(Version { key, readers: 0, writers: 0, last_read: i64::MIN });
-            self.versions.len() - 1
-        })
+        *numbers.entry((key, if value.is_empty() { &Value::Nil } else { value })).or_insert_with(
+            || {
+                self.versions.push(Version { key, readers: 0, writers: 0, last_read: i64::MIN });
+                self.versions.len() - 1
+            },
+        )
     }
 
     /// Registers the transaction of `item`. Completed items come first, so all readers are known when an item without a response is added.
@@ -150,7 +169,8 @@ impl Search {
     /// Returns the items that can come next, earliest response first.
     fn moves(&self, front: usize, cost: &mut usize) -> Vec<usize> {
         let all = &self.items.all;
-        let is_called = |item: &usize| all.get(*item).is_some_and(|entry| entry.called <= all[front].deadline);
+        let is_called =
+            |item: &usize| all.get(*item).is_some_and(|entry| entry.called <= all[front].deadline);
         let answered = self.items.lane_heads.iter().copied().filter(is_called);
         let mut moves = Vec::new();
         *cost += self.items.lane_heads.len();
@@ -165,7 +185,9 @@ impl Search {
             let Transaction { writes, .. } = &self.transactions[item];
             match (self.is_awaited(item), item < self.items.answered_count) {
                 (false, false) => {}
-                (false, true) if !writes.iter().any(|write| self.hides_version(item, *write)) => return vec![item],
+                (false, true) if !writes.iter().any(|write| self.hides_version(item, *write)) => {
+                    return vec![item];
+                }
                 _ => moves.push(item),
             }
         }
@@ -178,9 +200,11 @@ impl Search {
         let is_allowed = |write: &usize| {
             let version = &self.versions[*write];
             let current = self.current(*write);
-            let other_writer = self.registers[version.key].writers.iter().find(|other| **other != item);
-            let is_early =
-                other_writer.is_some_and(|other_writer| self.items.all[*other_writer].deadline < version.last_read);
+            let other_writer =
+                self.registers[version.key].writers.iter().find(|other| **other != item);
+            let is_early = other_writer.is_some_and(|other_writer| {
+                self.items.all[*other_writer].deadline < version.last_read
+            });
             !(self.hides_version(item, *write) && self.versions[current].writers == 0
                 || is_early && version.writers == 1)
         };
@@ -195,18 +219,24 @@ impl Search {
     /// Returns whether `write`, performed by `item`, replaces a version that other transactions still have to read.
     fn hides_version(&self, item: usize, write: usize) -> bool {
         let current = self.current(write);
-        self.versions[current].readers > usize::from(self.transactions[item].reads.binary_search(&current).is_ok())
+        self.versions[current].readers
+            > usize::from(self.transactions[item].reads.binary_search(&current).is_ok())
     }
 
     /// Returns the current version of the key that `version` belongs to.
     fn current(&self, version: usize) -> usize {
-        *self.registers[self.versions[version].key].versions.last().expect("the initial version stays")
+        *self.registers[self.versions[version].key]
+            .versions
+            .last()
+            .expect("the initial version stays")
     }
 
     fn push_item(&mut self, item: usize) {
         self.path.push(item);
         match self.items.all[item] {
-            entry if item < self.items.answered_count => self.items.lane_heads[entry.lane] = entry.next_in_lane,
+            entry if item < self.items.answered_count => {
+                self.items.lane_heads[entry.lane] = entry.next_in_lane
+            }
             _ => drop(self.optional.remove(&item)),
         }
         self.apply(
@@ -238,7 +268,12 @@ impl Search {
     }
 
     /// Calls `on_read` and `on_write` on the versions that `item` reads and writes, and updates the position hash.
-    fn apply(&mut self, item: usize, on_read: fn(&mut Version), on_write: impl Fn(&mut Register, &mut Version, usize)) {
+    fn apply(
+        &mut self,
+        item: usize,
+        on_read: fn(&mut Version),
+        on_write: impl Fn(&mut Register, &mut Version, usize),
+    ) {
         let transaction = std::mem::take(&mut self.transactions[item]);
         self.hash ^= zobrist_hash(item as u64);
         for &read in &transaction.reads {

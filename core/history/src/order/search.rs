@@ -74,7 +74,11 @@ struct DeepestPosition {
 }
 
 impl<'h> Search<'h> {
-    pub(super) fn new(history: &'h History, indices: &[usize], constraints: OrderConstraints) -> Self {
+    pub(super) fn new(
+        history: &'h History,
+        indices: &[usize],
+        constraints: OrderConstraints,
+    ) -> Self {
         let mut automaton = Automaton::new(history, indices);
         let items = Items::new(history, indices, constraints, &mut automaton);
         Self {
@@ -87,7 +91,10 @@ impl<'h> Search<'h> {
             path: Vec::with_capacity(indices.len()),
             moves: Vec::with_capacity(indices.len()),
             visited: VisitedSet::default(),
-            furthest: DeepestPosition { path: Vec::with_capacity(indices.len()), ..DeepestPosition::default() },
+            furthest: DeepestPosition {
+                path: Vec::with_capacity(indices.len()),
+                ..DeepestPosition::default()
+            },
             has_begun: false,
             reuses_open_writes: false,
         }
@@ -95,20 +102,25 @@ impl<'h> Search<'h> {
 
     /// Relaxes the search so that writes without a response can take effect repeatedly. Returns `None` if there is no such write.
     pub(super) fn relaxed(self) -> Option<Self> {
-        let has_any = self.items.all[self.items.answered_count..].iter().any(|item| item.rule.has_fixed_result());
+        let has_any = self.items.all[self.items.answered_count..]
+            .iter()
+            .any(|item| item.rule.has_fixed_result());
         has_any.then_some(Self { reuses_open_writes: true, ..self })
     }
 
     /// Returns whether the furthest order found so far stops at `operation`, and so contains every operation that completed before it.
     pub(super) fn has_reached(&self, operation: usize) -> bool {
-        self.furthest.progress.is_some() && self.items.all[self.furthest.front].operation == operation
+        self.furthest.progress.is_some()
+            && self.items.all[self.furthest.front].operation == operation
     }
 
     /// Searches until there is a result or `work` falls to `pause_at`. Another call resumes the search.
     pub(super) fn run(&mut self, work: &mut Work, pause_at: Work) -> Option<SearchOutcome> {
         while work.0 > pause_at.0 {
             if std::mem::replace(&mut self.has_begun, true) {
-                let Some(next) = self.moves.pop() else { return Some(SearchOutcome::Stuck(self.dead_end())) };
+                let Some(next) = self.moves.pop() else {
+                    return Some(SearchOutcome::Stuck(self.dead_end()));
+                };
                 self.backtrack_to(next.depth);
                 self.push_item(next.item, next.state);
             }
@@ -142,7 +154,8 @@ impl<'h> Search<'h> {
                     && item.is_read_only
                     && item.called <= deadline
                     && !self.is_over_budget(work)
-                    && let Some(state) = self.automaton.step(self.items.states[item.key_index], item.rule)
+                    && let Some(state) =
+                        self.automaton.step(self.items.states[item.key_index], item.rule)
                 {
                     self.push_item(self.items.lane_heads[lane], state);
                 }
@@ -159,8 +172,11 @@ impl<'h> Search<'h> {
         let front_item = self.items.all[front];
         for lane in 0..self.items.lane_heads.len() {
             let head = self.items.lane_heads[lane];
-            let is_ready =
-                self.items.all.get(head).is_some_and(|item| !item.is_read_only && item.called <= front_item.deadline);
+            let is_ready = self
+                .items
+                .all
+                .get(head)
+                .is_some_and(|item| !item.is_read_only && item.called <= front_item.deadline);
             if is_ready && !self.is_over_budget(work) {
                 self.add_move(head);
             }
@@ -172,7 +188,10 @@ impl<'h> Search<'h> {
             }
             self.automaton.unpaid_work += 1;
             let is_unplaced = |other| other != NONE && !self.is_placed(other);
-            if !self.is_placed(index) && !is_unplaced(item.predecessor) && !is_unplaced(item.earlier_duplicate) {
+            if !self.is_placed(index)
+                && !is_unplaced(item.predecessor)
+                && !is_unplaced(item.earlier_duplicate)
+            {
                 self.add_move(index);
             }
         }
@@ -247,14 +266,16 @@ impl<'h> Search<'h> {
         let object = self.items.all[item].key_index;
         let before = std::mem::replace(&mut self.items.states[object], state);
         if before != state {
-            let state_hash = |state: State| zobrist_hash((object as u64 + 1) << 32 | u64::from(state));
+            let state_hash =
+                |state: State| zobrist_hash((object as u64 + 1) << 32 | u64::from(state));
             self.hash ^= state_hash(before) ^ state_hash(state);
         }
         before
     }
 
     fn note_progress(&mut self, front: usize) {
-        let progress = Some(if self.constraints == OrderConstraints::RealTime { front } else { self.placed });
+        let progress =
+            Some(if self.constraints == OrderConstraints::RealTime { front } else { self.placed });
         let furthest = &mut self.furthest;
         if progress > furthest.progress {
             furthest.path.truncate(furthest.shared);
@@ -275,7 +296,12 @@ impl<'h> Search<'h> {
         DeadEnd {
             prefix: self.furthest.path.iter().map(|item| self.items.all[*item].operation).collect(),
             operation: self.items.all[self.furthest.front].operation,
-            states: self.furthest.states.iter().filter_map(|state| self.automaton.value(*state)).collect(),
+            states: self
+                .furthest
+                .states
+                .iter()
+                .filter_map(|state| self.automaton.value(*state))
+                .collect(),
         }
     }
 }

@@ -15,7 +15,8 @@ pub(super) fn zobrist_hash(number: u64) -> PositionHash {
         bits = (bits ^ (bits >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
         PositionHash::from(bits ^ (bits >> 31))
     };
-    mix(number.wrapping_add(0x9e37_79b9_7f4a_7c15)) << 64 | mix(!number.wrapping_mul(0xd134_2543_de82_ef95))
+    mix(number.wrapping_add(0x9e37_79b9_7f4a_7c15)) << 64
+        | mix(!number.wrapping_mul(0xd134_2543_de82_ef95))
 }
 
 /// The set of visited search positions, as a hash table with separate chaining.
@@ -32,7 +33,12 @@ pub(super) struct VisitedSet {
 
 impl VisitedSet {
     /// Records a visit, unless an earlier one has the same `hash` and used a subset of `used`. Returns whether it was recorded, and adds the work done to `cost`.
-    pub(super) fn insert_if_new(&mut self, hash: PositionHash, used: &[u64], cost: &mut usize) -> bool {
+    pub(super) fn insert_if_new(
+        &mut self,
+        hash: PositionHash,
+        used: &[u64],
+        cost: &mut usize,
+    ) -> bool {
         if self.hashes.len() == self.heads.len() {
             self.grow();
         }
@@ -42,7 +48,8 @@ impl VisitedSet {
             let index = visit as usize;
             *cost += 2 + used.len();
             let earlier = &self.used[index * used.len()..][..used.len()];
-            if self.hashes[index] == hash && earlier.iter().zip(used).all(|(earlier, current)| earlier & !current == 0)
+            if self.hashes[index] == hash
+                && earlier.iter().zip(used).all(|(earlier, current)| earlier & !current == 0)
             {
                 return false;
             }
@@ -61,7 +68,8 @@ impl VisitedSet {
         self.hashes.reserve(CHAINS_MIN);
         self.links.reserve(CHAINS_MIN);
         for (visit, hash) in self.hashes.iter().enumerate() {
-            self.links[visit] = std::mem::replace(&mut self.heads[*hash as usize & (chains - 1)], visit as u32);
+            self.links[visit] =
+                std::mem::replace(&mut self.heads[*hash as usize & (chains - 1)], visit as u32);
         }
     }
 }

@@ -11,12 +11,15 @@ pub(super) fn expand(history: &mut History) -> Result<(), Error> {
     let mut rest = std::mem::take(&mut history.operations).into_iter().peekable();
     let mut busy_until = None;
     while let Some(mut operation) = rest.next() {
-        let is_alone = busy_until < Some(operation.called) && rest.peek().is_none_or(|next| operation.precedes(next));
+        let is_alone = busy_until < Some(operation.called)
+            && rest.peek().is_none_or(|next| operation.precedes(next));
         busy_until = busy_until.max(operation.answered);
         let items = match &mut operation.outcome {
             Outcome::Ok(answer) if operation.name == "drain" => std::mem::take(answer),
             Outcome::Unknown if operation.name == "drain" => {
-                return Err(operation.place.error("this drain may have taken any items: expected an answer to it"));
+                return Err(operation
+                    .place
+                    .error("this drain may have taken any items: expected an answer to it"));
             }
             _ => Value::Nil,
         };
@@ -27,7 +30,10 @@ pub(super) fn expand(history: &mut History) -> Result<(), Error> {
             let mut dequeue = Operation { outcome: Outcome::Ok(item.clone()), ..operation.clone() };
             if !is_alone {
                 dequeue.client = history.clients.len();
-                history.clients.push(Value::Text(format!("drain-{}-{number}", history.clients[operation.client])));
+                history.clients.push(Value::Text(format!(
+                    "drain-{}-{number}",
+                    history.clients[operation.client]
+                )));
             }
             history.operations.push(dequeue);
         }

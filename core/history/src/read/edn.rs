@@ -19,7 +19,9 @@ pub(super) fn has_maps(text: &str) -> bool {
     reader.skip_blanks();
     match reader.rest().as_bytes() {
         [b'{', ..] | [b'#', b'_', ..] => true,
-        [b'#', ..] => reader.word().len() > 1 && reader.rest().trim_start_matches(' ').starts_with('{'),
+        [b'#', ..] => {
+            reader.word().len() > 1 && reader.rest().trim_start_matches(' ').starts_with('{')
+        }
         rest => closer.is_some() && rest.first().copied().is_none_or(|byte| Some(byte) == closer),
     }
 }
@@ -29,7 +31,11 @@ pub(super) fn parse_single(text: &str, start: Place) -> Result<Value, Error> {
     let mut reader = Reader::new(text, start);
     let value = reader.value(0)?;
     reader.skip_blanks();
-    if reader.rest().is_empty() { Ok(value) } else { Err(reader.position().error("expected nothing after the value")) }
+    if reader.rest().is_empty() {
+        Ok(value)
+    } else {
+        Err(reader.position().error("expected nothing after the value"))
+    }
 }
 
 impl<'t> Reader<'t> {
@@ -60,7 +66,9 @@ impl<'t> Reader<'t> {
                 }
                 (None, None) => return Ok(false),
                 (None, Some(closer)) => {
-                    return Err(self.position().error(format!("the text ends here: expected {}", char::from(closer))));
+                    return Err(self
+                        .position()
+                        .error(format!("the text ends here: expected {}", char::from(closer))));
                 }
                 (next, _) if next == closer => {
                     self.offset += 1;
@@ -130,7 +138,10 @@ impl<'t> Reader<'t> {
             let key = self.value(depth + 1)?;
             let blanks = self.rest().len() - self.rest().trim_start().len();
             let after = &self.rest()[blanks..];
-            if is_quoted && after.starts_with(':') && (blanks == 0 || !after[1..].starts_with(char::is_alphabetic)) {
+            if is_quoted
+                && after.starts_with(':')
+                && (blanks == 0 || !after[1..].starts_with(char::is_alphabetic))
+            {
                 self.offset += blanks + 1;
             }
             fields.push((key, self.value(depth + 1)?));
@@ -154,7 +165,8 @@ impl<'t> Reader<'t> {
                     Some('t') => text.push('\t'),
                     Some('r') => text.push('\r'),
                     Some('u') => {
-                        let digits: String = chars.by_ref().take(4).map(|(_, digit)| digit).collect();
+                        let digits: String =
+                            chars.by_ref().take(4).map(|(_, digit)| digit).collect();
                         // Half of a surrogate pair is kept as its escape sequence, which still keeps values distinct.
                         match u32::from_str_radix(&digits, 16).ok().and_then(char::from_u32) {
                             Some(ch) => text.push(ch),
@@ -173,7 +185,8 @@ impl<'t> Reader<'t> {
     fn word(&mut self) -> &'t str {
         let rest = self.rest();
         let ends = |byte: &u8| byte.is_ascii_whitespace() || b",;\"()[]{}".contains(byte);
-        let length = rest.as_bytes().iter().skip(1).position(ends).map_or(rest.len(), |end| end + 1);
+        let length =
+            rest.as_bytes().iter().skip(1).position(ends).map_or(rest.len(), |end| end + 1);
         self.offset += length;
         &rest[..length]
     }
@@ -202,9 +215,12 @@ pub(super) fn atom(word: &str) -> Value {
         "nil" | "null" => Value::Nil,
         "true" => Value::Flag(true),
         "false" => Value::Flag(false),
-        _ => match word.strip_suffix('N').or_else(|| word.strip_suffix(".0")).unwrap_or(word).parse() {
-            Ok(number) => Value::Int(number),
-            Err(_) => word.strip_prefix(':').unwrap_or(word).into(),
-        },
+        _ => {
+            match word.strip_suffix('N').or_else(|| word.strip_suffix(".0")).unwrap_or(word).parse()
+            {
+                Ok(number) => Value::Int(number),
+                Err(_) => word.strip_prefix(':').unwrap_or(word).into(),
+            }
+        }
     }
 }

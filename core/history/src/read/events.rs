@@ -46,13 +46,19 @@ impl HistoryBuilder {
     }
 
     /// Completes the pending call of `client`. A transaction's response repeats the transaction with the values that its reads returned.
-    pub(crate) fn answer(&mut self, client: &Value, mut outcome: Outcome, time: i64) -> Result<(), String> {
+    pub(crate) fn answer(
+        &mut self,
+        client: &Value,
+        mut outcome: Outcome,
+        time: i64,
+    ) -> Result<(), String> {
         let client_index = self.client_index(client);
         let Some(open) = self.open[client_index].take() else {
             return Err(format!("client {client} gets an answer, and has no call open"));
         };
         let operation = &mut self.operations[open];
-        if let (Action::Transaction(accesses), Outcome::Ok(answer)) = (&mut operation.action, &mut outcome)
+        if let (Action::Transaction(accesses), Outcome::Ok(answer)) =
+            (&mut operation.action, &mut outcome)
             && *answer != Value::Nil
         {
             *accesses = verbs::accesses(&std::mem::take(answer))?;
@@ -63,7 +69,13 @@ impl HistoryBuilder {
     }
 
     pub(crate) fn finish(self, model: Model) -> History {
-        History { model, initial: Value::Nil, clients: self.clients.names, operations: self.operations, decimals: 0 }
+        History {
+            model,
+            initial: Value::Nil,
+            clients: self.clients.names,
+            operations: self.operations,
+            decimals: 0,
+        }
     }
 
     fn client_index(&mut self, client: &Value) -> usize {

@@ -60,14 +60,17 @@ pub(super) fn read_log(text: &str, left_out: &mut Vec<usize>) -> Result<History,
     let mut events = Vec::new();
     for (number, line) in (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty()) {
         // A keyword in the process field is the nemesis, or a map key in quoted analysis output.
-        let client_fields = fields(line).filter(|(process, ..)| !process.starts_with(':') && *process != "nemesis");
+        let client_fields =
+            fields(line).filter(|(process, ..)| !process.starts_with(':') && *process != "nemesis");
         let Some((process, kind, word, rest)) = client_fields else {
             left_out.push(number);
             continue;
         };
         let position = Place { line: number, column: 1 };
         if !process.ends_with(char::is_alphanumeric) {
-            return Err(position.error("this event has no process: expected its client before its type"));
+            return Err(
+                position.error("this event has no process: expected its client before its type")
+            );
         }
         let verb = verbs::verb(word).map_err(|message| position.error(message))?;
         // An error may follow the value or replace it.
@@ -78,7 +81,15 @@ pub(super) fn read_log(text: &str, left_out: &mut Vec<usize>) -> Result<History,
             }
             _ => Value::Nil,
         };
-        events.push(Event { process: atom(process), kind, verb, key: Value::Nil, value, time: None, position });
+        events.push(Event {
+            process: atom(process),
+            kind,
+            verb,
+            key: Value::Nil,
+            value,
+            time: None,
+            position,
+        });
     }
     pair_events(events, left_out)
 }
@@ -86,26 +97,37 @@ pub(super) fn read_log(text: &str, left_out: &mut Vec<usize>) -> Result<History,
 /// Splits a log line such as `3 :ok :read 4`, after any logger prefix, into process, kind, function and the remainder.
 fn fields(line: &str) -> Option<(&str, Kind, &str, &str)> {
     const BLANKS: [char; 2] = [' ', '\t'];
-    line.match_indices(':').filter(|(colon, _)| line[..*colon].ends_with(BLANKS)).find_map(|(colon, _)| {
-        let (kind, rest) = line[colon + 1..].split_once(BLANKS)?;
-        let kind = kind_of(kind)?;
-        let rest = rest.trim_start().strip_prefix(':')?;
-        let (word, rest) = rest.split_at(rest.find(BLANKS).unwrap_or(rest.len()));
-        Some((line[..colon].split_whitespace().next_back().unwrap_or_default(), kind, word, rest))
-    })
+    line.match_indices(':').filter(|(colon, _)| line[..*colon].ends_with(BLANKS)).find_map(
+        |(colon, _)| {
+            let (kind, rest) = line[colon + 1..].split_once(BLANKS)?;
+            let kind = kind_of(kind)?;
+            let rest = rest.trim_start().strip_prefix(':')?;
+            let (word, rest) = rest.split_at(rest.find(BLANKS).unwrap_or(rest.len()));
+            Some((
+                line[..colon].split_whitespace().next_back().unwrap_or_default(),
+                kind,
+                word,
+                rest,
+            ))
+        },
+    )
 }
 
 fn kind_of(word: &str) -> Option<Kind> {
-    let all = [("invoke", Kind::Invoke), ("ok", Kind::Ok), ("fail", Kind::Fail), ("info", Kind::Info)];
+    let all =
+        [("invoke", Kind::Invoke), ("ok", Kind::Ok), ("fail", Kind::Fail), ("info", Kind::Info)];
     all.into_iter().find(|(name, _)| *name == word).map(|(_, kind)| kind)
 }
 
 /// Converts a map to an event. Returns `None` for events of the nemesis (the fault injector).
 fn event_of_map(mut map: Value, position: Place) -> Result<Option<Event>, String> {
     let Some(kind) = map.field("type").and_then(Value::as_text).and_then(kind_of) else {
-        return Err(format!("expected an event with a :type of :invoke, :ok, :fail or :info, not {map}"));
+        return Err(format!(
+            "expected an event with a :type of :invoke, :ok, :fail or :info, not {map}"
+        ));
     };
-    let [process, key, value, time] = ["process", "key", "value", "time"].map(|name| map.take_field(name));
+    let [process, key, value, time] =
+        ["process", "key", "value", "time"].map(|name| map.take_field(name));
     if process.as_text() == Some("nemesis") {
         return Ok(None);
     }
@@ -115,7 +137,8 @@ fn event_of_map(mut map: Value, position: Place) -> Result<Option<Event>, String
         _ if verbs::accesses(&value).is_ok() => "txn",
         _ => return Err("this event has no :f: expected its operation, such as :read".to_owned()),
     };
-    let time = if let Value::Int(time) = time { Some(time).filter(|time| *time < i64::MAX) } else { None };
+    let time =
+        if let Value::Int(time) = time { Some(time).filter(|time| *time < i64::MAX) } else { None };
     Ok(Some(Event { process, kind, verb: verbs::verb(word)?, key, value, time, position }))
 }
 
@@ -125,9 +148,9 @@ fn name_anonymous_clients(events: &mut [Event]) -> Result<(), Error> {
     let mut is_open = false;
     for event in events.iter_mut().filter(|event| event.process == Value::Nil) {
         if is_open && event.kind == Kind::Invoke {
-            return Err(event
-                .position
-                .error("this call overlaps another, and neither has a :process: expected their clients"));
+            return Err(event.position.error(
+                "this call overlaps another, and neither has a :process: expected their clients",
+            ));
         }
         count += usize::from(!is_open);
         event.process = Value::Text(format!("T{count}"));
@@ -138,20 +161,25 @@ fn name_anonymous_clients(events: &mut [Event]) -> Result<(), Error> {
 
 fn pair_events(mut events: Vec<Event>, left_out: &mut Vec<usize>) -> Result<History, Error> {
     split_independent_keys(&mut events);
-    let has_times = events.iter().all(|event| event.time.is_some()) && events.is_sorted_by(|a, b| a.time < b.time);
+    let has_times = events.iter().all(|event| event.time.is_some())
+        && events.is_sorted_by(|a, b| a.time < b.time);
     let mut builder = HistoryBuilder::default();
     for (number, event) in events.into_iter().enumerate() {
         let position = event.position;
         let time = event.time.filter(|_| has_times).unwrap_or(number as i64);
         // An operation that was never called and did not succeed carries no information.
-        let needs_call = matches!(event.kind, Kind::Fail | Kind::Info) && event.verb.0 != Verb::Transaction;
+        let needs_call =
+            matches!(event.kind, Kind::Fail | Kind::Info) && event.verb.0 != Verb::Transaction;
         if needs_call && builder.open_call(&event.process).is_none() {
             left_out.push(position.line);
             continue;
         }
         add(&mut builder, event, time).map_err(|message| position.error(message))?;
     }
-    Ok(History { decimals: if has_times { DECIMALS } else { 0 }, ..builder.finish(Model::Register) })
+    Ok(History {
+        decimals: if has_times { DECIMALS } else { 0 },
+        ..builder.finish(Model::Register)
+    })
 }
 
 fn add(events: &mut HistoryBuilder, event: Event, time: i64) -> Result<(), String> {

@@ -18,7 +18,17 @@ const COLUMNS: [&[&str]; 7] = [
     &["key", "object", "register"],
     &["value", "val"],
     &["called", "call", "start", "started", "invoked", "invoke", "begin", "invocation"],
-    &["answered", "answer", "end", "ended", "returned", "return", "finish", "finished", "completed"],
+    &[
+        "answered",
+        "answer",
+        "end",
+        "ended",
+        "returned",
+        "return",
+        "finish",
+        "finished",
+        "completed",
+    ],
     &["result", "status", "outcome"],
 ];
 // Indices into `COLUMNS`.
@@ -35,25 +45,43 @@ pub(super) fn read(text: &str) -> Result<History, Error> {
     let rows = cells::rows(text)?;
     let (columns, rows) = columns(&rows)?;
     let rows = without_remarks(rows, &columns);
-    let mut rows: Vec<_> = rows.iter().map(|row| Row::new(row, &columns)).collect::<Result<_, _>>()?;
-    times::normalise(&mut rows.iter_mut().flat_map(|row| [&mut row.called, &mut row.answered]).collect::<Vec<_>>())?;
-    let fraction =
-        |cell: &Cell| cell.text.split_once(['.', ',']).map_or(0, |(_, digits)| digits.trim_end_matches('0').len());
-    let decimals = rows.iter().flat_map(|row| [fraction(&row.called), fraction(&row.answered)]).max().unwrap_or(0);
+    let mut rows: Vec<_> =
+        rows.iter().map(|row| Row::new(row, &columns)).collect::<Result<_, _>>()?;
+    times::normalise(
+        &mut rows
+            .iter_mut()
+            .flat_map(|row| [&mut row.called, &mut row.answered])
+            .collect::<Vec<_>>(),
+    )?;
+    let fraction = |cell: &Cell| {
+        cell.text.split_once(['.', ',']).map_or(0, |(_, digits)| digits.trim_end_matches('0').len())
+    };
+    let decimals = rows
+        .iter()
+        .flat_map(|row| [fraction(&row.called), fraction(&row.answered)])
+        .max()
+        .unwrap_or(0);
     let has = |verb| rows.iter().any(|row| row.verb.0 == verb);
     let is_counter_row = |row: &Row| match row.verb {
         (Verb::Read, _) | (_, "add") => row.value.text.parse::<i64>().is_ok(),
         _ => false,
     };
     let has_items = has(Verb::Add) && !rows.iter().all(is_counter_row);
-    let style = Style { decimals: decimals.min(DECIMALS_MAX), has_appends: has(Verb::Append), has_items };
+    let style =
+        Style { decimals: decimals.min(DECIMALS_MAX), has_appends: has(Verb::Append), has_items };
     let mut clients = NameInterner::default();
     let mut operations: Vec<_> =
         rows.iter().map(|row| row.operation(&style, &mut clients)).collect::<Result<_, _>>()?;
     operations.sort_by_key(|operation| (operation.called, operation.answered.unwrap_or(i64::MAX)));
     check_clients(&operations, &clients.names)?;
     let decimals = style.decimals as u32;
-    Ok(History { model: Model::Register, initial: Value::Nil, clients: clients.names, operations, decimals })
+    Ok(History {
+        model: Model::Register,
+        initial: Value::Nil,
+        clients: clients.names,
+        operations,
+        decimals,
+    })
 }
 
 /// The column layout of a table.
@@ -69,30 +97,48 @@ fn columns(rows: &[Vec<Cell>]) -> Result<(Columns, &[Vec<Cell>]), Error> {
     let is_title = |row: &&Vec<Cell>| row.iter().filter(|cell| !cell.text.is_empty()).count() <= 2;
     let titles = rows.iter().take_while(is_title).count();
     let rows = if titles < rows.len() { &rows[titles..] } else { rows };
-    let Some((first, rest)) = rows.split_first() else { return Ok((Columns { indices: [None; 7], width: 0 }, rows)) };
+    let Some((first, rest)) = rows.split_first() else {
+        return Ok((Columns { indices: [None; 7], width: 0 }, rows));
+    };
     if first.len() >= cells::CELLS_MIN && verbs::verb(&first[OPERATION].text).is_ok() {
-        return Ok((Columns { indices: [Some(0), Some(1), Some(2), Some(3), Some(4), Some(5), None], width: 6 }, rows));
+        return Ok((
+            Columns {
+                indices: [Some(0), Some(1), Some(2), Some(3), Some(4), Some(5), None],
+                width: 6,
+            },
+            rows,
+        ));
     }
     // A unit may follow the name: `called (ms)`, `start_ms`.
-    let name = |cell: &Cell| cell.text.split(|ch: char| !ch.is_alphabetic()).next().map(str::to_lowercase);
+    let name =
+        |cell: &Cell| cell.text.split(|ch: char| !ch.is_alphabetic()).next().map(str::to_lowercase);
     let find = |names: &[&str], suffix: &str| {
-        let is_match = |name: String| name.strip_suffix(suffix).is_some_and(|name| names.contains(&name));
+        let is_match =
+            |name: String| name.strip_suffix(suffix).is_some_and(|name| names.contains(&name));
         first.iter().position(|cell| name(cell).is_some_and(is_match))
     };
-    let indices = COLUMNS.map(|names| ["", "time", "id"].into_iter().find_map(|suffix| find(names, suffix)));
-    let message =
-        match [CLIENT, OPERATION, VALUE, CALLED, ANSWERED].into_iter().find(|&column| indices[column].is_none()) {
-            None => return Ok((Columns { indices, width: first.len() }, rest)),
-            Some(_) if indices.iter().all(Option::is_none) => {
-                format!("this is no history: expected Jepsen's log, events in EDN or JSON, or a table of {EXPECTED}")
-            }
-            Some(column) => format!("there is no column {}: expected {EXPECTED}", COLUMNS[column][0]),
-        };
+    let indices =
+        COLUMNS.map(|names| ["", "time", "id"].into_iter().find_map(|suffix| find(names, suffix)));
+    let message = match [CLIENT, OPERATION, VALUE, CALLED, ANSWERED]
+        .into_iter()
+        .find(|&column| indices[column].is_none())
+    {
+        None => return Ok((Columns { indices, width: first.len() }, rest)),
+        Some(_) if indices.iter().all(Option::is_none) => {
+            format!(
+                "this is no history: expected Jepsen's log, events in EDN or JSON, or a table of {EXPECTED}"
+            )
+        }
+        Some(column) => format!("there is no column {}: expected {EXPECTED}", COLUMNS[column][0]),
+    };
     Err(first[0].position.error(message))
 }
 
 /// Drops a leading row of units and a trailing row of totals, which have no operation.
-fn without_remarks<'r>(mut rows: &'r [Vec<Cell>], Columns { indices, .. }: &Columns) -> &'r [Vec<Cell>] {
+fn without_remarks<'r>(
+    mut rows: &'r [Vec<Cell>],
+    Columns { indices, .. }: &Columns,
+) -> &'r [Vec<Cell>] {
     let is_empty = |row: &[Cell], column: usize| {
         indices[column].and_then(|index| row.get(index)).is_none_or(|cell| cell.text.is_empty())
     };
@@ -104,7 +150,9 @@ fn without_remarks<'r>(mut rows: &'r [Vec<Cell>], Columns { indices, .. }: &Colu
     {
         rows = rest;
     }
-    let is_total = |cell: &Cell| ["total", "sum", "average"].iter().any(|word| word.eq_ignore_ascii_case(&cell.text));
+    let is_total = |cell: &Cell| {
+        ["total", "sum", "average"].iter().any(|word| word.eq_ignore_ascii_case(&cell.text))
+    };
     match rows {
         [rest @ .., last] if is_empty(last, OPERATION) && last.iter().any(is_total) => rest,
         _ => rows,
@@ -133,15 +181,20 @@ struct Row {
 impl Row {
     fn new(cells: &[Cell], Columns { indices, width }: &Columns) -> Result<Self, Error> {
         if let Some(extra) = cells.iter().skip(*width).find(|cell| !cell.text.is_empty()) {
-            return Err(extra.position.error(format!("this row has {} cells: expected {width}", cells.len())));
+            return Err(extra
+                .position
+                .error(format!("this row has {} cells: expected {width}", cells.len())));
         }
         let missing = Cell { text: String::new(), position: cells[cells.len() - 1].position };
-        let [client, operation, key, value, called, answered, result] =
-            indices.map(|index| index.and_then(|index| cells.get(index)).unwrap_or(&missing).clone());
+        let [client, operation, key, value, called, answered, result] = indices
+            .map(|index| index.and_then(|index| cells.get(index)).unwrap_or(&missing).clone());
         if client.text.is_empty() {
-            return Err(client.position.error("this row has no client: expected a name or a number"));
+            return Err(client
+                .position
+                .error("this row has no client: expected a name or a number"));
         }
-        let plain: String = operation.text.trim_end_matches('.').chars().map(times::to_half_width).collect();
+        let plain: String =
+            operation.text.trim_end_matches('.').chars().map(times::to_half_width).collect();
         let verb = verbs::verb(&plain).map_err(|message| operation.position.error(message))?;
         Ok(Self { client, verb, key, value, called, answered, result })
     }
@@ -150,32 +203,58 @@ impl Row {
         let (verb, name) = self.verb;
         let value = self.value(style)?;
         let called = time(&self.called, style.decimals)?;
-        let is_unanswered = ["", "-", "?", "inf", "never"].contains(&&*self.answered.text.to_lowercase());
-        let answered = if is_unanswered { None } else { Some(time(&self.answered, style.decimals)?) };
+        let is_unanswered =
+            ["", "-", "?", "inf", "never"].contains(&&*self.answered.text.to_lowercase());
+        let answered =
+            if is_unanswered { None } else { Some(time(&self.answered, style.decimals)?) };
         if answered.is_some_and(|answered| answered < called) {
-            return Err(self.answered.position.error("this answer comes before its call: expected a later time"));
+            return Err(self
+                .answered
+                .position
+                .error("this answer comes before its call: expected a later time"));
         }
         let (outcome, answered) = match (&*self.result.text.to_lowercase(), answered) {
             ("fail" | "failed", _) => (Outcome::Failed, answered.or(Some(called))),
-            ("unknown" | "info" | "timeout", _) | ("" | "ok" | "true" | "false", None) => (Outcome::Unknown, None),
+            ("unknown" | "info" | "timeout", _) | ("" | "ok" | "true" | "false", None) => {
+                (Outcome::Unknown, None)
+            }
             ("false", _)
-                if matches!(verb, Verb::Cas | Verb::Acquire | Verb::Release | Verb::Contains | Verb::Remove) =>
+                if matches!(
+                    verb,
+                    Verb::Cas | Verb::Acquire | Verb::Release | Verb::Contains | Verb::Remove
+                ) =>
             {
                 (Outcome::Ok(Value::Flag(false)), answered)
             }
             ("false", _) => (Outcome::Failed, answered),
-            ("" | "ok" | "true", _) if verb.has_no_argument() => (Outcome::Ok(value.clone()), answered),
-            ("" | "ok" | "true", _) if verb == Verb::Contains => (Outcome::Ok(Value::Flag(true)), answered),
+            ("" | "ok" | "true", _) if verb.has_no_argument() => {
+                (Outcome::Ok(value.clone()), answered)
+            }
+            ("" | "ok" | "true", _) if verb == Verb::Contains => {
+                (Outcome::Ok(Value::Flag(true)), answered)
+            }
             ("" | "ok" | "true", _) => (Outcome::Ok(Value::Nil), answered),
             (other, _) => {
-                let message = format!("expected ok, fail, unknown, true or false, not {}", Value::from(other));
+                let message = format!(
+                    "expected ok, fail, unknown, true or false, not {}",
+                    Value::from(other)
+                );
                 return Err(self.result.position.error(message));
             }
         };
         let action = verb.action(value).map_err(|message| self.value.position.error(message))?;
         let client = clients.intern(&scalar(&self.client.text));
         let key = scalar(&self.key.text);
-        Ok(Operation { client, name, key, action, outcome, called, answered, place: self.client.position })
+        Ok(Operation {
+            client,
+            name,
+            key,
+            action,
+            outcome,
+            called,
+            answered,
+            place: self.client.position,
+        })
     }
 
     fn value(&self, style: &Style) -> Result<Value, Error> {
@@ -189,9 +268,14 @@ impl Row {
             return edn::parse_single(text, self.value.position);
         }
         let spaced = text.replace("->", " ");
-        let items = spaced.split([' ', ',', ';', '→', '[', ']']).filter(|item| !item.is_empty()).map(single);
+        let items = spaced
+            .split([' ', ',', ';', '→', '[', ']'])
+            .filter(|item| !item.is_empty())
+            .map(single);
         let is_list = verb == Verb::Cas
-            || ((verb == Verb::Read || self.verb.1 == "drain") && style.has_items && single(text) != Value::Nil);
+            || ((verb == Verb::Read || self.verb.1 == "drain")
+                && style.has_items
+                && single(text) != Value::Nil);
         Ok(if is_list { Value::List(items.collect()) } else { single(text) })
     }
 }
@@ -206,10 +290,11 @@ fn scalar(text: &str) -> Value {
 
 /// Parses a time as a fixed-point integer with `decimals` places. This is exact, whereas floating point would lose nanoseconds.
 fn time(cell: &Cell, decimals: usize) -> Result<i64, Error> {
-    const OTHER_FORMATS_HINT: &str = "; 5e-05, 250ms, 10:00:00.25 and 2026-03-01T10:00:00.25Z are times too";
+    const OTHER_FORMATS_HINT: &str =
+        "; 5e-05, 250ms, 10:00:00.25 and 2026-03-01T10:00:00.25Z are times too";
     let (integer, fraction) = cell.text.split_once(['.', ',']).unwrap_or((&cell.text, ""));
-    let is_number =
-        cell.text.contains(|ch: char| ch.is_ascii_digit()) && fraction.bytes().all(|ch| ch.is_ascii_digit());
+    let is_number = cell.text.contains(|ch: char| ch.is_ascii_digit())
+        && fraction.bytes().all(|ch| ch.is_ascii_digit());
     let units = format!("{integer}{fraction:0<decimals$.decimals$}").parse().ok();
     units.filter(|units| is_number && *units < i64::MAX).ok_or_else(|| {
         let found =
@@ -227,7 +312,9 @@ fn check_clients(operations: &[Operation], clients: &[Value]) -> Result<(), Erro
         {
             let client = &clients[operation.client];
             let line = before.place.line;
-            let message = format!("client {client} still waits for line {line}: expected one operation at a time");
+            let message = format!(
+                "client {client} still waits for line {line}: expected one operation at a time"
+            );
             return Err(operation.place.error(message));
         }
     }

@@ -38,7 +38,8 @@ const VERB_NAMES: &[(Verb, &[&str])] = &[
 
 /// Looks up an operation name case-insensitively. Returns its verb and its spelling in `VERB_NAMES`.
 pub(crate) fn verb(word: &str) -> Result<(Verb, &'static str), String> {
-    let mut all = VERB_NAMES.iter().flat_map(|(verb, names)| names.iter().map(|word| (*verb, *word)));
+    let mut all =
+        VERB_NAMES.iter().flat_map(|(verb, names)| names.iter().map(|word| (*verb, *word)));
     all.find(|(_, name)| name.eq_ignore_ascii_case(word)).ok_or_else(|| {
         let expected = "read, write, cas, get, put, append, delete, enqueue, dequeue, drain, push, pop, add, remove, \
                      contains, len, acquire, release or txn";
@@ -54,7 +55,11 @@ impl Verb {
             Self::Delete => Action::Write(Value::Nil),
             Self::Cas => match argument.items() {
                 [from, to] => Action::Cas(from.clone(), to.clone()),
-                _ => return Err(format!("expected the old and the new value of a cas, not {argument}")),
+                _ => {
+                    return Err(format!(
+                        "expected the old and the new value of a cas, not {argument}"
+                    ));
+                }
             },
             Self::Append => Action::Append(argument),
             Self::Add => Action::Add(argument),
@@ -75,8 +80,9 @@ impl Verb {
 }
 
 pub(crate) fn accesses(transaction: &Value) -> Result<Vec<Access>, String> {
-    let error =
-        |found: &Value| format!("expected reads, writes and appends such as [[:r :x 1] [:w :x 2]], not {found}");
+    let error = |found: &Value| {
+        format!("expected reads, writes and appends such as [[:r :x 1] [:w :x 2]], not {found}")
+    };
     let Value::List(entries) = transaction else { return Err(error(transaction)) };
     let access = |access: &Value| {
         let [Value::Text(word), key, value] = access.items() else { return Err(error(access)) };

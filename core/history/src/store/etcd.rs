@@ -156,9 +156,14 @@ impl Etcd {
             Command::Single(request) => return self.run(vec![request]),
             Command::Transaction(compares, then, otherwise) => {
                 let succeeded = compares.iter().all(|compare| self.holds(compare));
-                return Ok(Answer { succeeded, ..self.run(if succeeded { then } else { otherwise })? });
+                return Ok(Answer {
+                    succeeded,
+                    ..self.run(if succeeded { then } else { otherwise })?
+                });
             }
-            Command::Grant(lease) if self.leases.contains_key(&lease) => return Err(Refusal::LeaseExists),
+            Command::Grant(lease) if self.leases.contains_key(&lease) => {
+                return Err(Refusal::LeaseExists);
+            }
             Command::Grant(lease) => drop(self.leases.insert(lease, BTreeSet::new())),
             Command::Revoke(lease) => {
                 let keys = self.leases.remove(&lease).ok_or(Refusal::LeaseNotFound)?;
@@ -168,12 +173,17 @@ impl Etcd {
                 return Err(Refusal::Compacted);
             }
             Command::Watch(watch, prefix, from) => {
-                let past = self.log.iter().filter(|event| event.revision >= from && event.key.starts_with(&prefix));
+                let past = self
+                    .log
+                    .iter()
+                    .filter(|event| event.revision >= from && event.key.starts_with(&prefix));
                 answer.events = past.map(|event| (watch, event.clone())).collect();
                 self.watches.insert(watch, (prefix, from));
             }
             Command::Cancel(watch) => drop(self.watches.remove(&watch)),
-            Command::Compact(revision) if revision > self.revision => return Err(Refusal::FutureRevision),
+            Command::Compact(revision) if revision > self.revision => {
+                return Err(Refusal::FutureRevision);
+            }
             Command::Compact(revision) => {
                 self.log.retain(|event| event.revision >= revision);
                 self.compacted = revision;
@@ -187,7 +197,9 @@ impl Etcd {
         let number = |field: fn(&Entry) -> i64| entry.map_or(0, field);
         let ordering = match &compare.target {
             Target::Value(value) => entry.map(|entry| entry.value.cmp(value)),
-            Target::CreateRevision(revision) => Some(number(|entry| entry.create_revision).cmp(revision)),
+            Target::CreateRevision(revision) => {
+                Some(number(|entry| entry.create_revision).cmp(revision))
+            }
             Target::ModRevision(revision) => Some(number(|entry| entry.mod_revision).cmp(revision)),
             Target::Version(version) => Some(number(|entry| entry.version).cmp(version)),
             Target::Lease(lease) => Some(number(|entry| entry.lease.unwrap_or(0)).cmp(lease)),
@@ -214,9 +226,19 @@ impl Etcd {
                 Request::Delete(key) => (key, None),
                 Request::Put(key, value, lease) => {
                     let old = self.keys.get(&key);
-                    let (create_revision, version) =
-                        old.map_or((revision, 1), |previous| (previous.create_revision, previous.version + 1));
-                    (key, Some(Entry { value, create_revision, mod_revision: revision, version, lease }))
+                    let (create_revision, version) = old.map_or((revision, 1), |previous| {
+                        (previous.create_revision, previous.version + 1)
+                    });
+                    (
+                        key,
+                        Some(Entry {
+                            value,
+                            create_revision,
+                            mod_revision: revision,
+                            version,
+                            lease,
+                        }),
+                    )
                 }
             };
             self.apply_event(Event { revision, key, entry }, &mut answer);
@@ -225,7 +247,9 @@ impl Etcd {
     }
 
     fn apply_event(&mut self, event: Event, answer: &mut Answer) {
-        if let Some(keys) = self.keys.remove(&event.key).and_then(|old| self.leases.get_mut(&old.lease?)) {
+        if let Some(keys) =
+            self.keys.remove(&event.key).and_then(|old| self.leases.get_mut(&old.lease?))
+        {
             keys.remove(&event.key);
         }
         if let Some(entry) = &event.entry {
@@ -234,8 +258,10 @@ impl Etcd {
                 keys.insert(event.key.clone());
             }
         }
-        let matching_watches =
-            self.watches.iter().filter(|(_, (prefix, from))| event.revision >= *from && event.key.starts_with(prefix));
+        let matching_watches = self
+            .watches
+            .iter()
+            .filter(|(_, (prefix, from))| event.revision >= *from && event.key.starts_with(prefix));
         answer.events.extend(matching_watches.map(|(watch, _)| (*watch, event.clone())));
         self.revision = event.revision;
         self.log.push(event);

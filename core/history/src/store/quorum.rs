@@ -69,14 +69,20 @@ impl Quorum {
     ///
     /// # Errors
     /// Returns an error if fewer than R replicas are reached. No repair happens in that case.
-    pub fn read(&mut self, reached: &BTreeSet<usize>, repair: Repair) -> Result<Option<Stamped>, NoQuorum> {
+    pub fn read(
+        &mut self,
+        reached: &BTreeSet<usize>,
+        repair: Repair,
+    ) -> Result<Option<Stamped>, NoQuorum> {
         let answers = reached.range(..self.replicas.len()).map(|&replica| &self.replicas[replica]);
         if answers.clone().count() < self.r {
             return Err(NoQuorum);
         }
         let latest = answers.max().cloned().flatten();
         if repair == Repair::WriteBack {
-            reached.range(..self.replicas.len()).for_each(|&replica| self.replicas[replica].clone_from(&latest));
+            reached
+                .range(..self.replicas.len())
+                .for_each(|&replica| self.replicas[replica].clone_from(&latest));
         }
         Ok(latest)
     }

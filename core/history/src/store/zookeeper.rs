@@ -138,10 +138,13 @@ impl ZooKeeper {
         }
         match command {
             Command::Create(data, mode) => {
-                let node = Node { data, owner: mode.ephemeral.then_some(session), ..Node::default() };
+                let node =
+                    Node { data, owner: mode.ephemeral.then_some(session), ..Node::default() };
                 self.create(path, node, mode, events).map(Answer::Created)
             }
-            Command::Delete(version) => self.delete(path, version, events).map(|()| Answer::Deleted),
+            Command::Delete(version) => {
+                self.delete(path, version, events).map(|()| Answer::Deleted)
+            }
             Command::Set(data, version) => {
                 let node = self.node(path, version)?;
                 node.data = data;
@@ -155,7 +158,9 @@ impl ZooKeeper {
                 Ok(Answer::Exists(self.nodes.contains_key(path)))
             }
             Command::Get => {
-                let answer = self.node(path, None).map(|node| Answer::Data(node.data.clone(), node.version))?;
+                let answer = self
+                    .node(path, None)
+                    .map(|node| Answer::Data(node.data.clone(), node.version))?;
                 self.watch(session, path, Watch::Data);
                 Ok(answer)
             }
@@ -178,7 +183,13 @@ impl ZooKeeper {
         }
     }
 
-    fn create(&mut self, path: &str, node: Node, mode: Mode, events: &mut Vec<Event>) -> Result<String, Refusal> {
+    fn create(
+        &mut self,
+        path: &str,
+        node: Node,
+        mode: Mode,
+        events: &mut Vec<Event>,
+    ) -> Result<String, Refusal> {
         if path == "/" && !mode.sequential {
             return Err(Refusal::NodeExists);
         }
@@ -189,7 +200,11 @@ impl ZooKeeper {
         if parent.owner.is_some() {
             return Err(Refusal::NoChildrenForEphemerals);
         }
-        let path = if mode.sequential { format!("{path}{:010}", parent.child_sequence) } else { path.to_owned() };
+        let path = if mode.sequential {
+            format!("{path}{:010}", parent.child_sequence)
+        } else {
+            path.to_owned()
+        };
         if !parent.children.insert(split(&path)?.1.to_owned()) {
             return Err(Refusal::NodeExists);
         }
@@ -203,12 +218,19 @@ impl ZooKeeper {
         Ok(path)
     }
 
-    fn delete(&mut self, path: &str, version: Option<i64>, events: &mut Vec<Event>) -> Result<(), Refusal> {
+    fn delete(
+        &mut self,
+        path: &str,
+        version: Option<i64>,
+        events: &mut Vec<Event>,
+    ) -> Result<(), Refusal> {
         let (parent_path, name) = split(path)?;
         if !self.node(path, version)?.children.is_empty() {
             return Err(Refusal::NotEmpty);
         }
-        if let Some(paths) = self.nodes.remove(path).and_then(|node| self.ephemerals.get_mut(&node.owner?)) {
+        if let Some(paths) =
+            self.nodes.remove(path).and_then(|node| self.ephemerals.get_mut(&node.owner?))
+        {
             paths.remove(path);
         }
         self.node(parent_path, None)?.children.remove(name);
@@ -219,7 +241,11 @@ impl ZooKeeper {
 
     fn node(&mut self, path: &str, version: Option<i64>) -> Result<&mut Node, Refusal> {
         let node = self.nodes.get_mut(path).ok_or(Refusal::NoNode)?;
-        if version.is_some_and(|version| version != node.version) { Err(Refusal::BadVersion) } else { Ok(node) }
+        if version.is_some_and(|version| version != node.version) {
+            Err(Refusal::BadVersion)
+        } else {
+            Ok(node)
+        }
     }
 
     fn watch(&mut self, session: Session, path: &str, watch: Watch) {
@@ -232,7 +258,10 @@ impl ZooKeeper {
     /// Triggers and removes the watches on `path`. A session with both kinds of watch is notified once.
     fn fire(&mut self, path: &str, kinds: &[Watch], change: Change, events: &mut Vec<Event>) {
         let mut notified = BTreeSet::new();
-        let sessions = kinds.iter().filter_map(|kind| self.watches.remove(&(path.to_owned(), *kind))).flatten();
+        let sessions = kinds
+            .iter()
+            .filter_map(|kind| self.watches.remove(&(path.to_owned(), *kind)))
+            .flatten();
         let sessions = sessions.filter(|session| notified.insert(*session));
         events.extend(sessions.map(|session| Event { session, change, path: path.to_owned() }));
     }
@@ -240,7 +269,9 @@ impl ZooKeeper {
 
 /// Splits a path other than the root into its parent path and its last component.
 fn split(path: &str) -> Result<(&str, &str), Refusal> {
-    let is_path = path.starts_with('/') && path.split('/').skip(1).all(|name| !matches!(name, "" | "." | ".."));
-    let (parent_path, name) = path.rsplit_once('/').filter(|_| is_path).ok_or(Refusal::BadArguments)?;
+    let is_path = path.starts_with('/')
+        && path.split('/').skip(1).all(|name| !matches!(name, "" | "." | ".."));
+    let (parent_path, name) =
+        path.rsplit_once('/').filter(|_| is_path).ok_or(Refusal::BadArguments)?;
     Ok((if parent_path.is_empty() { "/" } else { parent_path }, name))
 }

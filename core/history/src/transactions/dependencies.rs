@@ -32,17 +32,28 @@ struct Read<'a, 'h> {
 }
 
 impl Dependencies {
-    pub(super) fn collect(&mut self, history: &History, versions: &Versions, work: &mut Work) -> Result<(), Exhausted> {
+    pub(super) fn collect(
+        &mut self,
+        history: &History,
+        versions: &Versions,
+        work: &mut Work,
+    ) -> Result<(), Exhausted> {
         for (name, key) in &versions.keys {
-            for (version, next) in key.successors.iter().filter_map(|(version, next)| Some(((*version)?, next))) {
-                next.iter()
-                    .for_each(|next| self.add(edge(key.writes[version].writer, Ww, key.writes[next].writer, name)));
+            for (version, next) in
+                key.successors.iter().filter_map(|(version, next)| Some(((*version)?, next)))
+            {
+                next.iter().for_each(|next| {
+                    self.add(edge(key.writes[version].writer, Ww, key.writes[next].writer, name))
+                });
             }
         }
         // For each version whose successor is unknown: the first transaction that read it and wrote its key.
         let mut updaters = BTreeMap::new();
-        for (reader, operation) in
-            history.operations.iter().enumerate().filter(|(_, operation)| operation.answer().is_some())
+        for (reader, operation) in history
+            .operations
+            .iter()
+            .enumerate()
+            .filter(|(_, operation)| operation.answer().is_some())
         {
             let mut first_reads = BTreeMap::new();
             let mut own_writes: BTreeMap<&Value, (Vec<&Value>, usize)> = BTreeMap::new();
@@ -59,7 +70,8 @@ impl Dependencies {
                     *written += 1;
                     continue;
                 };
-                let is_initial = value == history.initial_of(name) && !key.writes.contains_key(value);
+                let is_initial =
+                    value == history.initial_of(name) && !key.writes.contains_key(value);
                 let seen = if is_initial { &[] } else { key.values_read(value) };
                 let read = Read {
                     reader,
@@ -70,7 +82,9 @@ impl Dependencies {
                     own_writes,
                     written_count: *written,
                 };
-                work.spend(own_writes.len() + if read.is_valid_prefix { 0 } else { 8 * seen.len() })?;
+                work.spend(
+                    own_writes.len() + if read.is_valid_prefix { 0 } else { 8 * seen.len() },
+                )?;
                 self.check_shape(&read);
                 if self.is_committed_read(&read, versions) {
                     self.add_edges(&read, work)?;
@@ -85,13 +99,17 @@ impl Dependencies {
     /// Returns findings for the anomalies that `is_forbidden` selects, after any read of a value that was never written.
     pub(super) fn findings(self, is_forbidden: impl Fn(Anomaly) -> bool) -> Vec<Finding> {
         let anomalies = self.anomalies.into_iter().filter(|(anomaly, _)| is_forbidden(*anomaly));
-        self.thin_air.into_iter().chain(anomalies.map(|(anomaly, edges)| Finding::Anomaly { anomaly, edges })).collect()
+        self.thin_air
+            .into_iter()
+            .chain(anomalies.map(|(anomaly, edges)| Finding::Anomaly { anomaly, edges }))
+            .collect()
     }
 
     fn check_shape(&mut self, read: &Read) {
         let Read { reader, name, key, seen, .. } = *read;
         let (before, after) = read.own_writes.split_at(read.written_count);
-        let expected_suffix = if key.is_list { before } else { &before[before.len().saturating_sub(1)..] };
+        let expected_suffix =
+            if key.is_list { before } else { &before[before.len().saturating_sub(1)..] };
         let sees_own_writes = seen.len() >= expected_suffix.len()
             && seen.iter().rev().zip(expected_suffix.iter().rev()).all(|(a, b)| a == *b);
         if !sees_own_writes || seen.last().is_some_and(|last| after.contains(&last)) {
@@ -100,7 +118,8 @@ impl Dependencies {
         if read.is_valid_prefix {
             return;
         }
-        if let Some((other, _)) = key.longest_read.filter(|(_, longest)| !longest.starts_with(seen)) {
+        if let Some((other, _)) = key.longest_read.filter(|(_, longest)| !longest.starts_with(seen))
+        {
             self.add_anomaly(Anomaly::IncompatibleOrder, vec![edge(other, Rr, reader, name)]);
         }
         if seen.iter().collect::<BTreeSet<_>>().len() < seen.len() {
@@ -119,10 +138,16 @@ impl Dependencies {
             };
             let is_intermediate = index + 1 == read.seen.len() && !write.is_final;
             if !versions.committed[write.writer] {
-                self.add_anomaly(Anomaly::G1a, vec![edge(write.writer, Wr, read.reader, read.name)]);
+                self.add_anomaly(
+                    Anomaly::G1a,
+                    vec![edge(write.writer, Wr, read.reader, read.name)],
+                );
             }
             if is_intermediate && write.writer != read.reader {
-                self.add_anomaly(Anomaly::G1b, vec![edge(write.writer, Wr, read.reader, read.name)]);
+                self.add_anomaly(
+                    Anomaly::G1b,
+                    vec![edge(write.writer, Wr, read.reader, read.name)],
+                );
             }
             is_version &= versions.committed[write.writer] && !is_intermediate;
         }
@@ -147,13 +172,19 @@ impl Dependencies {
         updaters: &mut BTreeMap<(&'h Value, Option<&'h Value>), usize>,
     ) {
         let Read { reader, name, key, seen, .. } = *read;
-        let (Some(last), Some(next)) = (read.own_writes.last(), key.successors.get(&seen.last())) else { return };
+        let (Some(last), Some(next)) = (read.own_writes.last(), key.successors.get(&seen.last()))
+        else {
+            return;
+        };
         let other_writer = match next.first().map(|next| key.writes[next]) {
             // An append that no read returns is ordered after all appends that are read.
-            Some(next) if next.rank.is_some() => {
-                key.writes[last].rank.is_none_or(|rank| Some(rank) > next.rank).then_some(next.writer)
+            Some(next) if next.rank.is_some() => key.writes[last]
+                .rank
+                .is_none_or(|rank| Some(rank) > next.rank)
+                .then_some(next.writer),
+            Some(_) if read.written_count == 0 => {
+                Some(*updaters.entry((name, seen.last())).or_insert(reader))
             }
-            Some(_) if read.written_count == 0 => Some(*updaters.entry((name, seen.last())).or_insert(reader)),
             _ => None,
         };
         if let Some(other_writer) = other_writer.filter(|&other_writer| other_writer != reader) {
@@ -165,12 +196,21 @@ impl Dependencies {
     }
 
     /// Detects a fuzzy read: two versions of a register in one transaction. Whichever version is later, the transaction both read it and missed it, so their order need not be known.
-    fn check_repeat<'h>(&mut self, read: &Read<'_, 'h>, first_reads: &mut BTreeMap<&'h Value, &'h Value>) {
+    fn check_repeat<'h>(
+        &mut self,
+        read: &Read<'_, 'h>,
+        first_reads: &mut BTreeMap<&'h Value, &'h Value>,
+    ) {
         let Read { reader, name, key, seen, written_count, .. } = *read;
-        let Some(version) = seen.last().filter(|_| !key.is_list && written_count == 0) else { return };
+        let Some(version) = seen.last().filter(|_| !key.is_list && written_count == 0) else {
+            return;
+        };
         let writer = key.writes[version].writer;
         if *first_reads.entry(name).or_insert(version) != version && writer != reader {
-            self.add_anomaly(Anomaly::GSingle, vec![edge(reader, Rw, writer, name), edge(writer, Wr, reader, name)]);
+            self.add_anomaly(
+                Anomaly::GSingle,
+                vec![edge(reader, Rw, writer, name), edge(writer, Wr, reader, name)],
+            );
         }
     }
 

@@ -63,13 +63,16 @@ impl<'h> WriteEvidence<'h> {
         if items(edge.to).any(|item| indices.get(item) > Some(&first_index)) {
             return Some(Self::ListOrder { reader });
         }
-        items(edge.to).find(|item| !indices.contains_key(item)).map(|item| Self::MissingItem { reader, item })
+        items(edge.to)
+            .find(|item| !indices.contains_key(item))
+            .map(|item| Self::MissingItem { reader, item })
     }
 }
 
 /// Returns the first of the longest reads of `key`, from which the checker takes the list's order, and its reader.
 fn longest_read<'h>(history: &'h History, key: &Value) -> Option<(usize, &'h [Value])> {
-    let answered = history.operations.iter().enumerate().filter(|(_, operation)| operation.answer().is_some());
+    let answered =
+        history.operations.iter().enumerate().filter(|(_, operation)| operation.answer().is_some());
     let lists = answered.flat_map(|(reader, operation)| {
         operation.accesses().iter().filter_map(move |access| match access {
             Access::Read(name, Value::List(items)) if name == key => Some((reader, &items[..])),
@@ -87,9 +90,14 @@ fn written_values<'h>(operation: &'h Operation, key: &Value) -> impl Iterator<It
 }
 
 /// Returns the values that `operation` read from `key` before writing it. Without an answer, its reads have no values.
-fn reads_before_write<'h>(operation: &'h Operation, key: &Value) -> impl Iterator<Item = &'h Value> {
-    operation.accesses().iter().filter(move |access| access.key() == key).map_while(|access| match access {
-        Access::Read(_, value) if operation.answer().is_some() => Some(value),
-        _ => None,
+fn reads_before_write<'h>(
+    operation: &'h Operation,
+    key: &Value,
+) -> impl Iterator<Item = &'h Value> {
+    operation.accesses().iter().filter(move |access| access.key() == key).map_while(|access| {
+        match access {
+            Access::Read(_, value) if operation.answer().is_some() => Some(value),
+            _ => None,
+        }
     })
 }

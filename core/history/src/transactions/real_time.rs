@@ -27,7 +27,10 @@ pub fn strictly_serializable(history: &History, work: Work) -> Result<Verdict, E
 }
 
 /// Checks strict serializability, but infers a register's version order from reads alone, as Maelstrom's checker does.
-pub(crate) fn strictly_serializable_by_reads(history: &History, work: Work) -> Result<Verdict, Error> {
+pub(crate) fn strictly_serializable_by_reads(
+    history: &History,
+    work: Work,
+) -> Result<Verdict, Error> {
     Ok(judge(history, &Versions::new(history, None)?, work))
 }
 
@@ -44,8 +47,8 @@ fn judge(history: &History, versions: &Versions, work: Work) -> Verdict {
         Ok(())
     });
     let mut findings = dependencies.findings(|_| true);
-    if let Some(cycle_finding) =
-        cycle_finding.filter(|cycle_finding| findings.is_empty() || !cycle_finding.real_time().is_empty())
+    if let Some(cycle_finding) = cycle_finding
+        .filter(|cycle_finding| findings.is_empty() || !cycle_finding.real_time().is_empty())
     {
         findings.insert(0, cycle_finding);
     }
@@ -53,7 +56,12 @@ fn judge(history: &History, versions: &Versions, work: Work) -> Verdict {
 }
 
 /// Finds a cycle with as few anti-dependencies as the work budget allows.
-fn cycle(history: &History, committed: &[bool], edges: &[Edge], work: &mut Work) -> Result<Option<Finding>, Exhausted> {
+fn cycle(
+    history: &History,
+    committed: &[bool],
+    edges: &[Edge],
+    work: &mut Work,
+) -> Result<Option<Finding>, Exhausted> {
     let operations = &history.operations;
     let with_edges = |mut graph: Graph, kinds: &[Dependency]| {
         let chosen = edges.iter().enumerate().filter(|(_, edge)| kinds.contains(&edge.dependency));
@@ -64,8 +72,9 @@ fn cycle(history: &History, committed: &[bool], edges: &[Edge], work: &mut Work)
     let full_graph = with_edges(flow_graph.clone(), &[Rw]);
     let components = full_graph.components();
     // Real time alone has no cycle.
-    let mut candidates: Vec<_> =
-        (0..edges.len()).filter(|&i| components[edges[i].from] == components[edges[i].to]).collect();
+    let mut candidates: Vec<_> = (0..edges.len())
+        .filter(|&i| components[edges[i].from] == components[edges[i].to])
+        .collect();
     if candidates.is_empty() {
         return Ok(None);
     }
@@ -77,13 +86,18 @@ fn cycle(history: &History, committed: &[bool], edges: &[Edge], work: &mut Work)
     });
     let any_cycle = close_cycle(&full_graph, edges, &candidates[..1], work)?;
     let flow_components = flow_graph.components();
-    let circular = candidates
-        .iter()
-        .find(|&&i| edges[i].dependency != Rw && flow_components[edges[i].from] == flow_components[edges[i].to]);
-    let candidates = circular.copied().map_or_else(|| anti_dependencies(edges, candidates.clone()), |i| vec![i]);
-    let simplest_cycle = close_cycle(&flow_graph, edges, &candidates, &mut Work(work.0 / 2)).ok().flatten();
+    let circular = candidates.iter().find(|&&i| {
+        edges[i].dependency != Rw && flow_components[edges[i].from] == flow_components[edges[i].to]
+    });
+    let candidates =
+        circular.copied().map_or_else(|| anti_dependencies(edges, candidates.clone()), |i| vec![i]);
+    let simplest_cycle =
+        close_cycle(&flow_graph, edges, &candidates, &mut Work(work.0 / 2)).ok().flatten();
     Ok(simplest_cycle.or(any_cycle).map(|edge_indices| {
-        let edges = shorten_cycle(operations, &edge_indices.iter().filter_map(|&i| edges.get(i)).collect::<Vec<_>>());
+        let edges = shorten_cycle(
+            operations,
+            &edge_indices.iter().filter_map(|&i| edges.get(i)).collect::<Vec<_>>(),
+        );
         Finding::Anomaly { anomaly: anomaly(&edges), edges }
     }))
 }
@@ -106,7 +120,8 @@ fn real_time(history: &History, committed: &[bool]) -> Graph {
         if committed[index] {
             graph.add(count + index, index, REAL_TIME);
             // A response and a call at the same instant are ordered only if they belong to the same client.
-            let before = latest[operation.client].filter(|&i| operations[i].answered == Some(operation.called));
+            let before = latest[operation.client]
+                .filter(|&i| operations[i].answered == Some(operation.called));
             before.into_iter().for_each(|before| graph.add(before, index, REAL_TIME));
         }
         if operation.answer().is_some() {
@@ -125,13 +140,16 @@ fn shorten_cycle(operations: &[Operation], cycle: &[&Edge]) -> Vec<Edge> {
     // For each position, the latest call from there on. The cycle ends where it began.
     let call = |position: usize| operations[cycle[position % cycle.len()].from].called;
     let mut latest: Vec<_> = (0..=cycle.len()).map(call).collect();
-    (0..cycle.len()).rev().for_each(|position| latest[position] = latest[position].max(latest[position + 1]));
+    (0..cycle.len())
+        .rev()
+        .for_each(|position| latest[position] = latest[position].max(latest[position + 1]));
     let mut shortened = Vec::new();
     let mut position = 0;
     while let Some(&edge) = cycle.get(position) {
         shortened.push(edge.clone());
         let answered = operations[edge.to].answered.unwrap_or(i64::MAX);
-        position = (position + 1).max(latest.partition_point(|&called| called > answered).saturating_sub(1));
+        position = (position + 1)
+            .max(latest.partition_point(|&called| called > answered).saturating_sub(1));
     }
     shortened
 }

@@ -36,23 +36,33 @@ pub(super) struct Write {
 }
 
 impl<'h> Versions<'h> {
-    pub(super) fn new(history: &'h History, order: Option<&'h VersionOrder>) -> Result<Self, Error> {
-        let committed = history.operations.iter().map(|operation| operation.answer().is_some()).collect();
+    pub(super) fn new(
+        history: &'h History,
+        order: Option<&'h VersionOrder>,
+    ) -> Result<Self, Error> {
+        let committed =
+            history.operations.iter().map(|operation| operation.answer().is_some()).collect();
         let mut versions = Self { keys: BTreeMap::new(), committed, is_order_partial: false };
         versions.note_writes(history)?;
         versions.note_reads(history);
-        let prior_reads = if order.is_none() { reads_before_writes(history) } else { BTreeMap::new() };
+        let prior_reads =
+            if order.is_none() { reads_before_writes(history) } else { BTreeMap::new() };
         for (name, key) in &mut versions.keys {
             match order {
                 _ if key.is_list => key.order_list(&versions.committed),
                 Some(order) => {
                     key.chain(order.get(*name).map_or(&[], Vec::as_slice), &versions.committed);
                     if let Some((value, write)) = key.unranked(&versions.committed).next() {
-                        let message = format!("the versions of {name} lack {value}: expected every committed value");
+                        let message = format!(
+                            "the versions of {name} lack {value}: expected every committed value"
+                        );
                         return Err(history.operations[write.writer].place.error(message));
                     }
                 }
-                None => versions.is_order_partial |= !key.order_register(name, &prior_reads, &versions.committed),
+                None => {
+                    versions.is_order_partial |=
+                        !key.order_register(name, &prior_reads, &versions.committed)
+                }
             }
         }
         Ok(versions)
@@ -66,13 +76,15 @@ impl<'h> Versions<'h> {
             versions.sort_by_cached_key(|(_, write)| write.writer);
             let mut soonest = versions.clone();
             for index in (1..soonest.len()).rev() {
-                let answered = |index: usize| operation(&soonest[index].1).answered.unwrap_or(i64::MAX);
+                let answered =
+                    |index: usize| operation(&soonest[index].1).answered.unwrap_or(i64::MAX);
                 if answered(index) < answered(index - 1) {
                     soonest[index - 1] = soonest[index];
                 }
             }
             for (value, write) in &versions {
-                let first = versions.partition_point(|(_, later)| !operation(write).precedes(operation(later)));
+                let first = versions
+                    .partition_point(|(_, later)| !operation(write).precedes(operation(later)));
                 if let Some((later, _)) = soonest.get(first) {
                     key.successors.entry(Some(*value)).or_default().push(*later);
                 }
@@ -84,18 +96,33 @@ impl<'h> Versions<'h> {
         for (writer, operation) in history.operations.iter().enumerate() {
             let error = |message| Err(operation.place.error(message));
             let Action::Transaction(accesses) = &operation.action else {
-                return error(format!("isolation is defined for transactions, not for {}", operation.name));
+                return error(format!(
+                    "isolation is defined for transactions, not for {}",
+                    operation.name
+                ));
             };
             let mut written = BTreeSet::new();
             for access in accesses.iter().rev() {
                 let key = self.keys.entry(access.key()).or_default();
-                let (Access::Write(name, value) | Access::Append(name, value)) = access else { continue };
+                let (Access::Write(name, value) | Access::Append(name, value)) = access else {
+                    continue;
+                };
                 let is_append = matches!(access, Access::Append(..));
-                if std::mem::replace(&mut key.is_list, is_append) != is_append && !key.writes.is_empty() {
-                    return error(format!("{name} is both written and appended to: expected one of the two"));
+                if std::mem::replace(&mut key.is_list, is_append) != is_append
+                    && !key.writes.is_empty()
+                {
+                    return error(format!(
+                        "{name} is both written and appended to: expected one of the two"
+                    ));
                 }
-                if key.writes.insert(value, Write { writer, is_final: written.insert(name), rank: None }).is_some() {
-                    return error(format!("{name} gets {value} twice: expected values that tell writes apart"));
+                if key
+                    .writes
+                    .insert(value, Write { writer, is_final: written.insert(name), rank: None })
+                    .is_some()
+                {
+                    return error(format!(
+                        "{name} gets {value} twice: expected values that tell writes apart"
+                    ));
                 }
             }
         }
@@ -103,20 +130,29 @@ impl<'h> Versions<'h> {
     }
 
     fn note_reads(&mut self, history: &'h History) {
-        for (reader, operation) in
-            history.operations.iter().enumerate().filter(|(_, operation)| operation.answer().is_some())
+        for (reader, operation) in history
+            .operations
+            .iter()
+            .enumerate()
+            .filter(|(_, operation)| operation.answer().is_some())
         {
             for access in operation.accesses() {
-                let (Access::Read(_, value), Some(key)) = (access, self.keys.get_mut(access.key())) else { continue };
+                let (Access::Read(_, value), Some(key)) = (access, self.keys.get_mut(access.key()))
+                else {
+                    continue;
+                };
                 let seen = key.values_read(value);
-                let common_len = key
-                    .longest_read
-                    .map_or(0, |(_, longest)| longest.iter().zip(seen).take_while(|(a, b)| a == b).count());
-                if key.is_list && key.longest_read.is_none_or(|(_, longest)| longest.len() < seen.len()) {
+                let common_len = key.longest_read.map_or(0, |(_, longest)| {
+                    longest.iter().zip(seen).take_while(|(a, b)| a == b).count()
+                });
+                if key.is_list
+                    && key.longest_read.is_none_or(|(_, longest)| longest.len() < seen.len())
+                {
                     key.longest_read = Some((reader, seen));
                 }
                 for write in seen[common_len..].iter().filter_map(|value| key.writes.get(value)) {
-                    self.committed[write.writer] |= history.operations[write.writer].answered.is_none();
+                    self.committed[write.writer] |=
+                        history.operations[write.writer].answered.is_none();
                 }
             }
         }
@@ -135,7 +171,8 @@ impl<'h> KeyVersions<'h> {
 
     /// Returns whether a list read contains only committed items, in version order and without duplicates.
     pub(super) fn is_valid_prefix(&self, seen: &[Value]) -> bool {
-        self.longest_read.is_some_and(|(_, longest)| longest[..self.valid_prefix_len].starts_with(seen))
+        self.longest_read
+            .is_some_and(|(_, longest)| longest[..self.valid_prefix_len].starts_with(seen))
     }
 
     /// Links the committed `values` as consecutive versions, and returns the last one.
@@ -143,8 +180,10 @@ impl<'h> KeyVersions<'h> {
         let mut last = None;
         let mut rank = 0;
         for value in values {
-            if let Some(write) =
-                self.writes.get_mut(value).filter(|write| committed[write.writer] && write.rank.is_none())
+            if let Some(write) = self
+                .writes
+                .get_mut(value)
+                .filter(|write| committed[write.writer] && write.rank.is_none())
             {
                 write.rank = Some(rank);
                 self.successors.insert(last.replace(value), vec![value]);
@@ -155,27 +194,43 @@ impl<'h> KeyVersions<'h> {
     }
 
     fn unranked(&self, committed: &[bool]) -> impl Iterator<Item = (&'h Value, Write)> {
-        let is_version = |write: &Write| committed[write.writer] && write.is_final && write.rank.is_none();
-        self.writes.iter().filter(move |(_, write)| is_version(write)).map(|(value, write)| (*value, *write))
+        let is_version =
+            |write: &Write| committed[write.writer] && write.is_final && write.rank.is_none();
+        self.writes
+            .iter()
+            .filter(move |(_, write)| is_version(write))
+            .map(|(value, write)| (*value, *write))
     }
 
     fn order_list(&mut self, committed: &[bool]) {
         let longest = self.longest_read.map_or(&[][..], |(_, longest)| longest);
         let last = self.chain(longest, committed);
-        let is_ranked =
-            |(index, item): &(usize, &Value)| self.writes.get(item).is_some_and(|source| source.rank == Some(*index));
+        let is_ranked = |(index, item): &(usize, &Value)| {
+            self.writes.get(item).is_some_and(|source| source.rank == Some(*index))
+        };
         self.valid_prefix_len = longest.iter().enumerate().take_while(is_ranked).count();
         let unread = self.unranked(committed).map(|(value, _)| value).collect();
         self.successors.insert(last, unread);
     }
 
     /// Orders a register's versions by what their writers read. Returns whether the order is total, with no version having two possible successors.
-    fn order_register(&mut self, name: &'h Value, prior_reads: &ReadBeforeWrite<'h>, committed: &[bool]) -> bool {
+    fn order_register(
+        &mut self,
+        name: &'h Value,
+        prior_reads: &ReadBeforeWrite<'h>,
+        committed: &[bool],
+    ) -> bool {
         for (value, write) in self.unranked(committed).collect::<Vec<_>>() {
             let read = prior_reads.get(&(write.writer, name)).copied();
-            let is_version =
-                |read: &&Value| self.writes.get(read).is_some_and(|source| committed[source.writer] && source.is_final);
-            self.successors.entry(read.filter(is_version).filter(|read| *read != value)).or_default().push(value);
+            let is_version = |read: &&Value| {
+                self.writes
+                    .get(read)
+                    .is_some_and(|source| committed[source.writer] && source.is_final)
+            };
+            self.successors
+                .entry(read.filter(is_version).filter(|read| *read != value))
+                .or_default()
+                .push(value);
         }
         self.successors.values().all(|next| next.len() == 1)
     }
@@ -192,7 +247,9 @@ fn reads_before_writes(history: &History) -> ReadBeforeWrite<'_> {
         let mut written = BTreeSet::new();
         for access in operation.accesses() {
             match access {
-                Access::Read(key, value) if !written.contains(key) => drop(prior_reads.insert((index, key), value)),
+                Access::Read(key, value) if !written.contains(key) => {
+                    drop(prior_reads.insert((index, key), value))
+                }
                 Access::Read(..) => {}
                 Access::Write(key, _) | Access::Append(key, _) => drop(written.insert(key)),
             }

@@ -24,7 +24,9 @@ pub(super) struct Call<'h> {
 pub fn operations(history: &[Entry]) -> Vec<(usize, Option<usize>)> {
     let mut operations = Vec::new();
     let mut open = BTreeMap::new();
-    for (index, entry) in history.iter().enumerate().filter(|(_, entry)| entry.process != Process::Nemesis) {
+    for (index, entry) in
+        history.iter().enumerate().filter(|(_, entry)| entry.process != Process::Nemesis)
+    {
         if entry.kind == Kind::Invoke {
             open.insert(entry.process, operations.len());
             operations.push((index, None));
@@ -73,7 +75,9 @@ impl<'h> Call<'h> {
     pub(super) fn failure_text(&self) -> String {
         let failure = match &self.end.error {
             None | Some(Failure::Timeout) => "did not answer in time".to_owned(),
-            Some(error @ Failure::Error(code, _)) => format!("answered with error {code} ({})", error.name()),
+            Some(error @ Failure::Error(code, _)) => {
+                format!("answered with error {code} ({})", error.name())
+            }
             Some(Failure::Malformed(reason)) => {
                 format!("gave a malformed answer ({})", printable(reason, 2 * SHOWN_MAX))
             }
@@ -87,7 +91,8 @@ impl<'h> Call<'h> {
         let node = self.node();
         let time = self.time_text();
         let value = format_json(&self.end.value);
-        let sentence = format!("the {f} on {node} at {time} has the value {value}: expected {expected}");
+        let sentence =
+            format!("the {f} on {node} at {time} has the value {value}: expected {expected}");
         Finding::new("malformed", sentence, [self.end_index]).with_rules(Rules::Strict)
     }
 
@@ -96,12 +101,24 @@ impl<'h> Call<'h> {
         let called = self.invoke_index as i64;
         let answered = (outcome != Outcome::Unknown).then_some(self.end_index as i64);
         let position = Place { line: self.invoke_index + 1, column: 1 };
-        Operation { client: 0, name: self.invoke.f, key, action, outcome, called, answered, place: position }
+        Operation {
+            client: 0,
+            name: self.invoke.f,
+            key,
+            action,
+            outcome,
+            called,
+            answered,
+            place: position,
+        }
     }
 }
 
 /// Builds a history for the general checkers, in which each process is a client named after its node.
-pub(super) fn history<'c>(model: Model, pairs: impl IntoIterator<Item = (&'c Call<'c>, Operation)>) -> History {
+pub(super) fn history<'c>(
+    model: Model,
+    pairs: impl IntoIterator<Item = (&'c Call<'c>, Operation)>,
+) -> History {
     let mut client_indices = BTreeMap::new();
     let mut clients = Vec::new();
     let mut operations = Vec::new();
@@ -125,10 +142,14 @@ pub(super) fn check_final_reads(calls: &[Call]) -> Option<Finding> {
         }
     }
     let finding = match nodes.values().find(|call| call.answer().is_none()) {
-        Some(call) => {
-            Finding::new("no-final-read", format!("a final read failed: {}", call.failure_text()), [call.end_index])
+        Some(call) => Finding::new(
+            "no-final-read",
+            format!("a final read failed: {}", call.failure_text()),
+            [call.end_index],
+        ),
+        None if nodes.is_empty() => {
+            Finding::new("no-final-read", "there is no final read".to_owned(), []).undecided()
         }
-        None if nodes.is_empty() => Finding::new("no-final-read", "there is no final read".to_owned(), []).undecided(),
         None => return None,
     };
     Some(finding.with_rules(Rules::Strict))
@@ -140,14 +161,17 @@ pub(super) fn canonical_value(json: &Json) -> Value {
         Json::Null => Value::Nil,
         Json::Bool(flag) => Value::Flag(*flag),
         // JSON object keys are never numbers, so this map cannot collide with any other value.
-        Json::Number(number) => number
-            .as_i64()
-            .map_or_else(|| Value::Map(vec![(Value::Int(0), Value::Text(number.to_string()))]), Value::Int),
+        Json::Number(number) => number.as_i64().map_or_else(
+            || Value::Map(vec![(Value::Int(0), Value::Text(number.to_string()))]),
+            Value::Int,
+        ),
         Json::String(text) => text.as_str().into(),
         Json::Array(items) => Value::List(items.iter().map(canonical_value).collect()),
         Json::Object(fields) => {
-            let mut fields: Vec<_> =
-                fields.iter().map(|(key, value)| (key.as_str().into(), canonical_value(value))).collect();
+            let mut fields: Vec<_> = fields
+                .iter()
+                .map(|(key, value)| (key.as_str().into(), canonical_value(value)))
+                .collect();
             fields.sort();
             Value::Map(fields)
         }

@@ -26,7 +26,8 @@ pub(super) fn check(calls: &[Call], work: Work) -> CheckResult {
             None => result.add_finding("malformed", || call.malformed_finding("an integer")),
         }
     }
-    let (finals, earlier): (Vec<_>, Vec<_>) = reads.into_iter().partition(|(call, _)| call.invoke.is_final);
+    let (finals, earlier): (Vec<_>, Vec<_>) =
+        reads.into_iter().partition(|(call, _)| call.invoke.is_final);
     result.fields.push(("final-reads", Edn::list(finals.iter().map(|(_, value)| number(*value)))));
     match subset_sums(&adds, work) {
         Ok(ranges) => check_finals(&finals, &ranges, &mut result),
@@ -39,24 +40,40 @@ pub(super) fn check(calls: &[Call], work: Work) -> CheckResult {
         let sentence = "no final read was answered, so no sum was checked".to_owned();
         result.findings.push(Finding::new("no-sum", sentence, []).undecided());
     }
-    result.findings.extend(check_final_reads(calls).into_iter().chain(impossible_read(&adds, &earlier)));
-    result.summary = format!("no final read differs from the sum of the adds, among {}", finals.len());
+    result
+        .findings
+        .extend(check_final_reads(calls).into_iter().chain(impossible_read(&adds, &earlier)));
+    result.summary =
+        format!("no final read differs from the sum of the adds, among {}", finals.len());
     result
 }
 
 fn check_finals(finals: &[(&Call, i128)], ranges: &Ranges, result: &mut CheckResult) {
-    let is_acceptable =
-        |value| ranges.get(ranges.partition_point(|range| range.1 < value)).is_some_and(|range| range.0 <= value);
+    let is_acceptable = |value| {
+        ranges
+            .get(ranges.partition_point(|range| range.1 < value))
+            .is_some_and(|range| range.0 <= value)
+    };
     let finding = |(call, value): &(&Call, i128)| {
-        let sentence =
-            format!("the final read of {} is {value}, but the adds sum to {}", call.node(), format_ranges(ranges));
+        let sentence = format!(
+            "the final read of {} is {value}, but the adds sum to {}",
+            call.node(),
+            format_ranges(ranges)
+        );
         Finding::new("wrong-sum", sentence, [call.end_index])
     };
-    let errors: Vec<_> =
-        finals.iter().filter(|(_, value)| !is_acceptable(*value)).take(EXAMPLES_MAX).map(finding).collect();
+    let errors: Vec<_> = finals
+        .iter()
+        .filter(|(_, value)| !is_acceptable(*value))
+        .take(EXAMPLES_MAX)
+        .map(finding)
+        .collect();
     result.fields.extend([
         ("errors", Edn::list(errors.iter().map(Finding::example))),
-        ("acceptable", Edn::list(ranges.iter().map(|&(low, high)| Edn::list([low, high].map(number))))),
+        (
+            "acceptable",
+            Edn::list(ranges.iter().map(|&(low, high)| Edn::list([low, high].map(number)))),
+        ),
     ]);
     result.findings.extend(errors.into_iter().take(1));
 }
@@ -70,7 +87,10 @@ fn subset_sums(adds: &[(&Call, i128)], mut work: Work) -> Result<Ranges, Exhaust
     indeterminate.sort_by_key(|(_, delta)| delta.abs());
     for (_, delta) in indeterminate {
         work.spend(64 * ranges.len())?;
-        ranges = ranges.iter().flat_map(|&(low, high)| [(low, high), (low + delta, high + delta)]).collect();
+        ranges = ranges
+            .iter()
+            .flat_map(|&(low, high)| [(low, high), (low + delta, high + delta)])
+            .collect();
         ranges.sort_unstable();
         ranges.dedup_by(|next, previous| {
             let touches = next.0 <= previous.1 + 1;
@@ -102,7 +122,9 @@ fn impossible_read(adds: &[(&Call, i128)], reads: &[(&Call, i128)]) -> Option<Fi
 }
 
 fn format_ranges(ranges: &[(i128, i128)]) -> String {
-    let range = |&(low, high): &(i128, i128)| if low == high { low.to_string() } else { format!("{low} to {high}") };
+    let range = |&(low, high): &(i128, i128)| {
+        if low == high { low.to_string() } else { format!("{low} to {high}") }
+    };
     let ellipsis = (ranges.len() > EXAMPLES_MAX).then(|| "…".to_owned());
     ranges.iter().take(EXAMPLES_MAX).map(range).chain(ellipsis).collect::<Vec<_>>().join(" or ")
 }

@@ -18,10 +18,13 @@ pub(super) fn check(calls: &[Call]) -> CheckResult {
 fn finding(call: &Call) -> Finding {
     let payload = format_json(&call.invoke.value);
     let (name, sentence) = match call.answer() {
-        Some(answer) => {
-            ("wrong-echo", format!("{} answered {} to the echo of {payload}", call.node(), format_json(answer)))
+        Some(answer) => (
+            "wrong-echo",
+            format!("{} answered {} to the echo of {payload}", call.node(), format_json(answer)),
+        ),
+        None => {
+            ("no-echo", format!("the echo of {payload} did not come back: {}", call.failure_text()))
         }
-        None => ("no-echo", format!("the echo of {payload} did not come back: {}", call.failure_text())),
     };
     Finding::new(name, sentence, [call.invoke_index, call.end_index])
 }

@@ -39,7 +39,10 @@ impl Edn {
     /// Returns a map's value for the keyword `:name`.
     pub fn get(&self, name: &str) -> Option<&Self> {
         let Self::Map(fields) = self else { return None };
-        fields.iter().find(|(key, _)| matches!(key, Self::Keyword(key) if key == name)).map(|(_, value)| value)
+        fields
+            .iter()
+            .find(|(key, _)| matches!(key, Self::Keyword(key) if key == name))
+            .map(|(_, value)| value)
     }
 }
 
@@ -56,7 +59,11 @@ impl fmt::Display for Edn {
             Self::Keyword(name) if is_keyword(name) => write!(out, ":{name}"),
             Self::Keyword(name) => Quoted(name).fmt(out),
             Self::List(items) => write_list(out, ["[", " ", "]"], items),
-            Self::Map(fields) => write_list(out, ["{", ", ", "}"], fields.iter().map(|(key, value)| Pair(key, value))),
+            Self::Map(fields) => write_list(
+                out,
+                ["{", ", ", "}"],
+                fields.iter().map(|(key, value)| Pair(key, value)),
+            ),
         }
     }
 }
@@ -72,7 +79,9 @@ impl fmt::Display for Data<'_> {
             Json::Bool(_) | Json::Number(_) => write!(out, "{json}"),
             Json::String(text) => Quoted(text).fmt(out),
             _ if depth >= DEPTH_MAX => Quoted("…").fmt(out),
-            Json::Array(items) => write_list(out, ["[", " ", "]"], items.iter().map(|item| Data(item, depth + 1))),
+            Json::Array(items) => {
+                write_list(out, ["[", " ", "]"], items.iter().map(|item| Data(item, depth + 1)))
+            }
             Json::Object(fields) => write_list(
                 out,
                 ["{", ", ", "}"],
@@ -100,7 +109,10 @@ impl fmt::Display for Quoted<'_> {
                 '"' | '\\' => write!(out, "\\{ch}")?,
                 '\n' => out.write_str("\\n")?,
                 // Line separators and bidirectional marks can garble a terminal just like control characters.
-                '\0'..='\u{1f}' | '\u{7f}'..='\u{9f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}' => {
+                '\0'..='\u{1f}'
+                | '\u{7f}'..='\u{9f}'
+                | '\u{2028}'..='\u{202e}'
+                | '\u{2066}'..='\u{2069}' => {
                     write!(out, "\\u{:04x}", u32::from(ch))?;
                 }
                 _ => out.write_char(ch)?,

@@ -32,8 +32,18 @@ pub fn history_edn(history: &[Entry]) -> String {
 /// Renders `history.txt`: the process, type, function, value and error of each entry, separated by tabs.
 pub fn history_txt(history: &[Entry]) -> String {
     let line = |entry: &Entry| {
-        let error = entry.error.as_ref().map(|failure| format!("\t{}", failure.to_edn())).unwrap_or_default();
-        format!("{}\t:{}\t{}\t{}{error}\n", process(entry), entry.kind.name(), Edn::keyword(entry.f), value(entry))
+        let error = entry
+            .error
+            .as_ref()
+            .map(|failure| format!("\t{}", failure.to_edn()))
+            .unwrap_or_default();
+        format!(
+            "{}\t:{}\t{}\t{}{error}\n",
+            process(entry),
+            entry.kind.name(),
+            Edn::keyword(entry.f),
+            value(entry)
+        )
     };
     history.iter().map(line).collect()
 }
@@ -52,7 +62,9 @@ impl Failure {
             Self::Error(code, text) if self.name() == "unknown" => {
                 Edn::List(vec![name, (*code).into(), text.as_str().into()])
             }
-            Self::Error(_, text) | Self::Malformed(text) => Edn::List(vec![name, text.as_str().into()]),
+            Self::Error(_, text) | Self::Malformed(text) => {
+                Edn::List(vec![name, text.as_str().into()])
+            }
         }
     }
 }
@@ -73,7 +85,9 @@ fn value(entry: &Entry) -> String {
         _ => step.clone().into(),
     };
     match (entry.f, &entry.value) {
-        ("txn" | "send" | "poll", Json::Array(steps)) => Edn::list(steps.iter().map(step)).to_string(),
+        ("txn" | "send" | "poll", Json::Array(steps)) => {
+            Edn::list(steps.iter().map(step)).to_string()
+        }
         (_, value) => Data(value, 0).to_string(),
     }
 }
@@ -86,12 +100,25 @@ fn indented(edn: &Edn, column: usize) -> String {
         Edn::Map(fields) => {
             let field = |(key, value): &(Edn, Edn)| {
                 let key = key.to_string();
-                format!("{key} {}", indented(value, column + key.chars().count().min(WIDTH_MAX) + 2))
+                format!(
+                    "{key} {}",
+                    indented(value, column + key.chars().count().min(WIDTH_MAX) + 2)
+                )
             };
-            format!("{{{}}}", fields.iter().map(field).collect::<Vec<_>>().join(&format!(",{separator}")))
+            format!(
+                "{{{}}}",
+                fields.iter().map(field).collect::<Vec<_>>().join(&format!(",{separator}"))
+            )
         }
         Edn::List(items) if items.iter().any(|item| matches!(item, Edn::Map(_))) => {
-            format!("[{}]", items.iter().map(|item| indented(item, column + 1)).collect::<Vec<_>>().join(&separator))
+            format!(
+                "[{}]",
+                items
+                    .iter()
+                    .map(|item| indented(item, column + 1))
+                    .collect::<Vec<_>>()
+                    .join(&separator)
+            )
         }
         _ => line,
     }

@@ -41,16 +41,21 @@ pub(super) fn check(calls: &[Call]) -> CheckResult {
     clients::check(&steps, &logs, &mut errors);
     commits::check(&steps, &mut errors);
 
-    let types = Edn::list(ERROR_TYPES.into_iter().filter(|name| errors.0.contains_key(name)).map(Edn::keyword));
+    let types = Edn::list(
+        ERROR_TYPES.into_iter().filter(|name| errors.0.contains_key(name)).map(Edn::keyword),
+    );
     let indeterminate = calls.iter().filter(|call| call.outcome() == Kind::Info);
-    let causes: BTreeSet<_> = indeterminate.filter_map(|call| Some(call.end.error.as_ref()?.name())).collect();
+    let causes: BTreeSet<_> =
+        indeterminate.filter_map(|call| Some(call.end.error.as_ref()?.name())).collect();
     result.fields = vec![
         ("error-types", types.clone()),
         ("bad-error-types", types),
         ("info-txn-causes", Edn::list(causes.into_iter().map(Edn::keyword))),
     ];
     result.fields.extend(logs.worst_lag(&steps).map(|lag| ("worst-realtime-lag", lag)));
-    for (name, (count, examples)) in ERROR_TYPES.into_iter().filter_map(|name| errors.0.remove_entry(name)) {
+    for (name, (count, examples)) in
+        ERROR_TYPES.into_iter().filter_map(|name| errors.0.remove_entry(name))
+    {
         let errs = Edn::list(examples.iter().map(Finding::example));
         result.fields.push((name, Edn::map([("count", count.into()), ("errs", errs)])));
         result.findings.extend(examples.into_iter().take(1));

@@ -6,7 +6,10 @@ use super::calls::{self, Call, canonical_value, format_json, items};
 use super::report::{CheckResult, Finding, Rules, validity};
 use super::{Edn, Failure, Kind};
 use crate::verdict::Mismatch;
-use crate::{Action, Consistency, History, Holds, Model, Operation, Outcome, Value, Verdict, Work, describe, order};
+use crate::{
+    Action, Consistency, History, Holds, Model, Operation, Outcome, Value, Verdict, Work, describe,
+    order,
+};
 use std::collections::BTreeMap;
 
 const KEY_DOES_NOT_EXIST: i64 = 20;
@@ -19,8 +22,11 @@ pub(super) fn check(calls: &[Call], work: Work) -> CheckResult {
     let mut registers: BTreeMap<Value, Register> = BTreeMap::new();
     for call in calls {
         match operation(call) {
-            Some(operation) => registers.entry(operation.key.clone()).or_default().push((call, operation)),
-            None => check_result.add_finding("malformed", || call.malformed_finding("a key and a value")),
+            Some(operation) => {
+                registers.entry(operation.key.clone()).or_default().push((call, operation))
+            }
+            None => check_result
+                .add_finding("malformed", || call.malformed_finding("a key and a value")),
         }
     }
     let mut results = Vec::new();
@@ -43,16 +49,25 @@ fn check_register(register: &Register, work: Work, check_result: &mut CheckResul
     if strict.holds == Holds::Yes {
         return (Holds::Yes, Edn::map([("valid?", true.into())]));
     }
-    let lenient: Register = register.iter().filter(|(call, _)| call.outcome() != Kind::Fail).cloned().collect();
+    let lenient: Register =
+        register.iter().filter(|(call, _)| call.outcome() != Kind::Fail).cloned().collect();
     let (history, verdict) = judge(&lenient, work);
     let key = format_json(&register[0].0.invoke.value[0]);
-    for (rules, register, verdict) in [(Rules::Maelstrom, &lenient, &verdict), (Rules::Strict, register, &strict)] {
+    for (rules, register, verdict) in
+        [(Rules::Maelstrom, &lenient, &verdict), (Rules::Strict, register, &strict)]
+    {
         let finding = match (&verdict.misfit, verdict.holds) {
             (_, Holds::Yes) => continue,
             (Some(mismatch), _) => finding(rules, &key, register[mismatch.operation].0, mismatch),
             (None, _) => {
-                let name = if rules == Rules::Strict { "errors-out-of-work" } else { "out-of-work" };
-                Finding::new(name, format!("the search for an order of key {key} reached its bound"), []).undecided()
+                let name =
+                    if rules == Rules::Strict { "errors-out-of-work" } else { "out-of-work" };
+                Finding::new(
+                    name,
+                    format!("the search for an order of key {key} reached its bound"),
+                    [],
+                )
+                .undecided()
             }
         };
         let is_certain = finding.holds == Holds::No;
@@ -64,14 +79,18 @@ fn check_register(register: &Register, work: Work, check_result: &mut CheckResul
     let mut result = vec![("valid?", validity(verdict.holds))];
     if let Some(mismatch) = &verdict.misfit {
         let lines = describe(&history, Consistency::Linearizable, &verdict);
-        result.extend([("op", lenient[mismatch.operation].0.end_index.into()), ("explanation", lines.into())]);
+        result.extend([
+            ("op", lenient[mismatch.operation].0.end_index.into()),
+            ("explanation", lines.into()),
+        ]);
     }
     (verdict.holds, Edn::map(result))
 }
 
 fn judge(register: &Register, work: Work) -> (History, Verdict) {
     let history = calls::history(Model::Register, register.iter().cloned());
-    let verdict = order::linearizable(&history, work).expect("a register knows read, write and cas");
+    let verdict =
+        order::linearizable(&history, work).expect("a register knows read, write and cas");
     (history, verdict)
 }
 
@@ -86,12 +105,16 @@ fn operation(call: &Call) -> Option<Operation> {
     };
     let code = if let Some(Failure::Error(code, _)) = call.end.error { Some(code) } else { None };
     let (action, outcome) = match (call.outcome(), action, code) {
-        (Kind::Ok, Action::Read, _) => (Action::Read, Outcome::Ok(canonical_value(call.end.value.get(1)?))),
+        (Kind::Ok, Action::Read, _) => {
+            (Action::Read, Outcome::Ok(canonical_value(call.end.value.get(1)?)))
+        }
         (Kind::Ok, action, _) => (action, Outcome::Ok(Value::Nil)),
         (Kind::Fail, Action::Read | Action::Cas(..), Some(KEY_DOES_NOT_EXIST)) => {
             (Action::Read, Outcome::Ok(Value::Nil))
         }
-        (Kind::Fail, cas @ Action::Cas(..), Some(PRECONDITION_FAILED)) => (cas, Outcome::Ok(Value::Flag(false))),
+        (Kind::Fail, cas @ Action::Cas(..), Some(PRECONDITION_FAILED)) => {
+            (cas, Outcome::Ok(Value::Flag(false)))
+        }
         (Kind::Fail, action, _) => (action, Outcome::Failed),
         (_, action, _) => (action, Outcome::Unknown),
     };
@@ -102,15 +125,20 @@ fn finding(rules: Rules, key: &str, call: &Call, mismatch: &Mismatch) -> Finding
     let node = call.node();
     let argument = &call.end.value[1];
     let request = match call.invoke.f {
-        "cas" => format!("a cas from {} to {}", format_json(&argument[0]), format_json(&argument[1])),
+        "cas" => {
+            format!("a cas from {} to {}", format_json(&argument[0]), format_json(&argument[1]))
+        }
         f => format!("a {f}"),
     };
     let answer = match call.answer() {
         None => format!("{} to {request}", call.failure_text()),
-        Some(_) if call.invoke.f == "read" => format!("{node} answered {request} with {}", format_json(argument)),
+        Some(_) if call.invoke.f == "read" => {
+            format!("{node} answered {request} with {}", format_json(argument))
+        }
         Some(_) => format!("{node} accepted {request}"),
     };
-    let state = |state: &Value| if *state == Value::Nil { "nothing".to_owned() } else { state.to_string() };
+    let state =
+        |state: &Value| if *state == Value::Nil { "nothing".to_owned() } else { state.to_string() };
     let states: Vec<_> = mismatch.states.iter().map(state).collect();
     let reason = if states.is_empty() {
         "which fits into no order".to_owned()
@@ -118,6 +146,7 @@ fn finding(rules: Rules, key: &str, call: &Call, mismatch: &Mismatch) -> Finding
         format!("when the key held {}", states.join(" or "))
     };
     let name = if rules == Rules::Strict { "wrong-error" } else { "not-linearizable" };
-    let sentence = format!("key {key} is not linearizable: at {} {answer}, {reason}", call.time_text());
+    let sentence =
+        format!("key {key} is not linearizable: at {} {answer}, {reason}", call.time_text());
     Finding::new(name, sentence, [call.invoke_index, call.end_index])
 }

@@ -99,7 +99,8 @@ impl Report {
 
     /// Returns the map for `results.edn`: the report's parts, the caller's `extra_parts` such as `net`, and both verdicts.
     pub fn results(&self, extra_parts: impl IntoIterator<Item = (&'static str, Edn)>) -> Edn {
-        let verdicts = [("strict-valid?", validity(self.strict)), ("valid?", validity(self.verdict))];
+        let verdicts =
+            [("strict-valid?", validity(self.strict)), ("valid?", validity(self.verdict))];
         Edn::map(self.parts.iter().cloned().chain(extra_parts).chain(verdicts))
     }
 
@@ -107,7 +108,8 @@ impl Report {
     pub(super) fn from_parts(parts: [(&'static str, CheckResult); 3]) -> Self {
         let summary = parts[0].1.summary.clone();
         let stable_latencies = parts[0].1.stable_latencies;
-        let mut findings: Vec<_> = parts.iter().flat_map(|(_, part)| part.findings.iter().cloned()).collect();
+        let mut findings: Vec<_> =
+            parts.iter().flat_map(|(_, part)| part.findings.iter().cloned()).collect();
         findings.sort_by_key(|finding| (finding.holds != Holds::No, finding.rules));
         let verdict = worst(&findings, Rules::Maelstrom);
         let strict = worst(&findings, Rules::Strict);
@@ -117,7 +119,11 @@ impl Report {
 }
 
 impl Finding {
-    pub(super) fn new(name: &str, sentence: String, entries: impl IntoIterator<Item = usize>) -> Self {
+    pub(super) fn new(
+        name: &str,
+        sentence: String,
+        entries: impl IntoIterator<Item = usize>,
+    ) -> Self {
         let name = name.to_owned();
         let entries = entries.into_iter().collect();
         Self { name, rules: Rules::Maelstrom, holds: Holds::No, sentence, entries, missing: None }
@@ -132,7 +138,10 @@ impl Finding {
     }
 
     pub(super) fn example(&self) -> Edn {
-        Edn::map([("explanation", self.sentence.as_str().into()), ("indexes", self.entries.clone().into())])
+        Edn::map([
+            ("explanation", self.sentence.as_str().into()),
+            ("indexes", self.entries.clone().into()),
+        ])
     }
 }
 
@@ -166,9 +175,13 @@ impl CheckResult {
         let mut fields = vec![("valid?", validity(verdict))];
         fields.extend(self.fields);
         let strict_only = self.findings.iter().filter(|finding| finding.rules == Rules::Strict);
-        let strict_only: Vec<_> = strict_only.map(|finding| (finding.name.as_str(), finding.example())).collect();
+        let strict_only: Vec<_> =
+            strict_only.map(|finding| (finding.name.as_str(), finding.example())).collect();
         if !strict_only.is_empty() {
-            fields.extend([("strict-valid?", validity(strict)), ("strict-findings", Edn::map(strict_only))]);
+            fields.extend([
+                ("strict-valid?", validity(strict)),
+                ("strict-findings", Edn::map(strict_only)),
+            ]);
         }
         Edn::map(fields)
     }
@@ -179,6 +192,7 @@ pub(super) fn validity(holds: Holds) -> Edn {
 }
 
 fn worst(findings: &[Finding], rules: Rules) -> Holds {
-    let has = |holds| findings.iter().any(|finding| finding.rules <= rules && finding.holds == holds);
+    let has =
+        |holds| findings.iter().any(|finding| finding.rules <= rules && finding.holds == holds);
     [Holds::No, Holds::Unknown].into_iter().find(|&holds| has(holds)).unwrap_or(Holds::Yes)
 }

@@ -36,28 +36,40 @@ enum AddOutcome {
 pub(super) fn check(calls: &[Call]) -> CheckResult {
     let mut result = CheckResult::default();
     let elements = elements(calls, &mut result);
-    let with_outcome = |outcome| elements.iter().filter(|element| element.outcome() == outcome).collect::<Vec<_>>();
+    let with_outcome = |outcome| {
+        elements.iter().filter(|element| element.outcome() == outcome).collect::<Vec<_>>()
+    };
     let stable = with_outcome(AddOutcome::Stable);
     let lost = with_outcome(AddOutcome::Lost);
     let never_read = with_outcome(AddOutcome::NeverRead);
-    result
-        .findings
-        .extend(lost.first().and_then(|element| element.missing_finding("lost", element.absent?, lost.len())));
+    result.findings.extend(
+        lost.first()
+            .and_then(|element| element.missing_finding("lost", element.absent?, lost.len())),
+    );
     if stable.is_empty() && lost.is_empty() {
         let sentence = format!("no value was read, of {} that were added", elements.len());
         result.findings.push(Finding::new("none-stable", sentence, []).undecided());
     }
-    let missing: Vec<_> =
-        elements.iter().filter(|element| element.confirmed_by.is_some() && element.finally_absent.is_some()).collect();
-    let first =
-        missing.first().and_then(|element| element.missing_finding("missing", element.finally_absent?, missing.len()));
-    result
-        .findings
-        .extend(first.map(|finding| finding.with_rules(Rules::Strict)).into_iter().chain(check_final_reads(calls)));
+    let missing: Vec<_> = elements
+        .iter()
+        .filter(|element| element.confirmed_by.is_some() && element.finally_absent.is_some())
+        .collect();
+    let first = missing.first().and_then(|element| {
+        element.missing_finding("missing", element.finally_absent?, missing.len())
+    });
+    result.findings.extend(
+        first
+            .map(|finding| finding.with_rules(Rules::Strict))
+            .into_iter()
+            .chain(check_final_reads(calls)),
+    );
 
-    let mut stale: Vec<_> = stable.iter().copied().filter(|element| element.latency(element.absent) > 0).collect();
-    let values = |elements: &[&Element]| Edn::list(elements.iter().map(|element| element.value().clone()));
-    result.fields = vec![("attempt-count", elements.len().into()), ("stable-count", stable.len().into())];
+    let mut stale: Vec<_> =
+        stable.iter().copied().filter(|element| element.latency(element.absent) > 0).collect();
+    let values =
+        |elements: &[&Element]| Edn::list(elements.iter().map(|element| element.value().clone()));
+    result.fields =
+        vec![("attempt-count", elements.len().into()), ("stable-count", stable.len().into())];
     for (count, name, elements) in [
         ("lost-count", "lost", &lost),
         ("never-read-count", "never-read", &never_read),
@@ -70,17 +82,26 @@ pub(super) fn check(calls: &[Call]) -> CheckResult {
     let duplicated: Vec<_> =
         duplicated.map(|element| (element.value().clone().into(), element.copies.into())).collect();
     result.fields.extend([
-        ("worst-stale", Edn::list(stale.iter().take(EXAMPLES_MAX).map(|element| element.staleness()))),
+        (
+            "worst-stale",
+            Edn::list(stale.iter().take(EXAMPLES_MAX).map(|element| element.staleness())),
+        ),
         ("duplicated-count", duplicated.len().into()),
         ("duplicated", Edn::Map(duplicated)),
     ]);
-    result.stable_latencies =
-        Latencies::from_samples(stable.iter().map(|element| element.latency(element.absent)).collect());
-    let lost_latencies = Latencies::from_samples(lost.iter().map(|element| element.latency(element.present)).collect());
-    for (name, latencies) in [("stable-latencies", result.stable_latencies), ("lost-latencies", lost_latencies)] {
+    result.stable_latencies = Latencies::from_samples(
+        stable.iter().map(|element| element.latency(element.absent)).collect(),
+    );
+    let lost_latencies = Latencies::from_samples(
+        lost.iter().map(|element| element.latency(element.present)).collect(),
+    );
+    for (name, latencies) in
+        [("stable-latencies", result.stable_latencies), ("lost-latencies", lost_latencies)]
+    {
         result.fields.extend(latencies.map(|latencies| (name, latencies.into_map())));
     }
-    result.summary = format!("no value is lost, with {} of {} stable", stable.len(), elements.len());
+    result.summary =
+        format!("no value is lost, with {} of {} stable", stable.len(), elements.len());
     result
 }
 
@@ -105,20 +126,26 @@ fn elements<'c>(calls: &'c [Call<'c>], result: &mut CheckResult) -> Vec<Element<
     let mut never_absent: BTreeSet<_> = (0..elements.len()).collect();
     // For each value: the latest read in this loop that contained it, and the number of copies in that read.
     let mut seen = vec![(usize::MAX, 0); elements.len()];
-    for read in calls.iter().rev().filter(|call| call.invoke.f == "read" && call.answer().is_some()) {
+    for read in calls.iter().rev().filter(|call| call.invoke.f == "read" && call.answer().is_some())
+    {
         let Json::Array(values) = &read.end.value else {
             result.add_finding("malformed", || read.malformed_finding("a list"));
             continue;
         };
         let added = elements.partition_point(|element| element.add.invoke_index < read.end_index);
         for value in values {
-            let Some(&index) = index_by_value.get(&canonical_value(value)).filter(|index| **index < added) else {
+            let Some(&index) =
+                index_by_value.get(&canonical_value(value)).filter(|index| **index < added)
+            else {
                 result.add_finding("unexpected", || {
                     strict_finding("unexpected", read, value, ", which no client had sent")
                 });
                 continue;
             };
-            seen[index] = (read.invoke_index, if seen[index].0 == read.invoke_index { seen[index].1 + 1 } else { 1 });
+            seen[index] = (
+                read.invoke_index,
+                if seen[index].0 == read.invoke_index { seen[index].1 + 1 } else { 1 },
+            );
             elements[index].on_present(read, seen[index].1, result);
         }
         let is_absent = |index: &usize| seen[*index].0 != read.invoke_index;
@@ -127,29 +154,41 @@ fn elements<'c>(calls: &'c [Call<'c>], result: &mut CheckResult) -> Vec<Element<
             elements[index].absent = Some(read);
         }
         if read.invoke.is_final {
-            (0..added).filter(is_absent).for_each(|index| elements[index].finally_absent = Some(read));
+            (0..added)
+                .filter(is_absent)
+                .for_each(|index| elements[index].finally_absent = Some(read));
         }
     }
     elements
 }
 
 fn strict_finding(name: &str, read: &Call, value: &Json, fault: &str) -> Finding {
-    let sentence = format!("the read of {} at {} has {}{fault}", read.node(), read.time_text(), format_json(value));
+    let sentence = format!(
+        "the read of {} at {} has {}{fault}",
+        read.node(),
+        read.time_text(),
+        format_json(value)
+    );
     Finding::new(name, sentence, [read.end_index]).with_rules(Rules::Strict)
 }
 
 impl<'c> Element<'c> {
     fn on_present(&mut self, read: &'c Call<'c>, copies: usize, result: &mut CheckResult) {
         self.present.get_or_insert(read);
-        self.confirmed_by =
-            self.confirmed_by.filter(|confirmation| confirmation.end_index < read.end_index).or(Some(read));
+        self.confirmed_by = self
+            .confirmed_by
+            .filter(|confirmation| confirmation.end_index < read.end_index)
+            .or(Some(read));
         self.copies = self.copies.max(copies);
         if copies > 1 {
-            result.add_finding("duplicated", || strict_finding("duplicated", read, self.value(), " more than once"));
+            result.add_finding("duplicated", || {
+                strict_finding("duplicated", read, self.value(), " more than once")
+            });
         }
         if self.add.outcome() == Kind::Fail {
-            result
-                .add_finding("unexpected", || strict_finding("unexpected", read, self.value(), ", which was refused"));
+            result.add_finding("unexpected", || {
+                strict_finding("unexpected", read, self.value(), ", which was refused")
+            });
         }
     }
 
@@ -158,7 +197,8 @@ impl<'c> Element<'c> {
     }
 
     fn outcome(&self) -> AddOutcome {
-        let [present, absent] = [self.present, self.absent].map(|read| read.map(|read| read.invoke_index));
+        let [present, absent] =
+            [self.present, self.absent].map(|read| read.map(|read| read.invoke_index));
         match self.confirmed_by {
             _ if present > absent => AddOutcome::Stable,
             Some(confirmation) if absent > Some(confirmation.end_index) => AddOutcome::Lost,
@@ -175,18 +215,26 @@ impl<'c> Element<'c> {
     /// Returns the finding that `read` lacks this value, which is the first of `count` such values.
     fn missing_finding(&self, name: &str, read: &Call, count: usize) -> Option<Finding> {
         let confirmation = self.confirmed_by?;
-        let read_description =
-            if read.invoke.is_final { "final read".to_owned() } else { format!("read at {}", read.time_text()) };
+        let read_description = if read.invoke.is_final {
+            "final read".to_owned()
+        } else {
+            format!("read at {}", read.time_text())
+        };
         let verb = if confirmation.invoke.f == "read" { "returned" } else { "acknowledged" };
-        let others = if count > 1 { format!(" (1 of {count} {name} values)") } else { String::new() };
+        let others =
+            if count > 1 { format!(" (1 of {count} {name} values)") } else { String::new() };
         let node = read.node();
         let value = format_json(self.value());
         let witness = confirmation.node();
         let time = confirmation.time_text();
-        let sentence =
-            format!("{node} lacks {value} in its {read_description}, though {witness} {verb} it at {time}{others}");
-        let missing =
-            Missing { node: read.invoke.node.clone(), value: self.value().clone(), invoked: self.add.invoke_index };
+        let sentence = format!(
+            "{node} lacks {value} in its {read_description}, though {witness} {verb} it at {time}{others}"
+        );
+        let missing = Missing {
+            node: read.invoke.node.clone(),
+            value: self.value().clone(),
+            invoked: self.add.invoke_index,
+        };
         Some(Finding {
             missing: Some(missing),
             ..Finding::new(name, sentence, [confirmation.end_index, read.end_index])

@@ -14,10 +14,17 @@ pub(super) fn check_counts(calls: &[Call]) -> CheckResult {
         // A crash is initiated by the client and has no response.
         let is_valid = function == "crash" || count(&calls, Kind::Ok) > 0;
         if !is_valid {
-            let sentence = format!("no {function} succeeded, of {}: at first {}", calls.len(), calls[0].failure_text());
+            let sentence = format!(
+                "no {function} succeeded, of {}: at first {}",
+                calls.len(),
+                calls[0].failure_text()
+            );
             findings.push(Finding::new("never-ok", sentence, [calls[0].end_index]));
         }
-        by_function.push((function, Edn::map([("valid?", is_valid.into())].into_iter().chain(outcomes(&calls)))));
+        by_function.push((
+            function,
+            Edn::map([("valid?", is_valid.into())].into_iter().chain(outcomes(&calls))),
+        ));
     }
     if calls.is_empty() {
         let finding = Finding::new("no-operations", "no operation was invoked".to_owned(), []);
@@ -31,7 +38,10 @@ pub(super) fn check_availability(calls: &[Call], required: Option<f64>) -> Check
     let ok = count(calls, Kind::Ok);
     let total = calls.len();
     let fraction = if total == 0 { 1.0 } else { ok as f64 / total as f64 };
-    let first_failure = calls.iter().filter(|call| call.answer().is_none()).min_by_key(|call| call.invoke.f == "crash");
+    let first_failure = calls
+        .iter()
+        .filter(|call| call.answer().is_none())
+        .min_by_key(|call| call.invoke.f == "crash");
     let finding = required.filter(|required| fraction < *required).zip(first_failure).map(|(required, call)| {
         let failure = call.failure_text();
         let time = call.time_text();

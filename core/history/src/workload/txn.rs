@@ -9,7 +9,10 @@ use super::report::{CheckResult, Finding, Rules};
 use super::{Edn, Kind, Options, Workload};
 use crate::transactions::{self, Isolation};
 use crate::verdict::{self, Anomaly, Caveat};
-use crate::{Access, Action, Consistency, Criterion, Error, History, Holds, Model, Outcome, Value, Verdict, describe};
+use crate::{
+    Access, Action, Consistency, Criterion, Error, History, Holds, Model, Outcome, Value, Verdict,
+    describe,
+};
 use serde_json::Value as Json;
 
 /// The index of read uncommitted in [`Options::CONSISTENCY_MODELS`]. The following constants index the same array.
@@ -30,29 +33,40 @@ struct Run<'c> {
 
 pub(super) fn check(workload: Workload, calls: &[Call], options: &Options) -> CheckResult {
     let mut result = CheckResult::default();
-    let level_index =
-        |model: &Criterion| Options::CONSISTENCY_MODELS.iter().position(|name| *name == model.name_and_adjective().0);
+    let level_index = |model: &Criterion| {
+        Options::CONSISTENCY_MODELS.iter().position(|name| *name == model.name_and_adjective().0)
+    };
     let levels: Option<Vec<_>> = options.consistency_models.iter().map(level_index).collect();
     let judged = match levels.and_then(|levels| levels.into_iter().max()) {
-        Some(level) => {
-            Run::new(workload, calls, level, &mut result).judge(options, &mut result).map_err(|error| error.message)
-        }
-        None => Err(format!("expected consistency models among {}", Options::CONSISTENCY_MODELS.join(", "))),
+        Some(level) => Run::new(workload, calls, level, &mut result)
+            .judge(options, &mut result)
+            .map_err(|error| error.message),
+        None => Err(format!(
+            "expected consistency models among {}",
+            Options::CONSISTENCY_MODELS.join(", ")
+        )),
     };
     if let Err(reason) = judged {
-        result
-            .findings
-            .push(Finding::new("not-judged", format!("the transactions were not judged: {reason}"), []).undecided());
+        result.findings.push(
+            Finding::new("not-judged", format!("the transactions were not judged: {reason}"), [])
+                .undecided(),
+        );
     }
     result
 }
 
 impl<'c> Run<'c> {
-    fn new(workload: Workload, calls: &'c [Call<'c>], level: usize, result: &mut CheckResult) -> Self {
+    fn new(
+        workload: Workload,
+        calls: &'c [Call<'c>],
+        level: usize,
+        result: &mut CheckResult,
+    ) -> Self {
         let has_registers = workload == Workload::TxnRwRegister;
         let mut operations = Vec::new();
-        let is_version =
-            |value: &Value| if has_registers { !value.is_empty() } else { matches!(value, Value::List(_)) };
+        let is_version = |value: &Value| {
+            if has_registers { !value.is_empty() } else { matches!(value, Value::List(_)) }
+        };
         let is_response_to = |requested: &Access, answered: &Access| match (requested, answered) {
             (Access::Read(key, _), Access::Read(answered_key, value)) => {
                 key == answered_key && (*value == Value::Nil || is_version(value))
@@ -65,22 +79,30 @@ impl<'c> Run<'c> {
                 continue;
             };
             let is_answer = |response: &Vec<Access>| {
-                response.len() == requested.len() && requested.iter().zip(response).all(|(a, b)| is_response_to(a, b))
+                response.len() == requested.len()
+                    && requested.iter().zip(response).all(|(a, b)| is_response_to(a, b))
             };
-            let (steps, outcome) = match (call.outcome(), call.answer().and_then(accesses).filter(is_answer)) {
-                (_, Some(answered)) => (answered, Outcome::Ok(Value::Nil)),
-                (Kind::Fail, _) => (requested, Outcome::Failed),
-                _ => (requested, Outcome::Unknown),
-            };
+            let (steps, outcome) =
+                match (call.outcome(), call.answer().and_then(accesses).filter(is_answer)) {
+                    (_, Some(answered)) => (answered, Outcome::Ok(Value::Nil)),
+                    (Kind::Fail, _) => (requested, Outcome::Failed),
+                    _ => (requested, Outcome::Unknown),
+                };
             if call.answer().is_some() && outcome == Outcome::Unknown {
                 result.add_finding("malformed", || {
                     call.malformed_finding("the steps of the request, with its reads filled in")
                 });
             }
-            operations.push((call, call.operation(Value::Nil, Action::Transaction(steps), outcome)));
+            operations
+                .push((call, call.operation(Value::Nil, Action::Transaction(steps), outcome)));
         }
         let calls = operations.iter().map(|(call, _)| *call).collect();
-        Self { history: calls::history(Model::Transactions, operations), calls, has_registers, level }
+        Self {
+            history: calls::history(Model::Transactions, operations),
+            calls,
+            has_registers,
+            level,
+        }
     }
 
     fn judge(&self, options: &Options, result: &mut CheckResult) -> Result<(), Error> {
@@ -96,11 +118,14 @@ impl<'c> Run<'c> {
         let mut anomalies = Vec::new();
         let mut weakest = usize::MAX;
         let mut caveat = verdict.caveat;
-        let mut findings: Vec<_> = verdict.findings.iter().map(|found| self.finding(found)).collect();
+        let mut findings: Vec<_> =
+            verdict.findings.iter().map(|found| self.finding(found)).collect();
         // Report conflicting list reads first: the cycles are a consequence of them, and are less informative.
         findings.sort_by_key(|(finding, _)| finding.name != "incompatible-order");
         for (finding, level) in findings {
-            if finding.rules == Rules::Maelstrom && anomalies.iter().all(|(name, _)| *name != finding.name) {
+            if finding.rules == Rules::Maelstrom
+                && anomalies.iter().all(|(name, _)| *name != finding.name)
+            {
                 anomalies.push((finding.name.clone(), finding.example()));
                 weakest = weakest.min(level);
             }
@@ -113,11 +138,17 @@ impl<'c> Run<'c> {
             }
             caveat = real_time_verdict.caveat;
         }
-        if let Some(finding) = self.has_registers.then(|| interleaved::find(history, &self.calls)).flatten() {
+        if let Some(finding) =
+            self.has_registers.then(|| interleaved::find(history, &self.calls)).flatten()
+        {
             result.add_finding("G0", || finding);
         }
         if caveat == Some(Caveat::OutOfWork) {
-            let finding = Finding::new("out-of-work", "the search for cycles reached its bound".to_owned(), []);
+            let finding = Finding::new(
+                "out-of-work",
+                "the search for cycles reached its bound".to_owned(),
+                [],
+            );
             result.findings.push(finding.undecided().with_rules(if self.has_registers {
                 Rules::Strict
             } else {
@@ -129,14 +160,24 @@ impl<'c> Run<'c> {
             ("anomaly-types", Edn::list(anomalies.iter().map(|(name, _)| Edn::keyword(name)))),
             (
                 "anomalies",
-                Edn::map(anomalies.iter().map(|(name, example)| (name.as_str(), Edn::list([example.clone()])))),
+                Edn::map(
+                    anomalies
+                        .iter()
+                        .map(|(name, example)| (name.as_str(), Edn::list([example.clone()]))),
+                ),
             ),
             ("not", Edn::list(ruled_out.next())),
             ("also-not", Edn::list(ruled_out)),
         ];
-        let order_note = if caveat.is_some() { ", though the reads do not show the order of all writes" } else { "" };
-        result.summary =
-            format!("no anomaly was found that {} forbids{order_note}", Options::CONSISTENCY_MODELS[self.level]);
+        let order_note = if caveat.is_some() {
+            ", though the reads do not show the order of all writes"
+        } else {
+            ""
+        };
+        result.summary = format!(
+            "no anomaly was found that {} forbids{order_note}",
+            Options::CONSISTENCY_MODELS[self.level]
+        );
         Ok(())
     }
 
@@ -144,9 +185,15 @@ impl<'c> Run<'c> {
     fn finding(&self, found: &verdict::Finding) -> (Finding, usize) {
         let sentence = self.sentence(found);
         let verdict::Finding::Anomaly { anomaly, edges } = found else {
-            let read =
-                if let verdict::Finding::ThinAir { read } = found { Some(self.calls[*read].end_index) } else { None };
-            return (Finding::new("unexpected", sentence, read).with_rules(Rules::Strict), READ_UNCOMMITTED);
+            let read = if let verdict::Finding::ThinAir { read } = found {
+                Some(self.calls[*read].end_index)
+            } else {
+                None
+            };
+            return (
+                Finding::new("unexpected", sentence, read).with_rules(Rules::Strict),
+                READ_UNCOMMITTED,
+            );
         };
         let level = match (anomaly, anomaly.forbidden_from()) {
             _ if !found.real_time().is_empty() => STRICT_SERIALIZABLE,
@@ -159,11 +206,16 @@ impl<'c> Run<'c> {
             name if name != "G0" || !self.has_registers => {
                 (name, if level <= self.level { Rules::Maelstrom } else { Rules::Strict })
             }
-            _ if edges.iter().all(|edge| edge.key == edges[0].key) => ("cyclic-versions".to_owned(), Rules::Maelstrom),
+            _ if edges.iter().all(|edge| edge.key == edges[0].key) => {
+                ("cyclic-versions".to_owned(), Rules::Maelstrom)
+            }
             name => (name, Rules::Strict),
         };
-        let mut entries: Vec<_> =
-            edges.iter().flat_map(|edge| [edge.from, edge.to]).map(|index| self.calls[index].end_index).collect();
+        let mut entries: Vec<_> = edges
+            .iter()
+            .flat_map(|edge| [edge.from, edge.to])
+            .map(|index| self.calls[index].end_index)
+            .collect();
         entries.sort_unstable();
         entries.dedup();
         (Finding::new(&name, sentence, entries).with_rules(rules), level)
@@ -171,9 +223,11 @@ impl<'c> Run<'c> {
 
     /// Returns the paragraph that [`describe`] produces for `found`, joined into one line.
     fn sentence(&self, found: &verdict::Finding) -> String {
-        let single_finding = Verdict { findings: vec![found.clone()], ..Verdict::from_holds(Holds::No) };
+        let single_finding =
+            Verdict { findings: vec![found.clone()], ..Verdict::from_holds(Holds::No) };
         let lines = describe(&self.history, Consistency::Linearizable, &single_finding);
-        let mut paragraph = lines.iter().skip_while(|line| !line.is_empty()).skip(1).map(|line| line.trim_start());
+        let mut paragraph =
+            lines.iter().skip_while(|line| !line.is_empty()).skip(1).map(|line| line.trim_start());
         let head = paragraph.next().unwrap_or_default();
         let steps = paragraph.collect::<Vec<_>>().join("; ");
         if steps.is_empty() {

@@ -16,7 +16,8 @@ pub(super) fn check(calls: &[Call]) -> CheckResult {
     let mut duplicated: Vec<_> = ids.values().filter(|calls| calls.len() > 1).collect();
     duplicated.sort_by_key(|calls| calls[1].end_index);
     let id = |calls: &Vec<&Call>| Edn::from(calls[0].end.value.clone());
-    let counts = duplicated.iter().take(DUPLICATED_MAX).map(|calls| (id(calls), calls.len().into()));
+    let counts =
+        duplicated.iter().take(DUPLICATED_MAX).map(|calls| (id(calls), calls.len().into()));
     let acknowledged: usize = ids.values().map(Vec::len).sum();
     CheckResult {
         findings: Vec::from_iter(duplicated.first().map(|calls| finding(calls[0], calls[1]))),
@@ -25,7 +26,12 @@ pub(super) fn check(calls: &[Call]) -> CheckResult {
             ("acknowledged-count", acknowledged.into()),
             ("duplicated-count", duplicated.len().into()),
             ("duplicated", Edn::Map(counts.collect())),
-            ("range", Edn::list([ids.values().next(), ids.values().next_back()].into_iter().flatten().map(id))),
+            (
+                "range",
+                Edn::list(
+                    [ids.values().next(), ids.values().next_back()].into_iter().flatten().map(id),
+                ),
+            ),
         ],
         summary: format!("no id was given out twice, among {acknowledged}"),
         ..CheckResult::default()
@@ -35,7 +41,11 @@ pub(super) fn check(calls: &[Call]) -> CheckResult {
 fn finding(first: &Call, second: &Call) -> Finding {
     let id = &first.end.value;
     let entries = [first.end_index, second.end_index];
-    let [first_source, second_source] = [first, second].map(|call| format!("{} at {}", call.node(), call.time_text()));
-    let sentence = format!("the id {} was given out twice, by {first_source} and by {second_source}", format_json(id));
+    let [first_source, second_source] =
+        [first, second].map(|call| format!("{} at {}", call.node(), call.time_text()));
+    let sentence = format!(
+        "the id {} was given out twice, by {first_source} and by {second_source}",
+        format_json(id)
+    );
     Finding::new("duplicated", sentence, entries)
 }

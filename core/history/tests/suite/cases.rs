@@ -5,7 +5,8 @@ use switchyard_history::cases::{kinds, solve};
 
 fn documents() -> Vec<Value> {
     let documents =
-        serde_json::Deserializer::from_str(include_str!("../../../../tests/oracles/history.json")).into_iter();
+        serde_json::Deserializer::from_str(include_str!("../../../../tests/oracles/history.json"))
+            .into_iter();
     documents.map(|document| document.expect("a document")).collect()
 }
 
@@ -15,7 +16,12 @@ fn every_published_case_gets_its_answer() {
     assert!(kinds().eq(documents.iter().map(|document| document["kind"].as_str().unwrap())));
     for document in &documents {
         for case in document["cases"].as_array().unwrap() {
-            assert_eq!(solve(document["kind"].as_str().unwrap(), case).as_ref(), Ok(&case["then"]), "{}", case["id"]);
+            assert_eq!(
+                solve(document["kind"].as_str().unwrap(), case).as_ref(),
+                Ok(&case["then"]),
+                "{}",
+                case["id"]
+            );
         }
     }
 }
@@ -95,7 +101,12 @@ fn an_error_has_its_path() {
             "processes[1][0]",
             "1 is written twice: expected values that tell writes apart",
         ),
-        ("store/quorum", json!({"nodes": ["a"], "r": 2}), "r", "expected a whole number from 1 to 1, not 2"),
+        (
+            "store/quorum",
+            json!({"nodes": ["a"], "r": 2}),
+            "r",
+            "expected a whole number from 1 to 1, not 2",
+        ),
     ] {
         let problem = solve(kind, &case).unwrap_err();
         assert_eq!(&*problem.path, path);
@@ -106,10 +117,14 @@ fn an_error_has_its_path() {
 /// Returns the JSON pointers of `value` and of everything nested in it, except `then` fields.
 fn parts(value: &Value, pointer: &str) -> Vec<String> {
     let inner: Vec<_> = match value {
-        Value::Array(items) => items.iter().enumerate().map(|(index, item)| (index.to_string(), item)).collect(),
-        Value::Object(fields) => {
-            fields.iter().filter(|(key, _)| *key != "then").map(|(key, field)| (key.clone(), field)).collect()
+        Value::Array(items) => {
+            items.iter().enumerate().map(|(index, item)| (index.to_string(), item)).collect()
         }
+        Value::Object(fields) => fields
+            .iter()
+            .filter(|(key, _)| *key != "then")
+            .map(|(key, field)| (key.clone(), field))
+            .collect(),
         _ => Vec::new(),
     };
     inner
@@ -125,10 +140,13 @@ fn a_case_with_any_part_replaced_is_answered_or_refused() {
     for document in documents() {
         for case in document["cases"].as_array().unwrap() {
             for pointer in parts(case, "") {
-                for replacement in [json!(null), json!(1), json!(i64::MIN), json!("/"), json!([]), json!({})] {
+                for replacement in
+                    [json!(null), json!(1), json!(i64::MIN), json!("/"), json!([]), json!({})]
+                {
                     let mut changed = case.clone();
                     *changed.pointer_mut(&pointer).unwrap() = replacement;
-                    refused += usize::from(solve(document["kind"].as_str().unwrap(), &changed).is_err());
+                    refused +=
+                        usize::from(solve(document["kind"].as_str().unwrap(), &changed).is_err());
                 }
             }
         }

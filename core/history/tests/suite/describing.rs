@@ -6,11 +6,13 @@ use switchyard_history::{Consistency, Question, Work, describe, judge, read};
 fn described(consistency: &str, text: &str) -> String {
     let history = read(text).expect("a history");
     let consistency = Consistency::named(consistency).expect("a name");
-    let verdict = judge(&history, &Question { consistency, ..Question::about(&history) }).expect("a verdict");
+    let verdict =
+        judge(&history, &Question { consistency, ..Question::about(&history) }).expect("a verdict");
     describe(&history, consistency, &verdict).join("\n")
 }
 
-const STALE: &str = "A,write,x,1,0,10\nA,write,x,2,20,30\nB,read,x,2,32,38\nB,read,x,1,40.5,50\nC,write,x,1,60,70";
+const STALE: &str =
+    "A,write,x,1,0,10\nA,write,x,2,20,30\nB,read,x,2,32,38\nB,read,x,1,40.5,50\nC,write,x,1,60,70";
 
 #[test]
 fn mismatch_description_lists_each_alternative_source() {
@@ -33,8 +35,7 @@ It needs x = 1. Where could that come from?
 #[test]
 fn each_model_names_its_violation() {
     let written_once = STALE.rsplit_once('\n').unwrap().0;
-    let skew =
-        "{:process 0 :type :ok :value [[:r :x nil] [:w :y 1]]}\n{:process 1 :type :ok :value [[:r :y nil] [:w :x 1]]}";
+    let skew = "{:process 0 :type :ok :value [[:r :x nil] [:w :y 1]]}\n{:process 1 :type :ok :value [[:r :y nil] [:w :x 1]]}";
     let undetermined = format!("{skew}\n{{:process 2 :type :ok :value [[:w :x 2]]}}");
     for (consistency, text, sentence) in [
         ("sequential", STALE, "Sequentially consistent."),
@@ -46,7 +47,11 @@ fn each_model_names_its_violation() {
             "B's read x → 1 (line 4) must see A's write x = 2 (line 2), but returns an older value.",
         ),
         ("read-your-writes", written_once, "Read-your-writes consistent."),
-        ("monotonic-reads", written_once, "This assumes that the store orders writes as they were called."),
+        (
+            "monotonic-reads",
+            written_once,
+            "This assumes that the store orders writes as they were called.",
+        ),
         (
             "bounded-staleness",
             written_once,
@@ -73,11 +78,19 @@ fn each_model_names_its_violation() {
 
 /// Describes transactions that run one after another. Each takes one line, with its call and its answer.
 fn describe_serial(transactions: &[&str]) -> String {
-    let line =
-        |steps| format!("{{:process 0 :type :invoke :value [{steps}]}} {{:process 0 :type :ok :value [{steps}]}}");
-    let history = read(&transactions.iter().map(line).collect::<Vec<_>>().join("\n")).expect("a history");
-    describe(&history, Consistency::Linearizable, &strictly_serializable(&history, Work(1_000_000)).expect("a verdict"))
-        .join("\n")
+    let line = |steps| {
+        format!(
+            "{{:process 0 :type :invoke :value [{steps}]}} {{:process 0 :type :ok :value [{steps}]}}"
+        )
+    };
+    let history =
+        read(&transactions.iter().map(line).collect::<Vec<_>>().join("\n")).expect("a history");
+    describe(
+        &history,
+        Consistency::Linearizable,
+        &strictly_serializable(&history, Work(1_000_000)).expect("a verdict"),
+    )
+    .join("\n")
 }
 
 #[test]
@@ -90,14 +103,23 @@ fn a_dependency_is_explained_by_what_was_observed() {
     let future_read = &["[:r :x 2] [:w :x 1]", "[:w :x 2]"];
     for (transactions, sentence) in [
         (lost, "G0-realtime: an acknowledged append is missing from a list that has a later one."),
-        (lost, "(line 2) appended to x, and line 3 read a list that has that item but lacks the 1 of line 1 (ww)"),
+        (
+            lost,
+            "(line 2) appended to x, and line 3 read a list that has that item but lacks the 1 of line 1 (ww)",
+        ),
         (swapped, "G0-realtime: a list has two appends in the opposite order to real time."),
-        (swapped, "(line 2) appended to x, and line 3 read a list with that item before one of line 1 (ww)"),
+        (
+            swapped,
+            "(line 2) appended to x, and line 3 read a list with that item before one of line 1 (ww)",
+        ),
         (partly_lost, "lacks the 2 of line 1 (ww)"),
         (stale, "(line 2) read x and did not see a write of line 1 (rw)"),
         (lost_update, "(line 1) and line 2 both read the same value of x and then wrote it (ww)"),
         (future_read, "(line 2) wrote x, and line 1 read that and overwrote it (ww)"),
-        (future_read, "(line 1) wrote x, and was answered before line 2, which also wrote it, was called (ww)"),
+        (
+            future_read,
+            "(line 1) wrote x, and was answered before line 2, which also wrote it, was called (ww)",
+        ),
     ] {
         let description = describe_serial(transactions);
         assert!(description.contains(sentence), "{sentence}\n{description}");

@@ -4,7 +4,9 @@ use crate::random::{Rng, VerdictCounts, history, operation};
 use std::collections::BTreeMap;
 use switchyard_history::order::{linearizable, sequential};
 use switchyard_history::verdict::Caveat;
-use switchyard_history::{Access, Action, History, Holds, Model, Operation, Outcome, Value, Verdict, Work};
+use switchyard_history::{
+    Access, Action, History, Holds, Model, Operation, Outcome, Value, Verdict, Work,
+};
 
 type Before = fn(&History, usize, usize) -> bool;
 
@@ -17,7 +19,8 @@ fn precedes_in_client(history: &History, first: usize, second: usize) -> bool {
 fn precedes_in_real_time(history: &History, first: usize, second: usize) -> bool {
     let earlier = &history.operations[first];
     let later = &history.operations[second];
-    earlier.precedes(later) || (earlier.key == later.key && precedes_in_client(history, first, second))
+    earlier.precedes(later)
+        || (earlier.key == later.key && precedes_in_client(history, first, second))
 }
 
 /// Returns whether some of the `remaining` operations, including all `required` ones, have a valid order that starts from `states`.
@@ -31,7 +34,8 @@ fn has_order(
     let can_come_next = |&next: &usize| {
         let operation = &history.operations[next];
         let mut states = states.clone();
-        let state = states.entry(operation.key.clone()).or_insert_with(|| history.start(&operation.key));
+        let state =
+            states.entry(operation.key.clone()).or_insert_with(|| history.start(&operation.key));
         let rest: Vec<_> = remaining.iter().copied().filter(|&other| other != next).collect();
         !rest.iter().any(|&other| before(history, other, next))
             && history.model.apply(state, operation)
@@ -43,9 +47,13 @@ fn has_order(
 /// Returns whether a valid order contains all operations that completed by the time `until`.
 fn by_definition(history: &History, before: Before, until: i64) -> bool {
     let operations = &history.operations;
-    let required: Vec<_> =
-        operations.iter().map(|operation| operation.answered.is_some_and(|answered| answered <= until)).collect();
-    let all: Vec<_> = (0..operations.len()).filter(|&index| operations[index].outcome != Outcome::Failed).collect();
+    let required: Vec<_> = operations
+        .iter()
+        .map(|operation| operation.answered.is_some_and(|answered| answered <= until))
+        .collect();
+    let all: Vec<_> = (0..operations.len())
+        .filter(|&index| operations[index].outcome != Outcome::Failed)
+        .collect();
     has_order(history, before, &required, &all, &BTreeMap::new())
 }
 
@@ -59,11 +67,21 @@ fn assert_is_an_order(history: &History, before: Before, verdict: &Verdict) {
             assert!(!before(history, later.operation, point.operation), "{history:?}");
             assert!(point.at <= later.at, "{history:?}");
         }
-        assert!(point.at.is_none_or(|time| (operation.called..=operation.answered.unwrap_or(time)).contains(&time)));
+        assert!(point.at.is_none_or(|time| {
+            (operation.called..=operation.answered.unwrap_or(time)).contains(&time)
+        }));
     }
     let answered = |operation: &&Operation| operation.answer().is_some();
-    let placed = verdict.order.iter().map(|point| &history.operations[point.operation]).filter(answered).count();
-    assert_eq!(placed == history.operations.iter().filter(answered).count(), verdict.holds == Holds::Yes);
+    let placed = verdict
+        .order
+        .iter()
+        .map(|point| &history.operations[point.operation])
+        .filter(answered)
+        .count();
+    assert_eq!(
+        placed == history.operations.iter().filter(answered).count(),
+        verdict.holds == Holds::Yes
+    );
 }
 
 fn action(rng: &mut Rng, model: Model) -> (Action, Value) {
@@ -86,10 +104,13 @@ fn action(rng: &mut Rng, model: Model) -> (Action, Value) {
         (Model::Counter, 0 | 1) => (Action::Read, rng.int(3)),
         (Model::Lock, 0..3) => (Action::Acquire, flag),
         (Model::Lock, _) => (Action::Release, flag),
-        (Model::Transactions, 0 | 1) => (Action::Transaction(vec![Access::Read(rng.int(2), or_nil)]), Value::Nil),
-        (Model::Transactions, _) => {
-            (Action::Transaction((0..2).map(|_| Access::Write(rng.int(2), rng.int(2))).collect()), Value::Nil)
+        (Model::Transactions, 0 | 1) => {
+            (Action::Transaction(vec![Access::Read(rng.int(2), or_nil)]), Value::Nil)
         }
+        (Model::Transactions, _) => (
+            Action::Transaction((0..2).map(|_| Access::Write(rng.int(2), rng.int(2))).collect()),
+            Value::Nil,
+        ),
         _ => (Action::Add(rng.int(2)), Value::Nil),
     }
 }
@@ -103,11 +124,16 @@ fn random(rng: &mut Rng, model: Model) -> History {
         let (action, answer) = action(rng, model);
         let called = idle_at[client] + rng.below(4) as i64;
         idle_at[client] = called + rng.below(5) as i64;
-        let completed =
-            Operation { called, answered: Some(idle_at[client]), ..operation(client, rng.int(keys), action, answer) };
+        let completed = Operation {
+            called,
+            answered: Some(idle_at[client]),
+            ..operation(client, rng.int(keys), action, answer)
+        };
         match rng.below(12) {
             0 => Operation { outcome: Outcome::Failed, ..completed },
-            roll if roll <= unanswered => Operation { outcome: Outcome::Unknown, answered: None, ..completed },
+            roll if roll <= unanswered => {
+                Operation { outcome: Outcome::Unknown, answered: None, ..completed }
+            }
             _ => completed,
         }
     };
@@ -146,13 +172,20 @@ fn the_search_agrees_with_trying_every_order() {
         let mut counts = [VerdictCounts::default(), VerdictCounts::default()];
         for _ in 0..if matches!(model, Model::Register | Model::KeyValue) { 2_000 } else { 400 } {
             let history = random(&mut rng, model);
-            let verdicts = [linearizable(&history, Work::DEFAULT), sequential(&history, Work::DEFAULT)];
-            for ((verdict, before), counts) in
-                verdicts.into_iter().zip([precedes_in_real_time as Before, precedes_in_client]).zip(&mut counts)
+            let verdicts =
+                [linearizable(&history, Work::DEFAULT), sequential(&history, Work::DEFAULT)];
+            for ((verdict, before), counts) in verdicts
+                .into_iter()
+                .zip([precedes_in_real_time as Before, precedes_in_client])
+                .zip(&mut counts)
             {
                 let verdict = verdict.unwrap();
                 let holds = by_definition(&history, before, i64::MAX);
-                assert_eq!(verdict.holds, if holds { Holds::Yes } else { Holds::No }, "{history:?}");
+                assert_eq!(
+                    verdict.holds,
+                    if holds { Holds::Yes } else { Holds::No },
+                    "{history:?}"
+                );
                 assert_is_an_order(&history, before, &verdict);
                 counts.record(holds);
             }
@@ -167,9 +200,12 @@ fn small_work_budget_gives_the_same_verdict_or_unknown() {
     let mut unknown = 0;
     let mut early_violations = 0;
     for round in 0..6_000 {
-        let history = random(&mut rng, [Model::Register, Model::Register, Model::KeyValue, Model::Lock][round % 4]);
-        let [limited, full] =
-            [Work(rng.below(400) as u64), Work::DEFAULT].map(|work| linearizable(&history, work).unwrap());
+        let history = random(
+            &mut rng,
+            [Model::Register, Model::Register, Model::KeyValue, Model::Lock][round % 4],
+        );
+        let [limited, full] = [Work(rng.below(400) as u64), Work::DEFAULT]
+            .map(|work| linearizable(&history, work).unwrap());
         assert!(limited.holds == full.holds || limited.holds == Holds::Unknown, "{history:?}");
         if let Some(mismatch) = &limited.misfit {
             assert!(!by_definition(
@@ -193,9 +229,16 @@ fn many_lost_answers_do_not_hide_a_late_violation() {
         let time = 2 * operations.len() as i64;
         let completed = operation(operations.len(), Value::Nil, action, Value::Nil);
         let outcome = answer.map_or(Outcome::Unknown, |answer| Outcome::Ok(Value::Int(answer)));
-        operations.push(Operation { called: time, answered: answer.map(|_| time + 1), outcome, ..completed });
+        operations.push(Operation {
+            called: time,
+            answered: answer.map(|_| time + 1),
+            outcome,
+            ..completed
+        });
     };
-    for (from, to) in (0..6).flat_map(|from| (0..6).map(move |to| (Value::Int(from), Value::Int(to)))) {
+    for (from, to) in
+        (0..6).flat_map(|from| (0..6).map(move |to| (Value::Int(from), Value::Int(to))))
+    {
         add(Action::Cas(from, to.clone()), None);
         add(Action::Write(to), None);
     }
@@ -251,7 +294,11 @@ fn recorded(clients: usize, keys: usize, count: usize) -> History {
             }
             _ => (Action::Read, Value::from(&*states[key])),
         };
-        Operation { called, answered: Some(answered), ..operation(client, Value::Int(key as i64), action, answer) }
+        Operation {
+            called,
+            answered: Some(answered),
+            ..operation(client, Value::Int(key as i64), action, answer)
+        }
     };
     let mut operations: Vec<_> = timed.into_iter().enumerate().map(generate).collect();
     operations.sort_by_key(|operation| operation.called);
@@ -263,16 +310,22 @@ fn fifty_clients_need_a_twentieth_of_the_default_budget() {
     let mut history = recorded(50, 10, 5_000);
     let work = Work(Work::DEFAULT.0 / 20);
     assert_eq!(linearizable(&history, work).unwrap().holds, Holds::Yes);
-    let corrupted = history.operations.iter().rposition(|operation| operation.action == Action::Read).unwrap();
+    let corrupted =
+        history.operations.iter().rposition(|operation| operation.action == Action::Read).unwrap();
     history.operations[corrupted].outcome = Outcome::Ok("never".into());
     assert_eq!(linearizable(&history, work).unwrap().misfit.unwrap().operation, corrupted);
 }
 
 #[test]
 fn a_search_that_is_too_long_ends_as_unknown_and_hides_no_other_key() {
-    let add = |client| operation(client, "hard".into(), Action::Add(Value::Int(client as i64)), Value::Nil);
-    let take =
-        |key: &str| Operation { called: 1, answered: Some(2), ..operation(0, key.into(), Action::Take, "x".into()) };
+    let add = |client| {
+        operation(client, "hard".into(), Action::Add(Value::Int(client as i64)), Value::Nil)
+    };
+    let take = |key: &str| Operation {
+        called: 1,
+        answered: Some(2),
+        ..operation(0, key.into(), Action::Take, "x".into())
+    };
     let mut history = history(Model::Queue, (1..30).map(add).chain([take("hard")]).collect());
     let verdict = linearizable(&history, Work(200_000)).unwrap();
     assert_eq!(verdict.holds, Holds::Unknown);

@@ -6,7 +6,8 @@ pub struct Rng(pub u64);
 
 impl Rng {
     pub fn below(&mut self, bound: usize) -> usize {
-        self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+        self.0 =
+            self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
         (self.0 >> 33) as usize % bound
     }
 
@@ -23,12 +24,27 @@ impl Rng {
 pub fn operation(client: usize, key: Value, action: Action, answer: Value) -> Operation {
     let outcome = Outcome::Ok(answer);
     let position = Place::default();
-    Operation { client, name: "test", key, action, outcome, called: 0, answered: Some(0), place: position }
+    Operation {
+        client,
+        name: "test",
+        key,
+        action,
+        outcome,
+        called: 0,
+        answered: Some(0),
+        place: position,
+    }
 }
 
 pub fn history(model: Model, operations: Vec<Operation>) -> History {
     let clients = operations.iter().map(|operation| operation.client as i64 + 1).max().unwrap_or(0);
-    History { model, initial: Value::Nil, clients: (0..clients).map(Value::Int).collect(), operations, decimals: 0 }
+    History {
+        model,
+        initial: Value::Nil,
+        clients: (0..clients).map(Value::Int).collect(),
+        operations,
+        decimals: 0,
+    }
 }
 
 /// Returns all permutations of `items`.

@@ -1,7 +1,9 @@
 //! Tests of the history parsers: all formats give the same operations, and invalid input gives an error with its position.
 
 use crate::random::Rng;
-use switchyard_history::{Consistency, Holds, Model, Question, Value, describe, judge, read, read_all};
+use switchyard_history::{
+    Consistency, Holds, Model, Question, Value, describe, judge, read, read_all,
+};
 
 /// One history in every format: a write of 1, a compare-and-set to 2 without a response, a failed write of 3, and a read of 2.
 const FORMATS: [&str; 8] = [
@@ -36,8 +38,12 @@ fn every_format_gives_the_same_operations() {
             .iter()
             .map(|operation| format!("{:?} {:?}", operation.action, operation.outcome))
             .collect();
-        let expected =
-            ["Write(Int(1)) Ok(Nil)", "Cas(Int(1), Int(2)) Unknown", "Write(Int(3)) Failed", "Read Ok(Int(2))"];
+        let expected = [
+            "Write(Int(1)) Ok(Nil)",
+            "Cas(Int(1), Int(2)) Unknown",
+            "Write(Int(3)) Failed",
+            "Read Ok(Int(2))",
+        ];
         assert_eq!(shown, expected, "{text}");
         assert_eq!(history.clients.len(), 3);
         assert_eq!(history.model, Model::Register);
@@ -50,7 +56,11 @@ fn times_are_read_as_programs_print_them() {
     for (called, answered, expected) in [
         ("5e-05", "0.0021", (5, 210, 5)),
         ("1.5E+3", "2e3", (1_500, 2_000, 0)),
-        ("1.700000000000000001e9", "1700000000.000000002", (1_700_000_000_000_000_001, 1_700_000_000_000_000_002, 9)),
+        (
+            "1.700000000000000001e9",
+            "1700000000.000000002",
+            (1_700_000_000_000_000_001, 1_700_000_000_000_000_002, 9),
+        ),
         ("250us", "1.5 ms", (25, 150, 5)),
         ("\"1,200.5\"", "\"1,300\"", (12_005, 13_000, 1)),
         ("９５０", "1 200", (950, 1_200, 0)),
@@ -58,10 +68,16 @@ fn times_are_read_as_programs_print_them() {
         ("23:59:59", "00:00:01", (0, 2, 0)),
         ("2026-02-28T23:59:59.000000001Z", "2026-03-01 01:00:00+01:00", (1, 1_000_000_000, 9)),
     ] {
-        let text = format!("ClientID,op,value,StartTime,EndTime\n,,,s,s\nA,write,1,{called},{answered}\nTotal,,1,,\n");
+        let text = format!(
+            "ClientID,op,value,StartTime,EndTime\n,,,s,s\nA,write,1,{called},{answered}\nTotal,,1,,\n"
+        );
         let history = read(&text).unwrap_or_else(|error| panic!("{error}: {text}"));
         let operation = &history.operations[0];
-        assert_eq!((operation.called, operation.answered.unwrap(), history.decimals), expected, "{text}");
+        assert_eq!(
+            (operation.called, operation.answered.unwrap(), history.decimals),
+            expected,
+            "{text}"
+        );
     }
     let mixed = read("A,read,x,1,5,10:00:00").unwrap_err().to_string();
     assert!(mixed.contains("expected a time in the form of those in line 1"), "{mixed}");
@@ -82,7 +98,11 @@ fn model_and_initial_value_are_inferred_from_the_operations() {
         let history = read(rows).unwrap();
         assert_eq!(history.model, model, "{rows}");
         assert_eq!(&history.initial, &initial, "{rows}");
-        assert_eq!(judge(&history, &Question::about(&history)).unwrap().holds, Holds::Yes, "{rows}");
+        assert_eq!(
+            judge(&history, &Question::about(&history)).unwrap().holds,
+            Holds::Yes,
+            "{rows}"
+        );
     }
 }
 
@@ -90,7 +110,8 @@ fn model_and_initial_value_are_inferred_from_the_operations() {
 fn a_run_in_which_only_the_nemesis_acted_satisfies_every_model() {
     let history = read("[{:process :nemesis, :type :info, :f :kill, :value nil}]").unwrap();
     for (name, consistency, _) in Consistency::ALL {
-        let verdict = judge(&history, &Question { consistency, ..Question::about(&history) }).unwrap();
+        let verdict =
+            judge(&history, &Question { consistency, ..Question::about(&history) }).unwrap();
         assert_eq!(verdict.holds, Holds::Yes, "{name}");
         assert!(describe(&history, consistency, &verdict)[1].starts_with("0 operations"), "{name}");
     }
@@ -106,7 +127,10 @@ fn an_error_names_line_and_column() {
         ("Dear reader", "line 1, column 1: this is no history"),
         ("client,operation,value,called", "line 1, column 1: there is no column answered"),
         ("A,read,x,1,0,1\nÄ, fly,x,1,2,3", "line 2, column 4: there is no operation fly"),
-        ("A,read,x,1,soon,1", "line 1, column 12: expected a time as a plain number of at most 18 digits, not soon"),
+        (
+            "A,read,x,1,soon,1",
+            "line 1, column 12: expected a time as a plain number of at most 18 digits, not soon",
+        ),
         ("A;read;x;1;950;1,020", "line 1, column 16: \"1,020\" may be thousands or a fraction"),
         ("A;read;x;1;0,5;1.020", "line 1, column 16: \"1.020\" may be thousands or a fraction"),
         ("A,read,x,1,5,1", "line 1, column 14: this answer comes before its call"),
@@ -114,12 +138,24 @@ fn an_error_names_line_and_column() {
         ("A,cas,x,1,2,0,5", "line 1, column 15: this row has 7 cells: expected 6"),
         ("A,read,\"x,1,0,5", "line 1, column 8: this cell has no end"),
         ("[{:type :invoke\n  :f \"read}]", "line 2, column 6: this text has no end"),
-        ("[{:process 1 :type :invoke :f :read}", "line 1, column 37: the text ends here: expected ]"),
+        (
+            "[{:process 1 :type :invoke :f :read}",
+            "line 1, column 37: the text ends here: expected ]",
+        ),
         ("{:process 1 :type}", "line 1, column 18: expected a value, not }"),
-        ("\n  {:process 1 :type :ok :f :read}", "line 2, column 3: client 1 gets an answer, and has no call open"),
-        ("1 :invoke :read nil\n1 :ok :write 1", "line 2, column 1: expected the answer to the read of line 1"),
+        (
+            "\n  {:process 1 :type :ok :f :read}",
+            "line 2, column 3: client 1 gets an answer, and has no call open",
+        ),
+        (
+            "1 :invoke :read nil\n1 :ok :write 1",
+            "line 2, column 1: expected the answer to the read of line 1",
+        ),
         ("1 :invoke :read nil\nINFO - :ok :read 1", "line 2, column 1: this event has no process"),
-        ("{:type :invoke :f :read}\n{:type :invoke :f :read}", "line 2, column 1: this call overlaps another"),
+        (
+            "{:type :invoke :f :read}\n{:type :invoke :f :read}",
+            "line 2, column 1: this call overlaps another",
+        ),
         ("1 :invoke :drain nil", "line 1, column 1: this drain may have taken any items"),
         ("1 :invoke :cas [1 2", "line 1, column 20: the text ends here: expected ]"),
         (&deep, "line 1, column 73: this is nested too deeply"),
@@ -156,7 +192,8 @@ fn a_damaged_file_gets_a_verdict_or_an_error_without_control_characters() {
 fn described(text: &str) -> String {
     let history = read(text).expect("the text is a history");
     let question = Question::about(&history);
-    describe(&history, question.consistency, &judge(&history, &question).expect("it can be judged")).remove(0)
+    describe(&history, question.consistency, &judge(&history, &question).expect("it can be judged"))
+        .remove(0)
 }
 
 #[test]
@@ -171,20 +208,26 @@ final :ok :read 2
  {:process 1 :type :ok :f :read :value 2}";
     assert_eq!(read_all(log).unwrap().left_out, [3, 6, 8]);
     assert_eq!(described(log), "Not linearizable: final's read → 2 (line 5) fits nowhere.");
-    assert_eq!(read_all("Run 3\nclient,op,value,called,answered\nA,write,1,0,1\nTotal,,1,,").unwrap().left_out, [1, 4]);
+    assert_eq!(
+        read_all("Run 3\nclient,op,value,called,answered\nA,write,1,0,1\nTotal,,1,,")
+            .unwrap()
+            .left_out,
+        [1, 4]
+    );
 }
 
 #[test]
 fn operations_on_one_line_are_distinguished_by_column() {
-    let text =
-        "[{:type :invoke :f :write :value 1} {:type :ok :f :write} {:type :invoke :f :read} {:type :ok :f :read}]";
-    assert_eq!(described(text), "Not linearizable: T2's read → nil (line 1, column 59) fits nowhere.");
+    let text = "[{:type :invoke :f :write :value 1} {:type :ok :f :write} {:type :invoke :f :read} {:type :ok :f :read}]";
+    assert_eq!(
+        described(text),
+        "Not linearizable: T2's read → nil (line 1, column 59) fits nowhere."
+    );
 }
 
 #[test]
 fn a_drain_takes_every_item_in_order() {
-    let filled =
-        "0 :invoke :enqueue 1\n0 :ok :enqueue 1\n0 :invoke :enqueue 2\n0 :ok :enqueue 2\n1 :invoke :drain nil\n";
+    let filled = "0 :invoke :enqueue 1\n0 :ok :enqueue 1\n0 :invoke :enqueue 2\n0 :ok :enqueue 2\n1 :invoke :drain nil\n";
     for (end, holds) in [
         ("1 :ok :drain [1 2]", true),
         ("1 :ok :drain [2 1]", false),

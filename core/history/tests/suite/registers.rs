@@ -77,11 +77,14 @@ fn assert_explains(history: &History, verdict: &Verdict) {
 
 #[test]
 fn the_default_check_finds_the_order_of_a_serial_store() {
-    for (seed, (clients, values)) in (0..).zip([(10, i64::MAX), (10, i64::MAX), (30, i64::MAX), (5, 7)]) {
+    for (seed, (clients, values)) in
+        (0..).zip([(10, i64::MAX), (10, i64::MAX), (30, i64::MAX), (5, 7)])
+    {
         let history = serial(&mut Rng(seed), 2_000, clients, values);
         let question = Question::about(&history);
         assert_explains(&history, &judge(&history, &question).unwrap());
-        let weaker = Question { consistency: Consistency::Isolation(Isolation::Serializable), ..question };
+        let weaker =
+            Question { consistency: Consistency::Isolation(Isolation::Serializable), ..question };
         assert_eq!(judge(&history, &weaker).unwrap().holds, Holds::Yes, "seed {seed}");
     }
 }

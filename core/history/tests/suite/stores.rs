@@ -9,7 +9,10 @@ fn a_watch_replays_from_its_revision_unless_that_is_compacted() {
     let mut store = Etcd::default();
     let mut apply = |command| {
         let events = store.apply(command)?.events;
-        Ok(events.iter().map(|(watch, event)| (*watch, event.revision, event.entry.is_some())).collect::<Vec<_>>())
+        Ok(events
+            .iter()
+            .map(|(watch, event)| (*watch, event.revision, event.entry.is_some()))
+            .collect::<Vec<_>>())
     };
     let put = |key: &str, lease| Command::Single(Request::Put(key.to_owned(), Value::Nil, lease));
     for command in [put("a/1", None), put("b", None), Command::Grant(7), put("a/2", Some(7))] {
@@ -39,8 +42,17 @@ fn a_watch_fires_once_and_the_next_read_has_the_newest_data() {
     use zookeeper::Command::{Create, Get, Set};
     let mut tree = ZooKeeper::default();
     let mut events = Vec::new();
-    let commands = [Create("a".into(), Mode::default()), Get, Set("b".into(), None), Set("c".into(), Some(1)), Get];
+    let commands = [
+        Create("a".into(), Mode::default()),
+        Get,
+        Set("b".into(), None),
+        Set("c".into(), Some(1)),
+        Get,
+    ];
     let answers = commands.map(|command| tree.apply((0, "/config"), command, &mut events));
     assert_eq!(answers[4], Ok(Answer::Data("c".into(), 2)));
-    assert_eq!(events.iter().map(|event| event.change).collect::<Vec<_>>(), [Change::NodeDataChanged]);
+    assert_eq!(
+        events.iter().map(|event| event.change).collect::<Vec<_>>(),
+        [Change::NodeDataChanged]
+    );
 }

@@ -4,14 +4,16 @@ use crate::random::{Rng, VerdictCounts, history, operation, permutations, transi
 use switchyard_history::transactions::{self, Isolation};
 use switchyard_history::verdict::{Anomaly, Finding};
 use switchyard_history::{
-    Access, Action, Consistency, History, Holds, Model, Question, Value, Verdict, Work, describe, judge, order, read,
+    Access, Action, Consistency, History, Holds, Model, Question, Value, Verdict, Work, describe,
+    judge, order, read,
 };
 
 const COUNT: usize = 4;
 
 /// Generates transactions that each read some of two lists and then append their number to some. Returns the history and each list's order of writers. A read returns a prefix of that order, and a final transaction reads both lists in full.
 fn random(rng: &mut Rng) -> (History, [Vec<usize>; 2]) {
-    let mut versions = [(); 2].map(|()| (0..COUNT).filter(|_| rng.below(3) == 0).collect::<Vec<_>>());
+    let mut versions =
+        [(); 2].map(|()| (0..COUNT).filter(|_| rng.below(3) == 0).collect::<Vec<_>>());
     rng.shuffle(&mut versions[0]);
     let generate = |transaction: usize| {
         let mut accesses = Vec::new();
@@ -25,16 +27,24 @@ fn random(rng: &mut Rng) -> (History, [Vec<usize>; 2]) {
             };
             let list = writers[..length].iter().map(|writer| Value::Int(*writer as i64)).collect();
             accesses.extend(
-                (transaction == COUNT || rng.below(3) > 0).then(|| Access::Read(name.clone(), Value::List(list))),
+                (transaction == COUNT || rng.below(3) > 0)
+                    .then(|| Access::Read(name.clone(), Value::List(list))),
             );
-            accesses.extend(write_position.map(|_| Access::Append(name, Value::Int(transaction as i64))));
+            accesses.extend(
+                write_position.map(|_| Access::Append(name, Value::Int(transaction as i64))),
+            );
         }
         operation(transaction, Value::Nil, Action::Transaction(accesses), Value::Nil)
     };
     (history(Model::Transactions, (0..=COUNT).map(generate).collect()), versions)
 }
 
-fn is_valid_execution(history: &History, versions: &[Vec<usize>; 2], order: &[usize], level: Isolation) -> bool {
+fn is_valid_execution(
+    history: &History,
+    versions: &[Vec<usize>; 2],
+    order: &[usize],
+    level: Isolation,
+) -> bool {
     let list = |key: &Value, committed: &[usize]| {
         let writers = &versions[usize::from(*key == Value::Int(1))];
         committed
@@ -52,11 +62,17 @@ fn is_valid_execution(history: &History, versions: &[Vec<usize>; 2], order: &[us
         };
         match level {
             Isolation::Serializable => accesses.iter().all(|access| fits(access, position)),
-            Isolation::Snapshot => (0..=position).any(|start| accesses.iter().all(|access| fits(access, start))),
-            Isolation::ReadCommitted => accesses.iter().all(|access| (0..=position).any(|start| fits(access, start))),
+            Isolation::Snapshot => {
+                (0..=position).any(|start| accesses.iter().all(|access| fits(access, start)))
+            }
+            Isolation::ReadCommitted => {
+                accesses.iter().all(|access| (0..=position).any(|start| fits(access, start)))
+            }
         }
     };
-    versions.iter().all(|writers| order.iter().filter(|transaction| writers.contains(transaction)).eq(writers))
+    versions
+        .iter()
+        .all(|writers| order.iter().filter(|transaction| writers.contains(transaction)).eq(writers))
         && (0..COUNT).all(commits)
 }
 
@@ -71,8 +87,13 @@ fn cycles_agree_with_running_the_transactions() {
         let levels = [Isolation::ReadCommitted, Isolation::Snapshot, Isolation::Serializable];
         for (level, counts) in levels.into_iter().zip(&mut counts) {
             let verdict = transactions::check(&history, None, level, Work::DEFAULT).unwrap();
-            let holds = orders.iter().any(|order| is_valid_execution(&history, &versions, order, level));
-            assert_eq!(verdict.holds, if holds { Holds::Yes } else { Holds::No }, "{level:?} {history:?}");
+            let holds =
+                orders.iter().any(|order| is_valid_execution(&history, &versions, order, level));
+            assert_eq!(
+                verdict.holds,
+                if holds { Holds::Yes } else { Holds::No },
+                "{level:?} {history:?}"
+            );
             counts.record(holds);
             for finding in verdict.findings {
                 let Finding::Anomaly { anomaly, edges } = finding else { panic!("{finding:?}") };
@@ -95,18 +116,31 @@ fn list_reads_reveal_anomalies_without_cycles() {
         (&["fail [[:append :x 1]]", "ok [[:r :x [1]]]"], &[G1a]),
         (&["info [[:append :x 1]]", "ok [[:r :x [1]]]"], &[]),
         (&["ok [[:append :x 1] [:append :x 2]]", "ok [[:r :x [1]]]"], &[G1b]),
-        (&["ok [[:append :x 1]]", "ok [[:append :x 2]]", "ok [[:r :x [1]]]", "ok [[:r :x [2]]]"], &[IncompatibleOrder]),
+        (
+            &["ok [[:append :x 1]]", "ok [[:append :x 2]]", "ok [[:r :x [1]]]", "ok [[:r :x [2]]]"],
+            &[IncompatibleOrder],
+        ),
         (&["ok [[:append :x 1]]", "ok [[:r :x [1 1]]]"], &[Duplicate]),
         (&["ok [[:append :x 1] [:r :x nil]]"], &[Internal]),
-        (&["ok [[:r :x nil] [:append :x 1]]", "ok [[:r :x nil] [:append :x 2]]"], &[LostUpdate, G2]),
+        (
+            &["ok [[:r :x nil] [:append :x 1]]", "ok [[:r :x nil] [:append :x 2]]"],
+            &[LostUpdate, G2],
+        ),
     ];
     for (events, expected) in cases {
-        let event = |event: &&str| format!("{{:process 0 :f :txn :type :{}}}\n", event.replacen(' ', " :value ", 1));
+        let event = |event: &&str| {
+            format!("{{:process 0 :f :txn :type :{}}}\n", event.replacen(' ', " :value ", 1))
+        };
         let history = read(&events.iter().map(event).collect::<String>()).unwrap();
         let findings = judge(&history, &Question::about(&history)).unwrap().findings;
-        let kind =
-            |finding: &Finding| if let Finding::Anomaly { anomaly, .. } = finding { Some(*anomaly) } else { None };
-        assert_eq!(findings.iter().map(kind).collect::<Option<Vec<_>>>().unwrap(), expected, "{events:?}");
+        let kind = |finding: &Finding| {
+            if let Finding::Anomaly { anomaly, .. } = finding { Some(*anomaly) } else { None }
+        };
+        assert_eq!(
+            findings.iter().map(kind).collect::<Option<Vec<_>>>().unwrap(),
+            expected,
+            "{events:?}"
+        );
     }
 }
 
@@ -122,11 +156,23 @@ fn cycles_with_real_time_agree_with_the_search() {
             operation.answered = Some(called + rng.below(4) as i64);
         }
         let verdict = transactions::strictly_serializable(&history, Work::DEFAULT).unwrap();
-        assert_eq!(verdict.holds, order::linearizable(&history, Work::DEFAULT).unwrap().holds, "{history:?}");
+        assert_eq!(
+            verdict.holds,
+            order::linearizable(&history, Work::DEFAULT).unwrap().holds,
+            "{history:?}"
+        );
         counts.record(verdict.holds == Holds::Yes);
         let mut steps = verdict.findings.iter().flat_map(Finding::real_time);
-        assert!(steps.all(|(earlier, later)| history.operations[earlier].precedes(&history.operations[later])));
-        names.extend(verdict.findings.iter().filter_map(Finding::elle_name).filter(|name| name.ends_with("-realtime")));
+        assert!(steps.all(|(earlier, later)| {
+            history.operations[earlier].precedes(&history.operations[later])
+        }));
+        names.extend(
+            verdict
+                .findings
+                .iter()
+                .filter_map(Finding::elle_name)
+                .filter(|name| name.ends_with("-realtime")),
+        );
     }
     assert!(counts.has_both(50), "{counts:?} {names:?}");
     assert!(names.len() >= 3, "{counts:?} {names:?}");
@@ -134,14 +180,19 @@ fn cycles_with_real_time_agree_with_the_search() {
 
 /// Builds a history of transactions without process IDs, each of which completes before the next is called.
 fn serial(transactions: impl IntoIterator<Item = impl std::fmt::Display>) -> History {
-    let events = |steps| format!("{{:type :invoke :value [{steps}]}}\n{{:type :ok :value [{steps}]}}\n");
-    read(&transactions.into_iter().map(events).collect::<String>()).expect("the events are a history")
+    let events =
+        |steps| format!("{{:type :invoke :value [{steps}]}}\n{{:type :ok :value [{steps}]}}\n");
+    read(&transactions.into_iter().map(events).collect::<String>())
+        .expect("the events are a history")
 }
 
 fn judged(history: &History, name: &str) -> Verdict {
     judge(
         history,
-        &Question { consistency: Consistency::named(name).expect("a known model"), ..Question::about(history) },
+        &Question {
+            consistency: Consistency::named(name).expect("a known model"),
+            ..Question::about(history)
+        },
     )
     .expect("it can be judged")
 }
@@ -157,25 +208,38 @@ fn a_stale_read_in_a_long_history_is_named_with_the_write_that_it_misses() {
         let verdict = judged(&history_reading(stale), "strict-serializable");
         assert_eq!(verdict.findings[0].elle_name().unwrap(), "G-single-realtime");
         assert_eq!(verdict.findings[0].real_time(), [(7, 1_000)]);
-        let described = describe(&history_reading(stale), Consistency::Linearizable, &verdict).concat();
-        assert!(described.contains("(line 15) was answered before line 2001 was called"), "{described}");
+        let described =
+            describe(&history_reading(stale), Consistency::Linearizable, &verdict).concat();
+        assert!(
+            described.contains("(line 15) was answered before line 2001 was called"),
+            "{described}"
+        );
     }
 }
 
 #[test]
 fn a_short_history_of_registers_is_decided() {
     let fuzzy = serial(["[:w :x 1]", "[:w :x 2]", "[:r :x 1] [:r :x 2]"]);
-    assert_eq!(["serializable", "snapshot-isolation"].map(|name| judged(&fuzzy, name).holds), [Holds::No; 2]);
+    assert_eq!(
+        ["serializable", "snapshot-isolation"].map(|name| judged(&fuzzy, name).holds),
+        [Holds::No; 2]
+    );
     let fractured = serial(["[:w :x 1] [:w :y 1]", "[:w :x 2] [:w :y 2]", "[:r :x 1] [:r :y 2]"]);
     assert_eq!(judged(&fractured, "serializable").holds, Holds::No);
-    let late = read("A,txn,,[[:w :x 1]],0,1\nA,txn,,[[:w :x 2]],2,3\nA,txn,,[[:r :x 1]],4,5").unwrap();
+    let late =
+        read("A,txn,,[[:w :x 1]],0,1\nA,txn,,[[:w :x 2]],2,3\nA,txn,,[[:r :x 1]],4,5").unwrap();
     assert_eq!(judged(&late, "serializable").holds, Holds::Yes);
 }
 
 #[test]
 fn read_uncommitted_forbids_only_dirty_writes() {
-    let holds = |history: &History| transactions::read_uncommitted(history, Work::DEFAULT).unwrap().holds;
+    let holds =
+        |history: &History| transactions::read_uncommitted(history, Work::DEFAULT).unwrap().holds;
     assert_eq!(holds(&serial(["[:append :x 1] [:append :x 2]", "[:r :x [1]]"])), Holds::Yes);
-    let dirty = ["[:append :x 1] [:append :y 1]", "[:append :x 2] [:append :y 2]", "[:r :x [1 2]] [:r :y [2 1]]"];
+    let dirty = [
+        "[:append :x 1] [:append :y 1]",
+        "[:append :x 2] [:append :y 2]",
+        "[:r :x [1 2]] [:r :y [2 1]]",
+    ];
     assert_eq!(holds(&serial(dirty)), Holds::No);
 }

@@ -3,14 +3,20 @@
 use crate::random::{Rng, VerdictCounts, history, operation, permutations, transitive_closure};
 use switchyard_history::causal::{self, Causal};
 use switchyard_history::session::{self, Guarantee};
-use switchyard_history::{Access, Action, History, Holds, Model, Operation, Value, Work, fencing, staleness};
+use switchyard_history::{
+    Access, Action, History, Holds, Model, Operation, Value, Work, fencing, staleness,
+};
 
 /// Generates random reads and writes of two keys. A write's value is its index in the history.
 fn random(rng: &mut Rng, count: usize, clients: usize) -> History {
-    let plan: Vec<_> = (0..count).map(|_| (rng.below(clients), rng.int(2), rng.below(2) == 0)).collect();
+    let plan: Vec<_> =
+        (0..count).map(|_| (rng.below(clients), rng.int(2), rng.below(2) == 0)).collect();
     let generate = |(index, (client, key, writes)): (usize, &(usize, Value, bool))| {
-        let sources: Vec<_> = (0..count).filter(|&other| plan[other].2 && plan[other].1 == *key).collect();
-        let read = sources.get(rng.below(sources.len() + 1)).map_or(Value::Nil, |source| Value::Int(*source as i64));
+        let sources: Vec<_> =
+            (0..count).filter(|&other| plan[other].2 && plan[other].1 == *key).collect();
+        let read = sources
+            .get(rng.below(sources.len() + 1))
+            .map_or(Value::Nil, |source| Value::Int(*source as i64));
         if *writes {
             operation(*client, key.clone(), Action::Write(Value::Int(index as i64)), Value::Nil)
         } else {
@@ -22,12 +28,19 @@ fn random(rng: &mut Rng, count: usize, clients: usize) -> History {
 
 /// Returns the keys that `operation` reads, each with the write whose value it returns.
 fn reads(operation: &Operation) -> Vec<(&Value, Option<usize>)> {
-    let source = |value: &Value| if let Value::Int(write) = value { Some(*write as usize) } else { None };
+    let source =
+        |value: &Value| if let Value::Int(write) = value { Some(*write as usize) } else { None };
     let transaction_reads = operation.accesses().iter().map(|access| match access {
-        Access::Read(key, value) | Access::Write(key, value) | Access::Append(key, value) => (key, source(value)),
+        Access::Read(key, value) | Access::Write(key, value) | Access::Append(key, value) => {
+            (key, source(value))
+        }
     });
     let plain_read = operation.answer().filter(|_| operation.action == Action::Read);
-    plain_read.map(|answer| (&operation.key, source(answer))).into_iter().chain(transaction_reads).collect()
+    plain_read
+        .map(|answer| (&operation.key, source(answer)))
+        .into_iter()
+        .chain(transaction_reads)
+        .collect()
 }
 
 fn is_write(operation: &Operation) -> bool {
@@ -36,7 +49,9 @@ fn is_write(operation: &Operation) -> bool {
 
 /// Returns whether `read` returns, for each of its keys, the last of `writes`.
 fn returns_latest(history: &History, read: usize, writes: &[usize]) -> bool {
-    let writes_key = |write: usize, key| is_write(&history.operations[write]) && history.operations[write].key == key;
+    let writes_key = |write: usize, key| {
+        is_write(&history.operations[write]) && history.operations[write].key == key
+    };
     let last = |key: &Value| writes.iter().copied().rfind(|&write| writes_key(write, key.clone()));
     reads(&history.operations[read]).into_iter().all(|(key, source)| last(key) == source)
 }
@@ -46,18 +61,29 @@ fn causal_by_definition(history: &History, orders: &[Vec<usize>]) -> [bool; 3] {
     let operations = &history.operations;
     let indices = 0..history.operations.len();
     let by_client = |a: usize, b: usize| a < b && operations[a].client == operations[b].client;
-    let causes = |a, b: usize| by_client(a, b) || reads(&operations[b]).iter().any(|(_, source)| *source == Some(a));
-    let mut before: Vec<Vec<_>> = indices.clone().map(|a| indices.clone().map(|b| causes(a, b)).collect()).collect();
+    let causes = |a, b: usize| {
+        by_client(a, b) || reads(&operations[b]).iter().any(|(_, source)| *source == Some(a))
+    };
+    let mut before: Vec<Vec<_>> =
+        indices.clone().map(|a| indices.clone().map(|b| causes(a, b)).collect()).collect();
     transitive_closure(&mut before);
-    let respects_causality =
-        |order: &&Vec<usize>| indices.clone().all(|a| order[a..].iter().all(|&b| !before[b][order[a]]));
+    let respects_causality = |order: &&Vec<usize>| {
+        indices.clone().all(|a| order[a..].iter().all(|&b| !before[b][order[a]]))
+    };
     let orders: Vec<_> = orders.iter().filter(respects_causality).collect();
     let explains = |order: &[usize], read, seen_from: usize| {
         let earlier = order.iter().copied().take_while(|&other| other != read);
-        returns_latest(history, read, &earlier.filter(|&other| before[other][seen_from]).collect::<Vec<_>>())
+        returns_latest(
+            history,
+            read,
+            &earlier.filter(|&other| before[other][seen_from]).collect::<Vec<_>>(),
+        )
     };
     let explains_session = |order: &[usize], last| {
-        indices.clone().filter(|&read| read == last || by_client(read, last)).all(|read| explains(order, read, last))
+        indices
+            .clone()
+            .filter(|&read| read == last || by_client(read, last))
+            .all(|read| explains(order, read, last))
     };
     [
         indices.clone().all(|read| orders.iter().any(|order| explains(order, read, read))),
@@ -75,9 +101,15 @@ fn bad_patterns_agree_with_the_causal_definitions() {
     let mut not_memory = 0;
     for _ in 0..2_500 {
         let history = random(&mut rng, 6, 2);
-        let holds = |variant| causal::check(&history, variant, Work::DEFAULT).unwrap().holds == Holds::Yes;
-        let [weak, convergent, memory] = [Causal::Weak, Causal::Convergent, Causal::Memory].map(holds);
-        assert_eq!([weak, convergent, memory], causal_by_definition(&history, &orders), "{history:?}");
+        let holds =
+            |variant| causal::check(&history, variant, Work::DEFAULT).unwrap().holds == Holds::Yes;
+        let [weak, convergent, memory] =
+            [Causal::Weak, Causal::Convergent, Causal::Memory].map(holds);
+        assert_eq!(
+            [weak, convergent, memory],
+            causal_by_definition(&history, &orders),
+            "{history:?}"
+        );
         counts.record(weak);
         not_convergent += usize::from(weak && !convergent);
         not_memory += usize::from(weak && !memory);
@@ -91,24 +123,35 @@ fn bad_patterns_agree_with_the_causal_definitions() {
 fn session_by_definition(history: &History, order: &[usize], guarantees: &[Guarantee]) -> bool {
     let operations = &history.operations;
     let forced = |index: usize, write_guarantee, read_guarantee| {
-        let earlier = (0..index).filter(|&other| operations[other].client == operations[index].client);
-        let written =
-            earlier.clone().filter(|&other| is_write(&operations[other]) && guarantees.contains(&write_guarantee));
-        let observed = earlier.flat_map(|other| reads(&operations[other])).filter_map(|(_, source)| source);
+        let earlier =
+            (0..index).filter(|&other| operations[other].client == operations[index].client);
+        let written = earlier
+            .clone()
+            .filter(|&other| is_write(&operations[other]) && guarantees.contains(&write_guarantee));
+        let observed =
+            earlier.flat_map(|other| reads(&operations[other])).filter_map(|(_, source)| source);
         written.chain(observed.filter(|_| guarantees.contains(&read_guarantee))).collect::<Vec<_>>()
     };
-    let implied_writes = |write| forced(write, Guarantee::MonotonicWrites, Guarantee::WritesFollowReads);
+    let implied_writes =
+        |write| forced(write, Guarantee::MonotonicWrites, Guarantee::WritesFollowReads);
     let has_set = |read| {
         (0..1 << order.len()).any(|bits| {
-            let set: Vec<_> =
-                (0..order.len()).filter(|index| bits >> index & 1 == 1).map(|index| order[index]).collect();
+            let set: Vec<_> = (0..order.len())
+                .filter(|index| bits >> index & 1 == 1)
+                .map(|index| order[index])
+                .collect();
             let required = forced(read, Guarantee::ReadYourWrites, Guarantee::MonotonicReads);
             returns_latest(history, read, &set)
-                && set.iter().flat_map(|&write| implied_writes(write)).chain(required).all(|write| set.contains(&write))
+                && set
+                    .iter()
+                    .flat_map(|&write| implied_writes(write))
+                    .chain(required)
+                    .all(|write| set.contains(&write))
         })
     };
-    (0..order.len()).all(|index| implied_writes(order[index]).iter().all(|earlier| order[..index].contains(earlier)))
-        && (0..operations.len()).filter(|&read| !is_write(&operations[read])).all(has_set)
+    (0..order.len()).all(|index| {
+        implied_writes(order[index]).iter().all(|earlier| order[..index].contains(earlier))
+    }) && (0..operations.len()).filter(|&read| !is_write(&operations[read])).all(has_set)
 }
 
 #[test]
@@ -119,18 +162,26 @@ fn session_checker_agrees_with_trying_every_write_set() {
         let mut history = random(&mut rng, 7, 3);
         let others = history.operations.clone();
         for read in history.operations.iter_mut().filter(|operation| !is_write(operation)) {
-            if let Some(other) = others.iter().find(|other| !is_write(other) && other.key != read.key) {
-                let access =
-                    |operation: &Operation| Access::Read(operation.key.clone(), operation.answer().unwrap().clone());
-                read.action = Action::Transaction([access(read), access(other)][..1 + rng.below(2)].to_vec());
+            if let Some(other) =
+                others.iter().find(|other| !is_write(other) && other.key != read.key)
+            {
+                let access = |operation: &Operation| {
+                    Access::Read(operation.key.clone(), operation.answer().unwrap().clone())
+                };
+                read.action =
+                    Action::Transaction([access(read), access(other)][..1 + rng.below(2)].to_vec());
             }
         }
-        let mut order: Vec<_> = (0..7).filter(|&write| is_write(&history.operations[write])).collect();
+        let mut order: Vec<_> =
+            (0..7).filter(|&write| is_write(&history.operations[write])).collect();
         if rng.below(3) == 0 {
             rng.shuffle(&mut order);
         }
-        for (guarantees, counts) in Guarantee::ALL.chunks(1).chain([&Guarantee::ALL[..]]).zip(&mut counts) {
-            let holds = session::check(&history, &order, guarantees, Work::DEFAULT).unwrap().holds == Holds::Yes;
+        for (guarantees, counts) in
+            Guarantee::ALL.chunks(1).chain([&Guarantee::ALL[..]]).zip(&mut counts)
+        {
+            let holds = session::check(&history, &order, guarantees, Work::DEFAULT).unwrap().holds
+                == Holds::Yes;
             assert_eq!(
                 holds,
                 session_by_definition(&history, &order, guarantees),
@@ -170,7 +221,8 @@ fn a_lag_counts_the_newer_writes_that_were_answered() {
                     && write.precedes(read)
                     && old.is_none_or(|old| old.precedes(write))
             });
-            let behind: Vec<_> = missed.map(|write| read.called - write.answered.unwrap()).collect();
+            let behind: Vec<_> =
+                missed.map(|write| read.called - write.answered.unwrap()).collect();
             assert_eq!(lag.versions, behind.len());
             assert_eq!(lag.behind, behind.iter().copied().max().unwrap_or(0));
             counts.record(behind.is_empty());
@@ -204,7 +256,8 @@ fn fencing_agrees_with_looking_at_every_pair() {
             let first = &history.operations[a];
             let second = &history.operations[b];
             let repeats = a != b && first.action == Action::Acquire && tokens[a] == tokens[b];
-            first.action == second.action && (repeats || (first.precedes(second) && tokens[a] > tokens[b]))
+            first.action == second.action
+                && (repeats || (first.precedes(second) && tokens[a] > tokens[b]))
         };
         let holds = !(0..7).any(|a| (0..7).any(|b| is_violation(a, b)));
         assert_eq!(fencing::check(&history).unwrap().holds == Holds::Yes, holds, "{history:?}");

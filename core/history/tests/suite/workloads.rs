@@ -18,7 +18,9 @@ mod files;
 
 use serde_json::Value as Json;
 use switchyard_history::Holds;
-use switchyard_history::workload::{Entry, Failure, Kind, Options, Process, Report, Rules, Workload, check};
+use switchyard_history::workload::{
+    Entry, Failure, Kind, Options, Process, Report, Rules, Workload, check,
+};
 
 fn history(script: &'static str) -> Vec<Entry> {
     let mut history = Vec::<Entry>::new();
@@ -33,7 +35,8 @@ fn history(script: &'static str) -> Vec<Entry> {
         let (call, outcome) = rest.split_once("=> ").unwrap_or((rest, ""));
         if let Some((f, value)) = call.split_once(' ') {
             let node = format!("n{}", process % 10);
-            let mut call = Entry::invoke(history.len() as u64 * 100_000_000, process, &node, f, json(value));
+            let mut call =
+                Entry::invoke(history.len() as u64 * 100_000_000, process, &node, f, json(value));
             call.is_final = is_final;
             history.push(call);
         }
@@ -42,9 +45,11 @@ fn history(script: &'static str) -> Vec<Entry> {
             ("", _) => continue,
             ("ok", "") => (Kind::Ok, call.value.clone(), None),
             ("ok", value) => (Kind::Ok, json(value), None),
-            ("error", code) => {
-                (Kind::Fail, call.value.clone(), Some(Failure::Error(code.parse().unwrap(), "no".into())))
-            }
+            ("error", code) => (
+                Kind::Fail,
+                call.value.clone(),
+                Some(Failure::Error(code.parse().unwrap(), "no".into())),
+            ),
             _ => (Kind::Info, call.value.clone(), Some(Failure::Timeout)),
         };
         let mut end = call.completed(history.len() as u64 * 100_000_000, kind, value);
@@ -69,9 +74,16 @@ fn finding_names(report: &Report) -> String {
 
 #[track_caller]
 fn assert_findings(workload: Workload, cases: &[(&'static str, &str)]) {
-    let found: Vec<_> = cases.iter().map(|&(script, _)| (script, finding_names(&report(workload, script)))).collect();
-    let mismatches: Vec<_> =
-        found.iter().zip(cases).filter(|(found, case)| found.1 != case.1).map(|pair| pair.0).collect();
+    let found: Vec<_> = cases
+        .iter()
+        .map(|&(script, _)| (script, finding_names(&report(workload, script))))
+        .collect();
+    let mismatches: Vec<_> = found
+        .iter()
+        .zip(cases)
+        .filter(|(found, case)| found.1 != case.1)
+        .map(|pair| pair.0)
+        .collect();
     assert!(mismatches.is_empty(), "{mismatches:#?}");
 }
 

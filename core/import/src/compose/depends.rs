@@ -55,11 +55,19 @@ impl Reader<'_, '_> {
             return Ok(());
         }
         if self.files.has_missing_file || !is_same_file(mark, self.service.key_mark) {
-            self.files.ignored.add(format!("{} depends on {}, which is not defined", self.service.key, short(name)));
+            self.files.ignored.add(format!(
+                "{} depends on {}, which is not defined",
+                self.service.key,
+                short(name)
+            ));
             return Ok(());
         }
         let defined: Vec<_> = self.names.iter().copied().collect();
-        let message = format!("there is no service {name:?}: they are {}{}", defined.join(", "), hint(name, &defined));
+        let message = format!(
+            "there is no service {name:?}: they are {}{}",
+            defined.join(", "),
+            hint(name, &defined)
+        );
         Err(ReadError::at(mark, message))
     }
 
@@ -67,7 +75,8 @@ impl Reader<'_, '_> {
         let listed = read_each(node, |item| Ok((item.mark, text(item)?)))?;
         let mut listed = listed.iter().enumerate();
         listed.try_for_each(|(index, (mark, entry))| {
-            self.add(*mark, name_of(entry), Condition::Started).map_err(|error| error.within_list(index))
+            self.add(*mark, name_of(entry), Condition::Started)
+                .map_err(|error| error.within_list(index))
         })
     }
 
@@ -75,7 +84,8 @@ impl Reader<'_, '_> {
         for pair in entries(node)? {
             let within = |error: ReadError| error.within(&pair.key);
             let required = read(&pair.node, "required", flag).map_err(within)?.unwrap_or(true);
-            let condition = read(&pair.node, "condition", |value| one_of(value, &CONDITIONS)).map_err(within)?;
+            let condition = read(&pair.node, "condition", |value| one_of(value, &CONDITIONS))
+                .map_err(within)?;
             if field(&pair.node, "restart").is_some() {
                 let message = "restart in depends_on is not used: a service is not restarted with those it depends on";
                 self.files.ignored.add(message);
@@ -87,7 +97,8 @@ impl Reader<'_, '_> {
                 }
                 self.dependencies.optional.insert(pair.key.to_string());
             }
-            self.add(pair.node.mark, &pair.key, condition.unwrap_or(Condition::Started)).map_err(within)?;
+            self.add(pair.node.mark, &pair.key, condition.unwrap_or(Condition::Started))
+                .map_err(within)?;
         }
         Ok(())
     }

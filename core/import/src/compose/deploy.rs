@@ -4,12 +4,14 @@ use super::restart;
 use super::text::integer;
 use crate::defaults::NODE_COUNT;
 use crate::quantity::parse_memory;
-use crate::tree::{Ignored, field, labels, note_unused_keys, one_of, read, read_each, text, unexpected};
+use crate::tree::{
+    Ignored, field, labels, note_unused_keys, one_of, read, read_each, text, unexpected,
+};
 use switchyard_base::hint::short;
 use switchyard_base::yaml::{Node, ReadError, Value};
 use switchyard_scenario::{
-    Amounts, CONTAINERS, Expression, HOSTNAME, Operator, Portion, ServiceKind, ServiceSpec, Spread, Unsatisfied,
-    UpdateStrategy,
+    Amounts, CONTAINERS, Expression, HOSTNAME, Operator, Portion, ServiceKind, ServiceSpec, Spread,
+    Unsatisfied, UpdateStrategy,
 };
 
 /// The value of `deploy.mode`.
@@ -29,7 +31,11 @@ const MODES: [(&str, Mode); 4] = [
     ("global-job", Mode::GlobalJob),
 ];
 
-pub(super) fn deploy(node: &Node, spec: &mut ServiceSpec, ignored: &mut Ignored) -> Result<(), ReadError> {
+pub(super) fn deploy(
+    node: &Node,
+    spec: &mut ServiceSpec,
+    ignored: &mut Ignored,
+) -> Result<(), ReadError> {
     if let Some(replicas) = read(node, "replicas", replica_count)? {
         spec.replicas = replicas;
     }
@@ -68,7 +74,12 @@ pub(super) fn deploy(node: &Node, spec: &mut ServiceSpec, ignored: &mut Ignored)
         spec.labels.extend(labels);
     }
     let used = ["resources", "restart_policy", "update_config", "placement", "labels"];
-    note_unused_keys(node, &[&["replicas", "mode", "max_concurrent"], &used[..]].concat(), "deploy", ignored)
+    note_unused_keys(
+        node,
+        &[&["replicas", "mode", "max_concurrent"], &used[..]].concat(),
+        "deploy",
+        ignored,
+    )
 }
 
 /// Parses a number of replicas.
@@ -78,11 +89,16 @@ pub(super) fn replica_count(node: &Node) -> Result<u16, ReadError> {
 
 /// Parses a number of CPUs, given as a number or a string.
 pub(super) fn cpus(node: &Node) -> Result<f64, ReadError> {
-    let parsed = text(node)?.trim().parse::<f64>().ok().filter(|cpus| cpus.is_finite() && *cpus >= 0.0);
+    let parsed =
+        text(node)?.trim().parse::<f64>().ok().filter(|cpus| cpus.is_finite() && *cpus >= 0.0);
     parsed.ok_or_else(|| unexpected(node, "a number of processors from 0 up, such as 0.5"))
 }
 
-fn read_amounts(node: &Node, amounts: &mut Amounts, ignored: &mut Ignored) -> Result<(), ReadError> {
+fn read_amounts(
+    node: &Node,
+    amounts: &mut Amounts,
+    ignored: &mut Ignored,
+) -> Result<(), ReadError> {
     amounts.cpu = read(node, "cpus", cpus)?.or(amounts.cpu);
     amounts.memory = read(node, "memory", parse_memory)?.or(amounts.memory);
     note_unused_keys(node, &["cpus", "memory", "devices"], "deploy.resources", ignored)
@@ -94,7 +110,10 @@ fn devices(node: &Node, spec: &mut ServiceSpec) -> Result<(), ReadError> {
     for device in read_each(node, capabilities)?.into_iter().flatten().flatten() {
         // Other capabilities, such as `utility`, are driver features.
         if ["gpu", "tpu"].contains(&device.as_str()) {
-            require(spec, Expression { key: device, operator: Operator::Exists, values: Vec::new() });
+            require(
+                spec,
+                Expression { key: device, operator: Operator::Exists, values: Vec::new() },
+            );
         }
     }
     Ok(())
@@ -114,7 +133,9 @@ pub(super) fn require(spec: &mut ServiceSpec, expression: Expression) {
 pub(super) fn clamp_requests(spec: &mut ServiceSpec) {
     let limits = &mut spec.limits;
     let requests = &mut spec.requests;
-    for (limit, request) in [(&mut limits.cpu, &mut requests.cpu), (&mut limits.memory, &mut requests.memory)] {
+    for (limit, request) in
+        [(&mut limits.cpu, &mut requests.cpu), (&mut limits.memory, &mut requests.memory)]
+    {
         *limit = limit.filter(|limit| *limit > 0.0);
         if let Some(limit) = limit {
             *request = Some(request.unwrap_or(0.0).min(*limit));
@@ -129,8 +150,11 @@ pub(super) fn one_by_one() -> UpdateStrategy {
 
 fn update(node: &Node, ignored: &mut Ignored) -> Result<UpdateStrategy, ReadError> {
     let parallelism = read(node, "parallelism", replica_count)?.unwrap_or(1);
-    let portion = if parallelism == 0 { Portion::Percent(100) } else { Portion::Count(parallelism) };
-    let start_first = read(node, "order", |value| one_of(value, &[("stop-first", false), ("start-first", true)]))?;
+    let portion =
+        if parallelism == 0 { Portion::Percent(100) } else { Portion::Count(parallelism) };
+    let start_first = read(node, "order", |value| {
+        one_of(value, &[("stop-first", false), ("start-first", true)])
+    })?;
     note_unused_keys(node, &["parallelism", "order"], "deploy.update_config", ignored)?;
     Ok(if start_first.unwrap_or(false) {
         UpdateStrategy { surge: portion, unavailable: Portion::Count(0) }
@@ -151,11 +175,16 @@ fn placement(node: &Node, spec: &mut ServiceSpec, ignored: &mut Ignored) -> Resu
     for constraint in constraints {
         match expression(&constraint) {
             Some(expression) => require(spec, expression),
-            None => ignored.add(format!("the placement constraint {:?} is not used", short(&constraint))),
+            None => ignored
+                .add(format!("the placement constraint {:?} is not used", short(&constraint))),
         }
     }
     let spread = |node: &Node| read(node, "spread", text);
-    for label in read(node, "preferences", |list| read_each(list, spread))?.unwrap_or_default().into_iter().flatten() {
+    for label in read(node, "preferences", |list| read_each(list, spread))?
+        .unwrap_or_default()
+        .into_iter()
+        .flatten()
+    {
         let unsatisfied = Unsatisfied::ScheduleAnyway;
         spec.spread.push(Spread { topology: label_of(&label), unsatisfied, ..Spread::default() });
     }
@@ -163,12 +192,19 @@ fn placement(node: &Node, spec: &mut ServiceSpec, ignored: &mut Ignored) -> Resu
         let min_domains = Some(spec.replicas.div_ceil(max).max(1));
         spec.spread.push(Spread { max_skew: max, min_domains, ..Spread::default() });
     }
-    note_unused_keys(node, &["constraints", "preferences", "max_replicas_per_node"], "deploy.placement", ignored)
+    note_unused_keys(
+        node,
+        &["constraints", "preferences", "max_replicas_per_node"],
+        "deploy.placement",
+        ignored,
+    )
 }
 
 /// Enforces `max_replicas_per_node` through the spread constraint. If `min_domains` exceeds the number of `nodes`, the global minimum counts as 0, so no node may have more than `max_skew` containers.
 pub(super) fn cap_replicas_per_node(spec: &mut ServiceSpec, nodes: u16) {
-    for spread in spec.spread.iter_mut().filter(|spread| spread.unsatisfied == Unsatisfied::DoNotSchedule) {
+    for spread in
+        spec.spread.iter_mut().filter(|spread| spread.unsatisfied == Unsatisfied::DoNotSchedule)
+    {
         spread.min_domains = Some(nodes.saturating_add(1));
     }
 }

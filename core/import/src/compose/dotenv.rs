@@ -30,7 +30,8 @@ pub(super) fn lines(text: &str) -> (Vec<Line<'_>>, Option<usize>) {
             Some((name, value)) => (name.trim(), Some(value.trim_start_matches([' ', '\t']))),
             None => (line.trim(), None),
         };
-        if name.is_empty() || !name.chars().all(|c| c.is_ascii_alphanumeric() || "_.-".contains(c)) {
+        if name.is_empty() || !name.chars().all(|c| c.is_ascii_alphanumeric() || "_.-".contains(c))
+        {
             first_invalid = first_invalid.or(Some(begin));
             continue;
         }
@@ -43,7 +44,9 @@ pub(super) fn lines(text: &str) -> (Vec<Line<'_>>, Option<usize>) {
                 rest = text[start + length..].split_once('\n').map_or("", |(_, after)| after);
                 lines.push(Line { name, value, literal: quote == '\'' });
             }
-            None => lines.push(Line { name, value: strip_comment(value).to_owned(), literal: false }),
+            None => {
+                lines.push(Line { name, value: strip_comment(value).to_owned(), literal: false })
+            }
         }
     }
     (lines, first_invalid.map(|begin| text[..begin].matches('\n').count() + 1))
@@ -100,7 +103,8 @@ mod tests {
             ("K", "a=b", false),
         ];
         let (found, first_invalid) = lines(text);
-        let found: Vec<_> = found.iter().map(|line| (line.name, line.value.as_str(), line.literal)).collect();
+        let found: Vec<_> =
+            found.iter().map(|line| (line.name, line.value.as_str(), line.literal)).collect();
         assert_eq!(found, expected.to_vec());
         assert_eq!(first_invalid, Some(15));
     }

@@ -20,9 +20,16 @@ struct Link {
 }
 
 /// Merges the inherited settings into each service of the file at `path` that uses `extends`.
-pub(super) fn resolve(root: &mut Node, path: &str, project: &mut Project, files: &mut Files) -> Result<(), ReadError> {
+pub(super) fn resolve(
+    root: &mut Node,
+    path: &str,
+    project: &mut Project,
+    files: &mut Files,
+) -> Result<(), ReadError> {
     // If `services` is not a map, the error is reported later, when the services are read.
-    let Some(services @ Node { value: Value::Map(pairs), .. }) = field(root, "services") else { return Ok(()) };
+    let Some(services @ Node { value: Value::Map(pairs), .. }) = field(root, "services") else {
+        return Ok(());
+    };
     let mut values_left = VALUES_MAX;
     let mut resolved: Vec<(usize, Node)> = Vec::new();
     for (index, pair) in pairs.iter().enumerate() {
@@ -34,12 +41,16 @@ pub(super) fn resolve(root: &mut Node, path: &str, project: &mut Project, files:
             .map_err(|error| error.within("extends").within(&pair.key).within("services"))?;
         node.mark = pair.node.mark;
         values_left = values_left.checked_sub(value_count(&node)).ok_or_else(|| {
-            ReadError::at(pair.node.mark, format!("extends expands to more than {VALUES_MAX} values"))
+            ReadError::at(
+                pair.node.mark,
+                format!("extends expands to more than {VALUES_MAX} values"),
+            )
         })?;
         resolved.push((index, node));
     }
     let Value::Map(pairs) = &mut root.value else { return Ok(()) };
-    let services = pairs.iter_mut().find(|pair| pair.key == "services").map(|pair| &mut pair.node.value);
+    let services =
+        pairs.iter_mut().find(|pair| pair.key == "services").map(|pair| &mut pair.node.value);
     let Some(Value::Map(services)) = services else { return Ok(()) };
     for (index, node) in resolved {
         services[index].node = node;
@@ -63,30 +74,56 @@ fn resolve_service<'a>(
     }
     chain.push(Link { file: path.to_owned(), name: pair.key.to_string() });
     if chain.len() > DEPTH_MAX {
-        return Err(ReadError::at(extends.mark, format!("more than {DEPTH_MAX} services extend one another")));
+        return Err(ReadError::at(
+            extends.mark,
+            format!("more than {DEPTH_MAX} services extend one another"),
+        ));
     }
     let name = match extends.value {
         Value::Map(_) => required(extends, "service", text)?,
         _ => text(extends)?,
     };
-    let file = field(extends, "file").map(text).transpose().map_err(|error| error.within("file"))?;
-    let base_path = file.as_ref().map_or_else(|| path.to_owned(), |file| join(project.folder_of(path), file));
+    let file =
+        field(extends, "file").map(text).transpose().map_err(|error| error.within("file"))?;
+    let base_path =
+        file.as_ref().map_or_else(|| path.to_owned(), |file| join(project.folder_of(path), file));
     if let Some(index) = chain.iter().position(|link| link.name == name && link.file == base_path) {
-        let names: Vec<_> =
-            chain[index..].iter().map(|link| &link.name).chain([&name]).map(|name| short(name)).collect();
-        return Err(ReadError::at(extends.mark, format!("services extend each other: {}", names.join(" → "))));
+        let names: Vec<_> = chain[index..]
+            .iter()
+            .map(|link| &link.name)
+            .chain([&name])
+            .map(|name| short(name))
+            .collect();
+        return Err(ReadError::at(
+            extends.mark,
+            format!("services extend each other: {}", names.join(" → ")),
+        ));
     }
     let mut base = match file {
-        None => resolve_service(services, find(services, &name, extends)?, path, chain, project, files)?,
+        None => {
+            resolve_service(services, find(services, &name, extends)?, path, chain, project, files)?
+        }
         Some(file) => match project.load_extended_file(&base_path, extends.mark, files)? {
             Some(other) => {
                 let null = Node { mark: other.mark, value: Value::Null };
                 let services = field(&other, "services").unwrap_or(&null);
-                resolve_service(services, find(services, &name, extends)?, &base_path, chain, project, files)?
+                resolve_service(
+                    services,
+                    find(services, &name, extends)?,
+                    &base_path,
+                    chain,
+                    project,
+                    files,
+                )?
             }
             None => {
-                files.ignored.add(format!("{} extends {name} of {file}, which is not read", pair.key));
-                let image = Node { mark: extends.mark, value: Value::Text(Cow::Owned(format!("{name} ({file})"))) };
+                files
+                    .ignored
+                    .add(format!("{} extends {name} of {file}, which is not read", pair.key));
+                let image = Node {
+                    mark: extends.mark,
+                    value: Value::Text(Cow::Owned(format!("{name} ({file})"))),
+                };
                 let has_key = |key| field(&overrides, key).is_some();
                 let pairs = if has_key("image") || has_key("build") {
                     Vec::new()
@@ -101,11 +138,18 @@ fn resolve_service<'a>(
     Ok(base)
 }
 
-fn find<'n, 'a>(services: &'n Node<'a>, name: &str, extends: &Node) -> Result<&'n Pair<'a>, ReadError> {
+fn find<'n, 'a>(
+    services: &'n Node<'a>,
+    name: &str,
+    extends: &Node,
+) -> Result<&'n Pair<'a>, ReadError> {
     let pairs = entries(services)?;
     pairs.iter().find(|other| other.key == name).ok_or_else(|| {
         let names: Vec<_> = pairs.iter().map(|other| other.key.as_ref()).collect();
         let location = if is_same_file(services.mark, extends.mark) { "" } else { " in that file" };
-        ReadError::at(extends.mark, format!("there is no service {:?}{location}{}", short(name), hint(name, &names)))
+        ReadError::at(
+            extends.mark,
+            format!("there is no service {:?}{location}{}", short(name), hint(name, &names)),
+        )
     })
 }

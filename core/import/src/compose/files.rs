@@ -26,16 +26,28 @@ pub(super) struct Files<'b> {
 
 impl<'b> Files<'b> {
     pub fn new(loader: FileLoader<'b>) -> Self {
-        Self { loader, names: Vec::new(), bytes_left: TEXT_LIMIT, has_missing_file: false, ignored: Ignored::default() }
+        Self {
+            loader,
+            names: Vec::new(),
+            bytes_left: TEXT_LIMIT,
+            has_missing_file: false,
+            ignored: Ignored::default(),
+        }
     }
 
     /// Returns the text of the file at `path`, relative to the root file, or `None` if it is not available.
     pub fn text(&mut self, path: &str, mark: Mark) -> Result<Option<String>, ReadError> {
         let is_relative = !path.starts_with(['/', '\\', '~']) && !path.contains(':');
-        let Some(bytes) = is_relative.then(|| (self.loader)(path)).flatten() else { return Ok(None) };
-        let decoded = text(&bytes).map_err(|error| ReadError::at(mark, format!("{}: {error}", short(path))))?;
+        let Some(bytes) = is_relative.then(|| (self.loader)(path)).flatten() else {
+            return Ok(None);
+        };
+        let decoded = text(&bytes)
+            .map_err(|error| ReadError::at(mark, format!("{}: {error}", short(path))))?;
         self.bytes_left = self.bytes_left.checked_sub(bytes.len()).ok_or_else(|| {
-            ReadError::at(mark, format!("the files named here have more than {} MB in all", TEXT_LIMIT / 1_000_000))
+            ReadError::at(
+                mark,
+                format!("the files named here have more than {} MB in all", TEXT_LIMIT / 1_000_000),
+            )
         })?;
         Ok(Some(decoded.into_owned()))
     }
@@ -49,7 +61,9 @@ impl<'b> Files<'b> {
     pub fn parse<'t>(&mut self, path: &str, text: &'t str) -> Result<Vec<Node<'t>>, ReadError> {
         let file = self.names.len() as u32;
         if self.names.len() == FILES_MAX {
-            return Err(ReadError::unlocated(format!("more than {FILES_MAX} files are named here")));
+            return Err(ReadError::unlocated(format!(
+                "more than {FILES_MAX} files are named here"
+            )));
         }
         self.names.push(path.to_owned());
         let with_file_index = |mark: Mark| Mark { line: mark.line + file * LINES_PER_FILE, ..mark };
@@ -115,7 +129,11 @@ pub(super) fn owned(node: Node<'_>) -> Node<'static> {
         Value::Text(value) => Value::Text(text(value)),
         Value::List(items) => Value::List(items.into_iter().map(owned).collect()),
         Value::Map(pairs) => {
-            let pair = |pair: Pair<'_>| Pair { key: text(pair.key), key_mark: pair.key_mark, node: owned(pair.node) };
+            let pair = |pair: Pair<'_>| Pair {
+                key: text(pair.key),
+                key_mark: pair.key_mark,
+                node: owned(pair.node),
+            };
             Value::Map(pairs.into_iter().map(pair).collect())
         }
     };

@@ -17,11 +17,15 @@ const START_INTERVAL: Duration = Duration::from_secs(5);
 /// Parses a `healthcheck`. Returns `None` if it is disabled.
 pub(super) fn health(node: &Node, ignored: &mut Ignored) -> Result<Option<Health>, ReadError> {
     let is_none_test = |test: &Node| match &test.value {
-        Value::List(items) => items.first().is_some_and(|first| text(first).is_ok_and(|word| word == "NONE")),
+        Value::List(items) => {
+            items.first().is_some_and(|first| text(first).is_ok_and(|word| word == "NONE"))
+        }
         Value::Text(word) => word == "NONE",
         _ => false,
     };
-    if read(node, "disable", flag)?.unwrap_or(false) || field(node, "test").is_some_and(is_none_test) {
+    if read(node, "disable", flag)?.unwrap_or(false)
+        || field(node, "test").is_some_and(is_none_test)
+    {
         return Ok(None);
     }
     let defaults = default_health();
@@ -30,7 +34,8 @@ pub(super) fn health(node: &Node, ignored: &mut Ignored) -> Result<Option<Health
         let time = read(node, key, duration)?.filter(|time| !time.is_zero());
         Ok::<_, ReadError>(time.unwrap_or(default))
     };
-    let retries = read(node, "retries", |value| integer(value, 1_000_000))?.filter(|retries| *retries > 0);
+    let retries =
+        read(node, "retries", |value| integer(value, 1_000_000))?.filter(|retries| *retries > 0);
     let start_interval = time("start_interval", START_INTERVAL)?;
     let start_period = time("start_period", Duration::ZERO)?;
     let health = Health {
@@ -41,7 +46,8 @@ pub(super) fn health(node: &Node, ignored: &mut Ignored) -> Result<Option<Health
         start_interval: Some(start_interval).filter(|_| !start_period.is_zero()),
         ..defaults
     };
-    let used = ["test", "disable", "interval", "timeout", "start_period", "start_interval", "retries"];
+    let used =
+        ["test", "disable", "interval", "timeout", "start_period", "start_interval", "retries"];
     note_unused_keys(node, &used, "a healthcheck", ignored)?;
     Ok(Some(health))
 }

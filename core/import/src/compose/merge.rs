@@ -16,7 +16,9 @@ pub(super) fn merge<'a>(base: &mut Node<'a>, overlay: &Node<'a>) {
     match (&mut base.value, &overlay.value) {
         // A null value leaves the base unchanged.
         (_, Value::Null) => {}
-        (Value::Map(base), Value::Map(overlay)) => overlay.iter().for_each(|pair| merge_pair(base, pair)),
+        (Value::Map(base), Value::Map(overlay)) => {
+            overlay.iter().for_each(|pair| merge_pair(base, pair))
+        }
         (Value::List(base), Value::List(overlay)) => base.extend(overlay.iter().cloned()),
         _ => *base = overlay.clone(),
     }
@@ -85,13 +87,18 @@ fn as_map(key: &str, node: &mut Node) {
             Some((name, value)) => (name, text(value)),
             None if key == "depends_on" => {
                 let started = Node { mark, value: text("service_started") };
-                let condition = Pair { key: Cow::Borrowed("condition"), key_mark: mark, node: started };
+                let condition =
+                    Pair { key: Cow::Borrowed("condition"), key_mark: mark, node: started };
                 (entry.as_ref(), Value::Map(vec![condition]))
             }
             None => (entry.as_ref(), Value::Null),
         };
         pairs.retain(|pair| pair.key != name);
-        pairs.push(Pair { key: Cow::Owned(name.to_owned()), key_mark: mark, node: Node { mark, value } });
+        pairs.push(Pair {
+            key: Cow::Owned(name.to_owned()),
+            key_mark: mark,
+            node: Node { mark, value },
+        });
     }
     node.value = Value::Map(pairs);
 }

@@ -12,11 +12,14 @@ pub(super) fn apply_profiles(services: &mut [Service], active: &str, ignored: &m
     // An empty list activates the profile named "", which files use for services that start unless another profile is chosen.
     let mut active: BTreeSet<&str> = active.split(',').map(str::trim).collect();
     let starts = |service: &Service, active: &BTreeSet<&str>| {
-        let is_active = |profile: &String| active.contains(profile.as_str()) || active.contains("*");
+        let is_active =
+            |profile: &String| active.contains(profile.as_str()) || active.contains("*");
         service.profiles.is_empty() || service.profiles.iter().any(is_active)
     };
     let first = services.first().and_then(|service| service.profiles.first()).cloned();
-    if let Some(first) = first.as_deref().filter(|_| !services.iter().any(|service| starts(service, &active))) {
+    if let Some(first) =
+        first.as_deref().filter(|_| !services.iter().any(|service| starts(service, &active)))
+    {
         ignored.add(format!("every service belongs to a profile: those of {first:?} are started"));
         active.insert(first);
     }
@@ -26,7 +29,9 @@ pub(super) fn apply_profiles(services: &mut [Service], active: &str, ignored: &m
     while let Some(index) = pending.pop() {
         let Service { spec, optional, .. } = &services[index];
         for name in spec.depends_on.keys().filter(|name| !optional.contains(*name)) {
-            let Some(other) = services.iter().position(|other| other.spec.name == *name) else { continue };
+            let Some(other) = services.iter().position(|other| other.spec.name == *name) else {
+                continue;
+            };
             if !std::mem::replace(&mut started[other], true) {
                 ignored.add(format!(
                     "{name} belongs to a profile that is not active, and starts as {} needs it",
@@ -53,7 +58,9 @@ pub(super) fn apply_profiles(services: &mut [Service], active: &str, ignored: &m
             }
             let name = &service.spec.name;
             let profiles = service.profiles.join(", ");
-            ignored.add(format!("{name} belongs to a profile that is not active ({profiles}), so it is not started"));
+            ignored.add(format!(
+                "{name} belongs to a profile that is not active ({profiles}), so it is not started"
+            ));
         }
     }
 }

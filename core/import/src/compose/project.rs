@@ -16,8 +16,12 @@ use switchyard_scenario::SERVICES;
 const DEPTH_MAX: usize = 16;
 
 /// The override files that Compose applies automatically. Only the first one found is used.
-const OVERRIDES: [&str; 4] =
-    ["compose.override.yml", "compose.override.yaml", "docker-compose.override.yml", "docker-compose.override.yaml"];
+const OVERRIDES: [&str; 4] = [
+    "compose.override.yml",
+    "compose.override.yaml",
+    "docker-compose.override.yml",
+    "docker-compose.override.yaml",
+];
 
 /// Files that have a folder and variables in common.
 #[derive(Default)]
@@ -40,11 +44,16 @@ impl Project {
     }
 
     /// Reads the root file and all the files that it refers to. If it has one of the default names of `docker compose up`, its override file is applied too, as Docker does.
-    pub fn read_root_file<'t>(&mut self, name: &str, text: &'t str, files: &mut Files) -> Result<Node<'t>, ReadError> {
+    pub fn read_root_file<'t>(
+        &mut self,
+        name: &str,
+        text: &'t str,
+        files: &mut Files,
+    ) -> Result<Node<'t>, ReadError> {
         let mut root = self.read(name, text, files)?;
-        let has_default_name = ["compose", "docker-compose"]
-            .iter()
-            .any(|stem| name.strip_prefix(stem).is_some_and(|extension| [".yaml", ".yml"].contains(&extension)));
+        let has_default_name = ["compose", "docker-compose"].iter().any(|stem| {
+            name.strip_prefix(stem).is_some_and(|extension| [".yaml", ".yml"].contains(&extension))
+        });
         for override_name in OVERRIDES.iter().filter(|_| has_default_name) {
             if let Some(text) = files.yaml(override_name, root.mark)? {
                 merge(&mut root, &owned(self.read(override_name, &text, files)?));
@@ -56,7 +65,12 @@ impl Project {
     }
 
     /// Parses a file and resolves its `extends` and `include`.
-    pub fn read<'t>(&mut self, path: &str, text: &'t str, files: &mut Files) -> Result<Node<'t>, ReadError> {
+    pub fn read<'t>(
+        &mut self,
+        path: &str,
+        text: &'t str,
+        files: &mut Files,
+    ) -> Result<Node<'t>, ReadError> {
         let mut merged: Option<Node<'t>> = None;
         for mut document in files.parse(path, text)? {
             self.prepare(&mut document)?;
@@ -73,17 +87,25 @@ impl Project {
     /// Moves the top-level services of a version 1 file under `services`, and interpolates variables. Labels are not interpolated: the simulation does not depend on them, and values from `.env` may be secret.
     fn prepare(&mut self, root: &mut Node) -> Result<(), ReadError> {
         if is_first_version(root) {
-            let services = Node { mark: root.mark, value: std::mem::replace(&mut root.value, Value::Null) };
+            let services =
+                Node { mark: root.mark, value: std::mem::replace(&mut root.value, Value::Null) };
             let pair = Pair { key: Cow::Borrowed("services"), key_mark: root.mark, node: services };
             root.value = Value::Map(vec![pair]);
         }
-        if let Some(name) = field(root, "name").and_then(|name| text(name).ok()).filter(|name| !name.contains('$')) {
+        if let Some(name) =
+            field(root, "name").and_then(|name| text(name).ok()).filter(|name| !name.contains('$'))
+        {
             self.variables.set("COMPOSE_PROJECT_NAME", name);
         }
-        let raw_labels: Vec<_> =
-            labels(root).into_iter().map(|labels| std::mem::replace(&mut labels.value, Value::Null)).collect();
+        let raw_labels: Vec<_> = labels(root)
+            .into_iter()
+            .map(|labels| std::mem::replace(&mut labels.value, Value::Null))
+            .collect();
         self.variables.substitute(root)?;
-        labels(root).into_iter().zip(raw_labels).for_each(|(labels, raw_labels)| labels.value = raw_labels);
+        labels(root)
+            .into_iter()
+            .zip(raw_labels)
+            .for_each(|(labels, raw_labels)| labels.value = raw_labels);
         Ok(())
     }
 
@@ -104,7 +126,9 @@ impl Project {
         }
         let found = match files.yaml(path, mark)? {
             Some(text) => {
-                let Some(mut root) = files.parse(path, &text)?.into_iter().next() else { return Ok(None) };
+                let Some(mut root) = files.parse(path, &text)?.into_iter().next() else {
+                    return Ok(None);
+                };
                 self.prepare(&mut root)?;
                 Some(Rc::new(owned(root)))
             }
@@ -132,29 +156,46 @@ impl Project {
                 .and_then(|node| entries(node).ok())
                 .is_some_and(|services| services.len() > SERVICES)
             {
-                return Err(ReadError::at(entry.mark, format!("more than {SERVICES} services in all")));
+                return Err(ReadError::at(
+                    entry.mark,
+                    format!("more than {SERVICES} services in all"),
+                ));
             }
         }
         Ok(())
     }
 
     /// Reads and merges the files of one `include` entry. Missing files are skipped with a note.
-    fn read_included(&mut self, entry: &Entry, files: &mut Files) -> Result<Option<Node<'static>>, ReadError> {
+    fn read_included(
+        &mut self,
+        entry: &Entry,
+        files: &mut Files,
+    ) -> Result<Option<Node<'static>>, ReadError> {
         let paths: Vec<_> = entry.paths.iter().map(|path| join(&self.folder, path)).collect();
         let Some(first) = paths.first() else { return Ok(None) };
         let mut project = Self {
-            folder: entry.folder.as_ref().map_or(folder(first).to_owned(), |path| join(&self.folder, path)),
+            folder: entry
+                .folder
+                .as_ref()
+                .map_or(folder(first).to_owned(), |path| join(&self.folder, path)),
             variables: self.variables.clone(),
             chain: self.chain.clone(),
             extended_files: BTreeMap::new(),
         };
         if let Some(index) = project.chain.iter().position(|file| file == first) {
-            let names: Vec<_> = project.chain[index..].iter().chain([first]).map(|name| short(name)).collect();
-            return Err(ReadError::at(entry.mark, format!("files include each other: {}", names.join(" → "))));
+            let names: Vec<_> =
+                project.chain[index..].iter().chain([first]).map(|name| short(name)).collect();
+            return Err(ReadError::at(
+                entry.mark,
+                format!("files include each other: {}", names.join(" → ")),
+            ));
         }
         project.chain.push(first.clone());
         if project.chain.len() > DEPTH_MAX {
-            return Err(ReadError::at(entry.mark, format!("more than {DEPTH_MAX} files include one another")));
+            return Err(ReadError::at(
+                entry.mark,
+                format!("more than {DEPTH_MAX} files include one another"),
+            ));
         }
         if entry.env_files.is_empty() {
             // The default `.env` is optional, so its absence needs no note.
@@ -172,7 +213,10 @@ impl Project {
         for path in &paths {
             let Some(text) = files.yaml(path, entry.mark)? else {
                 files.has_missing_file = true;
-                files.ignored.add(format!("{} is included but missing: its services are left out", short(path)));
+                files.ignored.add(format!(
+                    "{} is included but missing: its services are left out",
+                    short(path)
+                ));
                 continue;
             };
             let included = owned(project.read(path, &text, files)?);
@@ -186,7 +230,12 @@ impl Project {
     }
 
     /// Loads variables from the env file at `path`. Returns whether the file exists.
-    fn load_env_file(&mut self, path: &str, mark: Mark, files: &mut Files) -> Result<bool, ReadError> {
+    fn load_env_file(
+        &mut self,
+        path: &str,
+        mark: Mark,
+        files: &mut Files,
+    ) -> Result<bool, ReadError> {
         let text = files.text(path, mark)?;
         if let Some(text) = &text {
             self.variables.load_dotenv(path, text, &mut files.ignored);
@@ -222,7 +271,12 @@ impl Entry {
                 if paths.is_empty() {
                     return Err(ReadError::at(mark, "\"path\" is missing"));
                 }
-                Ok(Self { mark, paths, folder: part("project_directory")?.pop(), env_files: part("env_file")? })
+                Ok(Self {
+                    mark,
+                    paths,
+                    folder: part("project_directory")?.pop(),
+                    env_files: part("env_file")?,
+                })
             }
             _ => Ok(Self { mark, paths: vec![text(node)?], folder: None, env_files: Vec::new() }),
         }
@@ -261,10 +315,14 @@ fn labels<'n, 'a>(root: &'n mut Node<'a>) -> Vec<&'n mut Node<'a>> {
         Value::Map(pairs) => pairs.iter_mut(),
         _ => [].iter_mut(),
     };
-    let services = pairs(root).filter(|pair| pair.key == "services").flat_map(|pair| pairs(&mut pair.node));
+    let services =
+        pairs(root).filter(|pair| pair.key == "services").flat_map(|pair| pairs(&mut pair.node));
     let parts = services.flat_map(|service| pairs(&mut service.node));
     let inner = parts.flat_map(|part| match part.key.as_ref() {
-        "deploy" => pairs(&mut part.node).filter(|part| part.key == "labels").map(|part| &mut part.node).collect(),
+        "deploy" => pairs(&mut part.node)
+            .filter(|part| part.key == "labels")
+            .map(|part| &mut part.node)
+            .collect(),
         "labels" => vec![&mut part.node],
         _ => Vec::new(),
     });
@@ -274,7 +332,9 @@ fn labels<'n, 'a>(root: &'n mut Node<'a>) -> Vec<&'n mut Node<'a>> {
 /// Returns whether a file uses version 1 of the format, which has the services at the top level.
 pub(super) fn is_first_version(root: &Node) -> bool {
     let Ok(pairs) = entries(root) else { return false };
-    let is_service = |pair: &Pair| ["image", "build", "extends"].iter().any(|key| pair.node.get(key).is_some());
+    let is_service =
+        |pair: &Pair| ["image", "build", "extends"].iter().any(|key| pair.node.get(key).is_some());
     let newer_keys = ["services", "include", "version"];
-    !pairs.iter().any(|pair| newer_keys.contains(&pair.key.as_ref())) && pairs.iter().any(is_service)
+    !pairs.iter().any(|pair| newer_keys.contains(&pair.key.as_ref()))
+        && pairs.iter().any(is_service)
 }

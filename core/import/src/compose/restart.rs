@@ -27,7 +27,11 @@ pub(super) fn restart(node: &Node, restart: &mut Restart) -> Result<(), ReadErro
     let (name, retries) = match name.split_once(':') {
         Some((name, retries)) => {
             let retries = retries.trim().parse();
-            (name, retries.map_err(|_| unexpected(node, "on-failure:3, or another number of restarts"))?)
+            (
+                name,
+                retries
+                    .map_err(|_| unexpected(node, "on-failure:3, or another number of restarts"))?,
+            )
         }
         None => (name.as_str(), 0),
     };
@@ -39,7 +43,10 @@ pub(super) fn restart(node: &Node, restart: &mut Restart) -> Result<(), ReadErro
         other => {
             let choices = ["no", "always", "on-failure", "unless-stopped"];
             let (other, hint) = (short(other), hint(other, &choices));
-            let message = format!("there is no restart policy {other:?}: expected one of {}{hint}", choices.join(", "));
+            let message = format!(
+                "there is no restart policy {other:?}: expected one of {}{hint}",
+                choices.join(", ")
+            );
             return Err(ReadError::at(node.mark, message));
         }
     });
@@ -47,7 +54,11 @@ pub(super) fn restart(node: &Node, restart: &mut Restart) -> Result<(), ReadErro
 }
 
 /// Parses `deploy.restart_policy`, which takes precedence over `restart`.
-pub(super) fn policy(node: &Node, restart: &mut Restart, ignored: &mut Ignored) -> Result<(), ReadError> {
+pub(super) fn policy(
+    node: &Node,
+    restart: &mut Restart,
+    ignored: &mut Ignored,
+) -> Result<(), ReadError> {
     let choices = [
         ("none", RestartPolicy::Never),
         ("no", RestartPolicy::Never),
@@ -56,12 +67,20 @@ pub(super) fn policy(node: &Node, restart: &mut Restart, ignored: &mut Ignored) 
         ("always", RestartPolicy::Always),
         ("unless-stopped", RestartPolicy::Always),
     ];
-    restart.policy = Some(read(node, "condition", |value| one_of(value, &choices))?.unwrap_or(RestartPolicy::Always));
+    restart.policy = Some(
+        read(node, "condition", |value| one_of(value, &choices))?.unwrap_or(RestartPolicy::Always),
+    );
     if let Some(delay) = read(node, "delay", duration)?.filter(|delay| !delay.is_zero()) {
         // Use a constant delay instead of exponential backoff.
         restart.backoff = delay;
         restart.max = delay;
     }
-    restart.retries = read(node, "max_attempts", |value| integer(value, u32::MAX))?.filter(|retries| *retries > 0);
-    note_unused_keys(node, &["condition", "delay", "max_attempts"], "deploy.restart_policy", ignored)
+    restart.retries = read(node, "max_attempts", |value| integer(value, u32::MAX))?
+        .filter(|retries| *retries > 0);
+    note_unused_keys(
+        node,
+        &["condition", "delay", "max_attempts"],
+        "deploy.restart_policy",
+        ignored,
+    )
 }

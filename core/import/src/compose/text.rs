@@ -52,7 +52,8 @@ pub(super) fn duration(node: &Node) -> Result<Duration, ReadError> {
             ("d", 86_400.0),
             ("w", 604_800.0),
         ];
-        let (unit, seconds) = units.into_iter().find(|(unit, _)| rest.starts_with(unit)).ok_or_else(invalid)?;
+        let (unit, seconds) =
+            units.into_iter().find(|(unit, _)| rest.starts_with(unit)).ok_or_else(invalid)?;
         rest = &rest[unit.len()..];
         sum += number * seconds;
     }
@@ -81,10 +82,22 @@ mod tests {
     #[test]
     fn integers_and_booleans_may_be_strings() {
         let node = |text: &'static str| parse(text).expect("it is YAML");
-        assert_eq!(["5", "\"5\"", "' 5 '", "5.0"].map(|text| integer(&node(text), 9).ok()), [Some(5); 4]);
-        assert_eq!(["10", "\"10\"", "\"-1\"", "five", "[]"].map(|text| integer(&node(text), 9).ok()), [None; 5]);
-        assert_eq!(["true", "\"true\"", "yes", "\"1\""].map(|text| flag(&node(text)).ok()), [Some(true); 4]);
-        assert_eq!(["false", "\"False\"", "no"].map(|text| flag(&node(text)).ok()), [Some(false); 3]);
+        assert_eq!(
+            ["5", "\"5\"", "' 5 '", "5.0"].map(|text| integer(&node(text), 9).ok()),
+            [Some(5); 4]
+        );
+        assert_eq!(
+            ["10", "\"10\"", "\"-1\"", "five", "[]"].map(|text| integer(&node(text), 9).ok()),
+            [None; 5]
+        );
+        assert_eq!(
+            ["true", "\"true\"", "yes", "\"1\""].map(|text| flag(&node(text)).ok()),
+            [Some(true); 4]
+        );
+        assert_eq!(
+            ["false", "\"False\"", "no"].map(|text| flag(&node(text)).ok()),
+            [Some(false); 3]
+        );
         assert_eq!(["maybe", "[]", "2"].map(|text| flag(&node(text)).ok()), [None; 3]);
     }
 }

@@ -64,13 +64,20 @@ impl Variables {
     /// Adds notes about the variables that were referenced but unset.
     pub fn note_unset(&self, ignored: &mut Ignored) {
         for (name, message) in self.required.iter().take(NAMES_MAX) {
-            let message = if message.is_empty() { String::new() } else { format!(" ({:?})", short(message)) };
-            ignored.add(format!("{} must have a value{message}, and none is known here: it is empty", short(name)));
+            let message =
+                if message.is_empty() { String::new() } else { format!(" ({:?})", short(message)) };
+            ignored.add(format!(
+                "{} must have a value{message}, and none is known here: it is empty",
+                short(name)
+            ));
         }
         let names: Vec<_> = self.unset.iter().take(NAMES_MAX).map(|name| short(name)).collect();
         let ellipsis = if self.unset.len() > NAMES_MAX { ", ..." } else { "" };
         if !names.is_empty() {
-            ignored.add(format!("variables that are not set, and so empty: {}{ellipsis}", names.join(", ")));
+            ignored.add(format!(
+                "variables that are not set, and so empty: {}{ellipsis}",
+                names.join(", ")
+            ));
         }
     }
 
@@ -81,9 +88,13 @@ impl Variables {
                 let value = self.expand(text, DEPTH_MAX);
                 if self.expanded_bytes > TEXT_LIMIT {
                     let limit_mb = TEXT_LIMIT / 1_000_000;
-                    return Err(ReadError::at(node.mark, format!("variables expand to more than {limit_mb} MB here")));
+                    return Err(ReadError::at(
+                        node.mark,
+                        format!("variables expand to more than {limit_mb} MB here"),
+                    ));
                 }
-                node.value = if value.is_empty() { Value::Null } else { Value::Text(Cow::Owned(value)) };
+                node.value =
+                    if value.is_empty() { Value::Null } else { Value::Text(Cow::Owned(value)) };
                 Ok(())
             }
             Value::List(items) => {
@@ -95,7 +106,9 @@ impl Variables {
                 }
                 Ok(())
             }
-            Value::Map(pairs) => pairs.iter_mut().try_for_each(|pair| self.substitute(&mut pair.node)),
+            Value::Map(pairs) => {
+                pairs.iter_mut().try_for_each(|pair| self.substitute(&mut pair.node))
+            }
             _ => Ok(()),
         }
     }
@@ -115,8 +128,8 @@ impl Variables {
                 // Without a closing brace, the rest of the text is not expanded.
                 let Some(end) = closing_brace(inner) else { break };
                 let name = name_of(inner);
-                let value =
-                    (!name.is_empty() && depth > 0).then(|| self.expand_braced(name, &inner[name.len()..end], depth));
+                let value = (!name.is_empty() && depth > 0)
+                    .then(|| self.expand_braced(name, &inner[name.len()..end], depth));
                 match value.flatten() {
                     Some(value) => out.push_str(&value),
                     None => out.push_str(&rest[start..start + end + 3]),

@@ -4,7 +4,9 @@
 
 use super::CLASSES_MAX;
 use switchyard_base::clock::{Duration, LONGEST, Time};
-use switchyard_scenario::{Arrivals, Distribution, NodeSpec, SOURCES, ScenarioError, Source, TaskSpec};
+use switchyard_scenario::{
+    Arrivals, Distribution, NodeSpec, SOURCES, ScenarioError, Source, TaskSpec,
+};
 
 /// The approximate maximum number of jobs in a run of default length. Coprime periods can have a hyperperiod of years.
 const JOBS_MAX: f64 = 100_000.0;
@@ -12,9 +14,11 @@ const JOBS_MAX: f64 = 100_000.0;
 /// Returns the end time of the run. Adds notes about it and about the assumed deadlines.
 pub(super) fn horizon(tasks: &[TaskSpec], notes: &mut Vec<String>) -> Time {
     let periods = || tasks.iter().filter_map(|task| task.period).map(|period| period.0);
-    let hyperperiod = periods().fold(1, |lcm: u64, period| (lcm / gcd(lcm, period)).saturating_mul(period));
+    let hyperperiod =
+        periods().fold(1, |lcm: u64, period| (lcm / gcd(lcm, period)).saturating_mul(period));
     let phase = tasks.iter().map(|task| task.arrival.0).max().unwrap_or(0);
-    let full_length = if phase == 0 { hyperperiod } else { hyperperiod.saturating_mul(2).saturating_add(phase) };
+    let full_length =
+        if phase == 0 { hyperperiod } else { hyperperiod.saturating_mul(2).saturating_add(phase) };
     let rate: f64 = periods().map(|period| 1.0 / period as f64).sum();
     let limit = ((JOBS_MAX / rate) as u64).saturating_add(phase).min(LONGEST);
     let until = Time(full_length.min(limit));
@@ -37,8 +41,11 @@ format!("the tasks are periodic, and their hyperperiod is too long to run: the r
 
 /// Returns a note if the utilisation exceeds 100 %. The note is needed because the run may end before any job is late, if deadlines exceed the periods or the run is cut short.
 pub(super) fn overload_note(tasks: &[TaskSpec], nodes: &[NodeSpec]) -> Option<String> {
-    let demand = |task: &TaskSpec| Some(task.cpu.unwrap_or(1.0) * task.work.0 as f64 / task.period?.0 as f64);
-    let utilisation = tasks.iter().filter_map(demand).sum::<f64>() / nodes.iter().map(|node| node.cpu).sum::<f64>();
+    let demand = |task: &TaskSpec| {
+        Some(task.cpu.unwrap_or(1.0) * task.work.0 as f64 / task.period?.0 as f64)
+    };
+    let utilisation = tasks.iter().filter_map(demand).sum::<f64>()
+        / nodes.iter().map(|node| node.cpu).sum::<f64>();
     // Show at least 100.1 % for an overload. The tolerance below is for a sum of exactly 1 that rounding pushes above 1.
     let percent = (utilisation * 1_000.0 + 0.5).floor().max(1_001.0) / 10.0;
     (utilisation > 1.0 + 1e-9).then(|| {
@@ -64,7 +71,8 @@ pub(super) fn sources(mut tasks: Vec<TaskSpec>) -> Result<Vec<Source>, ScenarioE
     let mut sources = vec![Source::default()];
     for task in &mut tasks {
         // Later jobs are unnamed, so their class identifies their task.
-        let class = task.class.take().or_else(|| task.name.clone().filter(|_| can_have_class_per_task));
+        let class =
+            task.class.take().or_else(|| task.name.clone().filter(|_| can_have_class_per_task));
         let class = task.class.insert(class.unwrap_or_else(|| "tasks".to_owned())).clone();
         task.deadline = task.deadline.or(task.period);
         sources.extend(task.period.map(|every| later_jobs(task, class, every)));
@@ -75,7 +83,9 @@ pub(super) fn sources(mut tasks: Vec<TaskSpec>) -> Result<Vec<Source>, ScenarioE
 }
 
 fn later_jobs(task: &TaskSpec, class: String, every: Duration) -> Source {
-    let TaskSpec { arrival, work, priority, cpu, memory, disk, deadline, estimate, weight, io, .. } = *task;
+    let TaskSpec {
+        arrival, work, priority, cpu, memory, disk, deadline, estimate, weight, io, ..
+    } = *task;
     Source {
         class,
         arrivals: Some(Arrivals::Deterministic { every }),

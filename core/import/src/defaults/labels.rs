@@ -44,11 +44,17 @@ pub fn canonical_key(key: &str) -> &str {
 
 /// Returns whether `key=value` is one of the default kubelet labels.
 pub fn is_default_label(key: &str, value: &str) -> bool {
-    KUBELET_LABELS.iter().any(|(candidate, values)| *candidate == canonical_key(key) && values[0] == value)
+    KUBELET_LABELS
+        .iter()
+        .any(|(candidate, values)| *candidate == canonical_key(key) && values[0] == value)
 }
 
 /// Returns a possible value of the kubelet label `key` that is not among `excluded`.
 pub fn other_value(key: &str, excluded: &[String]) -> Option<String> {
-    let (_, values) = KUBELET_LABELS.iter().find(|(candidate, _)| *candidate == canonical_key(key))?;
-    values.iter().find(|value| !excluded.iter().any(|other| other == *value)).map(|value| (*value).to_owned())
+    let (_, values) =
+        KUBELET_LABELS.iter().find(|(candidate, _)| *candidate == canonical_key(key))?;
+    values
+        .iter()
+        .find(|value| !excluded.iter().any(|other| other == *value))
+        .map(|value| (*value).to_owned())
 }

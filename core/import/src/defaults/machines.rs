@@ -39,13 +39,21 @@ impl Machine {
     /// Returns whether the machine matches at least one of the node selector `terms`, or `terms` is empty.
     pub fn meets(&self, terms: &[Match]) -> bool {
         terms.is_empty()
-            || terms.iter().any(|term| term.iter().all(|expression| expression.holds(&self.effective_labels)))
+            || terms
+                .iter()
+                .any(|term| term.iter().all(|expression| expression.holds(&self.effective_labels)))
     }
 
     /// Returns a copy of this machine (at `index`) relabelled to match `term`, or `None` if its labels conflict. `taken` holds the hostnames in use.
-    fn with_term(&self, index: usize, term: &[Expression], taken: &BTreeSet<String>) -> Option<Self> {
+    fn with_term(
+        &self,
+        index: usize,
+        term: &[Expression],
+        taken: &BTreeSet<String>,
+    ) -> Option<Self> {
         let mut changed = self.clone();
-        for expression in term.iter().filter(|expression| !expression.holds(&self.effective_labels)) {
+        for expression in term.iter().filter(|expression| !expression.holds(&self.effective_labels))
+        {
             let values = &expression.values;
             if expression.key == HOSTNAME {
                 if changed.name.is_some() || expression.operator != Operator::In {
@@ -58,8 +66,12 @@ impl Machine {
             let value = match expression.operator {
                 Operator::In => values.get(index % values.len().max(1)).cloned(),
                 Operator::Exists => Some(String::new()),
-                Operator::Gt => number().and_then(|bound| bound.checked_add(1)).map(|value| value.to_string()),
-                Operator::Lt => number().and_then(|bound| bound.checked_sub(1)).map(|value| value.to_string()),
+                Operator::Gt => {
+                    number().and_then(|bound| bound.checked_add(1)).map(|value| value.to_string())
+                }
+                Operator::Lt => {
+                    number().and_then(|bound| bound.checked_sub(1)).map(|value| value.to_string())
+                }
                 Operator::NotIn => other_value(&expression.key, values),
                 Operator::DoesNotExist => None,
             };
@@ -81,22 +93,39 @@ pub fn machines(services: &[ServiceSpec]) -> Vec<Machine> {
         if terms.is_empty() || earlier_requirements.contains(&terms) {
             continue;
         }
-        let mut is_eligible = |machine: &Machine| service.placed_on.is_empty() || is_bound_to(service, machine);
-        if !machines.iter().filter(|machine| is_eligible(machine)).any(|machine| machine.meets(&terms)) {
+        let mut is_eligible =
+            |machine: &Machine| service.placed_on.is_empty() || is_bound_to(service, machine);
+        if !machines
+            .iter()
+            .filter(|machine| is_eligible(machine))
+            .any(|machine| machine.meets(&terms))
+        {
             let new_count = anti_affinity_count(service).max(NODE_COUNT);
             terms.iter().any(|term| {
-                add_labels_or_nodes(&mut machines, term, &earlier_requirements, new_count, &mut is_eligible)
+                add_labels_or_nodes(
+                    &mut machines,
+                    term,
+                    &earlier_requirements,
+                    new_count,
+                    &mut is_eligible,
+                )
             });
         }
         earlier_requirements.push(terms);
     }
-    let required_keys: BTreeSet<_> =
-        earlier_requirements.iter().flatten().flatten().map(|expression| expression.key.as_str()).collect();
+    let required_keys: BTreeSet<_> = earlier_requirements
+        .iter()
+        .flatten()
+        .flatten()
+        .map(|expression| expression.key.as_str())
+        .collect();
     let domains = domains(services);
     for (index, machine) in machines.iter_mut().enumerate() {
         // Kubelet labels apply implicitly. Make them explicit if a service selects on them.
-        let required_labels =
-            machine.effective_labels.iter().filter(|(key, _)| *key != HOSTNAME && required_keys.contains(key.as_str()));
+        let required_labels = machine
+            .effective_labels
+            .iter()
+            .filter(|(key, _)| *key != HOSTNAME && required_keys.contains(key.as_str()));
         machine.labels.extend(required_labels.map(|(key, value)| (key.clone(), value.clone())));
         for (key, count) in &domains {
             let prefix = key.rsplit('/').next().unwrap_or(key);
@@ -117,8 +146,15 @@ fn unlabelled(services: &[ServiceSpec]) -> Vec<Machine> {
     }
     let containers: usize = services.iter().map(|service| usize::from(service.replicas)).sum();
     // A Kubernetes node runs at most 110 pods.
-    let needed_for_pods = u16::try_from(containers.div_ceil(100)).unwrap_or(MACHINES_MAX).min(MACHINES_MAX);
-    let count = services.iter().map(anti_affinity_count).max().unwrap_or(0).max(NODE_COUNT).max(needed_for_pods);
+    let needed_for_pods =
+        u16::try_from(containers.div_ceil(100)).unwrap_or(MACHINES_MAX).min(MACHINES_MAX);
+    let count = services
+        .iter()
+        .map(anti_affinity_count)
+        .max()
+        .unwrap_or(0)
+        .max(NODE_COUNT)
+        .max(needed_for_pods);
     (0..count.into()).map(|index| Machine::new(index, None)).collect()
 }
 
@@ -135,9 +171,12 @@ fn add_labels_or_nodes(
     new_count: u16,
     is_eligible: &mut impl FnMut(&Machine) -> bool,
 ) -> bool {
-    let mut names: BTreeSet<_> = machines.iter().map(|machine| machine.effective_labels[HOSTNAME].clone()).collect();
+    let mut names: BTreeSet<_> =
+        machines.iter().map(|machine| machine.effective_labels[HOSTNAME].clone()).collect();
     let mut has_match = false;
-    for (index, machine) in machines.iter_mut().enumerate().filter(|(_, machine)| is_eligible(machine)) {
+    for (index, machine) in
+        machines.iter_mut().enumerate().filter(|(_, machine)| is_eligible(machine))
+    {
         let Some(changed) = machine.with_term(index, term, &names) else { continue };
         if earlier_requirements.iter().all(|terms| !machine.meets(terms) || changed.meets(terms)) {
             names.insert(changed.effective_labels[HOSTNAME].clone());
@@ -159,7 +198,11 @@ fn add_labels_or_nodes(
 pub fn eligible_machines(service: &ServiceSpec, machines: &[Machine]) -> Vec<usize> {
     let terms = required_terms(service);
     let is_eligible = |machine: &Machine| {
-        if service.placed_on.is_empty() { machine.meets(&terms) } else { is_bound_to(service, machine) }
+        if service.placed_on.is_empty() {
+            machine.meets(&terms)
+        } else {
+            is_bound_to(service, machine)
+        }
     };
     (0..machines.len()).filter(|index| is_eligible(&machines[*index])).collect()
 }
@@ -181,12 +224,14 @@ fn required_terms(service: &ServiceSpec) -> Vec<Match> {
 
 /// Returns the number of machines that `service` needs to satisfy its anti-affinity and spread constraints.
 fn anti_affinity_count(service: &ServiceSpec) -> u16 {
-    let hard = service.spread.iter().filter(|spread| spread.unsatisfied == Unsatisfied::DoNotSchedule);
+    let hard =
+        service.spread.iter().filter(|spread| spread.unsatisfied == Unsatisfied::DoNotSchedule);
     let domains = hard.filter_map(|spread| spread.min_domains).max().unwrap_or(0);
     let mut labels = service.labels.clone();
     labels.entry("service".to_owned()).or_insert_with(|| service.name.clone());
     let mut terms = service.affinity.anti.required.iter();
-    let has_self_anti_affinity = terms.any(|term| term.labels.iter().all(|expression| expression.holds(&labels)));
+    let has_self_anti_affinity =
+        terms.any(|term| term.labels.iter().all(|expression| expression.holds(&labels)));
     if has_self_anti_affinity { service.replicas.max(domains) } else { domains }.min(MACHINES_MAX)
 }
 
@@ -195,9 +240,13 @@ fn domains(services: &[ServiceSpec]) -> BTreeMap<String, u16> {
     let mut domains = BTreeMap::new();
     for service in services {
         let affinity = [&service.affinity.pod, &service.affinity.anti];
-        let preferred = affinity.iter().flat_map(|rules| rules.preferred.iter().map(|preference| &preference.topology));
-        let required = affinity.iter().flat_map(|rules| rules.required.iter().map(|term| &term.topology));
-        let spread = service.spread.iter().filter(|spread| !spread.optional).map(|spread| &spread.topology);
+        let preferred = affinity
+            .iter()
+            .flat_map(|rules| rules.preferred.iter().map(|preference| &preference.topology));
+        let required =
+            affinity.iter().flat_map(|rules| rules.required.iter().map(|term| &term.topology));
+        let spread =
+            service.spread.iter().filter(|spread| !spread.optional).map(|spread| &spread.topology);
         for key in preferred.chain(required).chain(spread).filter(|key| *key != HOSTNAME) {
             let count = domains.entry(key.clone()).or_insert(NODE_COUNT);
             *count = anti_affinity_count(service).max(*count);

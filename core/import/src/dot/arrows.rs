@@ -25,12 +25,17 @@ pub(super) fn detect(graph: &Graph) -> Result<(Arrows, Option<String>), ReadErro
         return match word.as_str() {
             "dependson" => Ok((Arrows::DependsOn, None)),
             "runsbefore" => Ok((Arrows::RunsBefore, None)),
-            _ => Err(ReadError::at(*mark, format!("{:?} where depends_on or runs_before was expected", short(value)))
-                .within(KEY)),
+            _ => Err(ReadError::at(
+                *mark,
+                format!("{:?} where depends_on or runs_before was expected", short(value)),
+            )
+            .within(KEY)),
         };
     }
     if let Some(tool) = dependency_tool(graph) {
-        let note = format!("an arrow means \"depends on\" here, as {tool} draws it: what it leads to runs first");
+        let note = format!(
+            "an arrow means \"depends on\" here, as {tool} draws it: what it leads to runs first"
+        );
         return Ok((Arrows::DependsOn, Some(note)));
     }
     let has_arrows = graph.vertices.iter().any(|vertex| !vertex.predecessors.is_empty());
@@ -53,9 +58,14 @@ fn dependency_tool(graph: &Graph) -> Option<&'static str> {
         !graph.vertices.is_empty() && 2 * labels.count() > graph.vertices.len()
     };
     let is_petgraph = || {
-        let has_numeric_ids = graph.vertices.iter().enumerate().all(|(index, vertex)| vertex.name == index.to_string());
-        let is_member =
-            |vertex: &super::Vertex| vertex.attributes.get("shape").is_some_and(|(shape, _)| shape == "box");
+        let has_numeric_ids = graph
+            .vertices
+            .iter()
+            .enumerate()
+            .all(|(index, vertex)| vertex.name == index.to_string());
+        let is_member = |vertex: &super::Vertex| {
+            vertex.attributes.get("shape").is_some_and(|(shape, _)| shape == "box")
+        };
         has_numeric_ids
             && name.is_empty()
             && graph.vertices.first().is_some_and(is_member)
@@ -92,7 +102,8 @@ fn dependency_tool(graph: &Graph) -> Option<&'static str> {
 /// Returns whether `graph` comes from a tool that draws edges in execution order.
 fn runs_before(graph: &Graph) -> bool {
     let attribute = |key: &str| graph.attributes.get(key).map_or("", |(value, _)| value.as_str());
-    let is_numbered = |name: &str| name.strip_prefix('n').is_some_and(|number| number.parse::<u32>().is_ok());
+    let is_numbered =
+        |name: &str| name.strip_prefix('n').is_some_and(|number| number.parse::<u32>().is_ok());
     // Recognise Snakemake, Nextflow and Ninja by the graph's name, Airflow and pydeps by its attributes, and makefile2graph by its vertex names.
     ["snakemake_dag", "flowchart", "ninja"].contains(&graph.name.to_lowercase().as_str())
         || attribute("labelloc") == "t" && attribute("label") == graph.name

@@ -26,10 +26,13 @@ pub(super) fn names(graph: &Graph) -> Vec<String> {
 
 fn display_name(vertex: &Vertex, graph: &str) -> String {
     let value = |key: &str| vertex.attributes.get(key).map(|(value, _)| value.as_str());
-    let is_record = value("shape").is_some_and(|shape| shape.to_ascii_lowercase().ends_with("record"));
+    let is_record =
+        value("shape").is_some_and(|shape| shape.to_ascii_lowercase().ends_with("record"));
     let labels = [value("label"), value("xlabel"), Some(vertex.name.as_str())];
-    let mut texts =
-        labels.into_iter().flatten().map(|label| one_line(&unescaped(label, &vertex.name, graph, is_record)));
+    let mut texts = labels
+        .into_iter()
+        .flatten()
+        .map(|label| one_line(&unescaped(label, &vertex.name, graph, is_record)));
     texts.find(|text| !text.is_empty()).unwrap_or_else(|| "?".to_owned())
 }
 

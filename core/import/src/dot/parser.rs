@@ -116,8 +116,7 @@ impl<'a> Parser<'a> {
 
     /// Consumes the next token if it is `keyword`, ignoring case. Returns whether it did.
     fn eat_keyword(&mut self, keyword: &str) -> Result<bool, ReadError> {
-        let is_next =
-            matches!(self.peek()?, Some(Token::Name { text, plain: true }) if text.eq_ignore_ascii_case(keyword));
+        let is_next = matches!(self.peek()?, Some(Token::Name { text, plain: true }) if text.eq_ignore_ascii_case(keyword));
         if is_next {
             self.next = None;
         }
@@ -126,9 +125,10 @@ impl<'a> Parser<'a> {
 
     fn expected<T>(&mut self, description: &str) -> Result<T, ReadError> {
         Err(match self.take()? {
-            Some((token, mark)) => {
-                ReadError::at(mark, format!("{} where {description} was expected", format_token(&token)))
-            }
+            Some((token, mark)) => ReadError::at(
+                mark,
+                format!("{} where {description} was expected", format_token(&token)),
+            ),
             None => ReadError::unlocated(format!("the file ends where {description} was expected")),
         })
     }
@@ -151,7 +151,9 @@ impl<'a> Parser<'a> {
     fn read(&mut self) -> Result<(), ReadError> {
         self.eat_keyword("strict")?;
         if self.eat_keyword("graph")? {
-            return Err(ReadError::unlocated("this graph is undirected: expected digraph, with arrows ->"));
+            return Err(ReadError::unlocated(
+                "this graph is undirected: expected digraph, with arrows ->",
+            ));
         }
         if !self.eat_keyword("digraph")? {
             return self.expected("digraph");
@@ -184,7 +186,9 @@ impl<'a> Parser<'a> {
         match self.take()? {
             None => Ok(()),
             // A second graph would be a separate scenario.
-            Some((_, mark)) => Err(ReadError::at(mark, "something follows the graph: expected one only")),
+            Some((_, mark)) => {
+                Err(ReadError::at(mark, "something follows the graph: expected one only"))
+            }
         }
     }
 
@@ -229,7 +233,9 @@ impl<'a> Parser<'a> {
             return if has_keyword { self.expected("{") } else { Ok(false) };
         }
         if blocks.len() > DEPTH_MAX {
-            return Err(ReadError::unlocated(format!("subgraphs nested more than {DEPTH_MAX} deep")));
+            return Err(ReadError::unlocated(format!(
+                "subgraphs nested more than {DEPTH_MAX} deep"
+            )));
         }
         let defaults = blocks.last().map(|block| block.defaults.clone()).unwrap_or_default();
         blocks.push(Block { defaults, is_legend, ..Block::default() });
@@ -309,7 +315,9 @@ impl<'a> Parser<'a> {
                 if self.eat(&Token::Punctuation(';'))? || self.eat(&Token::Punctuation(','))? {
                     continue;
                 }
-                let Some((name, mark)) = self.name()? else { return self.expected("an attribute or ]") };
+                let Some((name, mark)) = self.name()? else {
+                    return self.expected("an attribute or ]");
+                };
                 let value = if self.eat(&Token::Punctuation('='))? {
                     match self.name()? {
                         Some(value) => value,

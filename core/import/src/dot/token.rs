@@ -41,12 +41,15 @@ impl<'a> Tokens<'a> {
         let token = match first {
             '-' if rest.starts_with("->") => self.take(2, Token::Arrow),
             '-' if rest.starts_with("--") => self.take(2, Token::Line),
-            '{' | '}' | '[' | ']' | '=' | ';' | ',' | ':' | '+' => self.take(1, Token::Punctuation(first)),
+            '{' | '}' | '[' | ']' | '=' | ';' | ',' | ':' | '+' => {
+                self.take(1, Token::Punctuation(first))
+            }
             '"' => self.quoted(mark)?,
             '<' => self.html(mark)?,
             first if first.is_ascii_digit() || first == '-' || first == '.' => self.number(mark)?,
             first if is_letter(first) => {
-                let end = rest.find(|c: char| !is_letter(c) && !c.is_ascii_digit()).unwrap_or(rest.len());
+                let end =
+                    rest.find(|c: char| !is_letter(c) && !c.is_ascii_digit()).unwrap_or(rest.len());
                 let text = rest[..end].to_owned();
                 self.take(end, Token::Name { text, plain: true })
             }
@@ -140,18 +143,29 @@ impl<'a> Tokens<'a> {
     fn number(&mut self, mark: Mark) -> Result<Token, ReadError> {
         let rest = &self.text[self.offset..];
         let sign = usize::from(rest.starts_with('-'));
-        let end = rest[sign..].find(|c: char| !c.is_ascii_digit() && c != '.').map_or(rest.len(), |end| end + sign);
+        let end = rest[sign..]
+            .find(|c: char| !c.is_ascii_digit() && c != '.')
+            .map_or(rest.len(), |end| end + sign);
         let text = &rest[..end];
         match text.parse::<f64>() {
             Ok(_) if rest[end..].starts_with(is_letter) => {
-                let word = rest.split(|c: char| c.is_whitespace() || "[]{};,=".contains(c)).next().unwrap_or(text);
-                Err(ReadError::at(mark, format!("{:?} is neither a name nor a number: put it in quotes", short(word))))
+                let word = rest
+                    .split(|c: char| c.is_whitespace() || "[]{};,=".contains(c))
+                    .next()
+                    .unwrap_or(text);
+                Err(ReadError::at(
+                    mark,
+                    format!("{:?} is neither a name nor a number: put it in quotes", short(word)),
+                ))
             }
             Ok(_) => {
                 let text = text.to_owned();
                 Ok(self.take(end, Token::Name { text, plain: false }))
             }
-            Err(_) => Err(ReadError::at(mark, format!("{:?} is neither a name nor a number", short(text)))),
+            Err(_) => Err(ReadError::at(
+                mark,
+                format!("{:?} is neither a name nor a number", short(text)),
+            )),
         }
     }
 }

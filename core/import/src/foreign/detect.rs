@@ -30,7 +30,8 @@ const JSON_KEYS: &[(ForeignFile, &[&str])] = &[
     (ForeignFile::AccessLog, &["request_time", "status"]),
 ];
 /// Keys that identify the supported JSON formats, whose values may contain any other key.
-const NATIVE_KEYS: [&str; 6] = ["apiVersion", "workflow", "workload", "services", "switchyard_recording", "f"];
+const NATIVE_KEYS: [&str; 6] =
+    ["apiVersion", "workflow", "workload", "services", "switchyard_recording", "f"];
 
 /// Sets of headings, in lower case and without blanks, that identify a kind.
 const HEADINGS: &[(ForeignFile, &[&str])] = &[
@@ -44,7 +45,8 @@ const HEADINGS: &[(ForeignFile, &[&str])] = &[
 
 pub(super) fn detect(head: &str) -> Option<ForeignFile> {
     let head = head.trim_start();
-    let lines: Vec<_> = head.lines().map(str::trim).filter(|line| !line.is_empty()).take(SAMPLE_LINES).collect();
+    let lines: Vec<_> =
+        head.lines().map(str::trim).filter(|line| !line.is_empty()).take(SAMPLE_LINES).collect();
     detect_json(head)
         .or_else(|| detect_table(&lines))
         .or_else(|| detect_log(head, &lines))
@@ -52,13 +54,16 @@ pub(super) fn detect(head: &str) -> Option<ForeignFile> {
 }
 
 fn detect_json(head: &str) -> Option<ForeignFile> {
-    let has_key = |key: &&str| head.split(&format!("\"{key}\"")).skip(1).any(|rest| rest.trim_start().starts_with(':'));
+    let has_key = |key: &&str| {
+        head.split(&format!("\"{key}\"")).skip(1).any(|rest| rest.trim_start().starts_with(':'))
+    };
     if !head.starts_with(['{', '[']) {
         return None;
     }
     let (kind, _) = JSON_KEYS.iter().find(|(_, keys)| keys.iter().all(has_key))?;
     // A ShiViz log may have its events in JSON, each followed by a line such as `host {"host":1}`.
-    let has_clock = head.lines().any(|line| line.starts_with(char::is_alphanumeric) && line.contains(" {\""));
+    let has_clock =
+        head.lines().any(|line| line.starts_with(char::is_alphanumeric) && line.contains(" {\""));
     (!has_clock && !NATIVE_KEYS.iter().any(has_key)).then_some(*kind)
 }
 
@@ -78,9 +83,13 @@ fn detect_log(head: &str, lines: &[&str]) -> Option<ForeignFile> {
     let kinds: Vec<_> = lines.iter().filter_map(|line| log_line_kind(line)).collect();
     let kind = kinds.last().filter(|_| 2 * kinds.len() > lines.len())?;
     // YAML may quote a log below a key, and a table may quote one in a column.
-    let is_key = |line: &&str| line.split_once(':').is_some_and(|(key, _)| key.chars().all(char::is_alphabetic));
+    let is_key = |line: &&str| {
+        line.split_once(':').is_some_and(|(key, _)| key.chars().all(char::is_alphabetic))
+    };
     let is_quoted = lines.iter().filter(|line| log_line_kind(line).is_none()).any(is_key)
-        || log_line_kind(lines[0]).is_none() && lines[0].contains([',', ';', '\t', '|']) && !lines[0].contains(':');
+        || log_line_kind(lines[0]).is_none()
+            && lines[0].contains([',', ';', '\t', '|'])
+            && !lines[0].contains(':');
     (!is_quoted).then_some(*kind)
 }
 
@@ -88,13 +97,20 @@ fn log_line_kind(line: &str) -> Option<ForeignFile> {
     if line.starts_with('#') || line.starts_with("//") || line.starts_with(';') {
         return None;
     }
-    let after_date = line.split('[').skip(1).find_map(|rest| strip_shape(rest, "00/A../0000:00:00:00"));
-    if line.contains("haproxy[") || after_date.is_some_and(|rest| strip_shape(rest, ".000] ").is_some()) {
+    let after_date =
+        line.split('[').skip(1).find_map(|rest| strip_shape(rest, "00/A../0000:00:00:00"));
+    if line.contains("haproxy[")
+        || after_date.is_some_and(|rest| strip_shape(rest, ".000] ").is_some())
+    {
         Some(ForeignFile::Haproxy)
-    } else if after_date.is_some() && line.contains('"') || line.contains("] \"") && line.contains(" HTTP/") {
+    } else if after_date.is_some() && line.contains('"')
+        || line.contains("] \"") && line.contains(" HTTP/")
+    {
         Some(ForeignFile::AccessLog)
     } else {
-        strip_shape(line, "0000/00/00 00:00:00 [").filter(|rest| rest.contains('#')).map(|_| ForeignFile::NginxErrors)
+        strip_shape(line, "0000/00/00 00:00:00 [")
+            .filter(|rest| rest.contains('#'))
+            .map(|_| ForeignFile::NginxErrors)
     }
 }
 
@@ -111,8 +127,9 @@ fn strip_shape<'a>(text: &'a str, shape: &str) -> Option<&'a str> {
 }
 
 fn detect_metrics(lines: &[&str]) -> Option<ForeignFile> {
-    let starts_any =
-        |prefix: &str| lines.iter().any(|line| line.trim_start_matches(['✓', '✗', ' ']).starts_with(prefix));
+    let starts_any = |prefix: &str| {
+        lines.iter().any(|line| line.trim_start_matches(['✓', '✗', ' ']).starts_with(prefix))
+    };
     // A scenario may quote the summary that its numbers come from.
     if starts_any("http_req_duration...") && !starts_any("version:") && !starts_any("notes:") {
         return Some(ForeignFile::K6Summary);
@@ -121,15 +138,22 @@ fn detect_metrics(lines: &[&str]) -> Option<ForeignFile> {
     // Without a type or a label, `P1 0 8` would be a sample with a timestamp.
     let is_type = |line: &str| {
         line.starts_with("# TYPE ")
-            && ["counter", "gauge", "histogram", "summary", "untyped"].iter().any(|kind| line.ends_with(kind))
+            && ["counter", "gauge", "histogram", "summary", "untyped"]
+                .iter()
+                .any(|kind| line.ends_with(kind))
     };
-    let has_mark = lines.iter().any(|line| is_type(line)) || samples.iter().any(|line| line.contains("=\""));
-    (has_mark && !samples.is_empty() && samples.iter().all(|line| is_sample(line))).then_some(ForeignFile::Prometheus)
+    let has_mark =
+        lines.iter().any(|line| is_type(line)) || samples.iter().any(|line| line.contains("=\""));
+    (has_mark && !samples.is_empty() && samples.iter().all(|line| is_sample(line)))
+        .then_some(ForeignFile::Prometheus)
 }
 
 /// Returns whether `line` is a sample such as `requests_total{code="200"} 5`.
 fn is_sample(line: &str) -> bool {
     let rest = line.trim_start_matches(|c: char| c.is_ascii_alphanumeric() || "_:".contains(c));
-    let rest = rest.strip_prefix('{').and_then(|labels| labels.split_once("} ")).map_or(rest, |(_, value)| value);
+    let rest = rest
+        .strip_prefix('{')
+        .and_then(|labels| labels.split_once("} "))
+        .map_or(rest, |(_, value)| value);
     rest.split_whitespace().next().is_some_and(|value| value.parse::<f64>().is_ok())
 }

@@ -100,9 +100,11 @@ impl Admission {
             }
             RUNTIME_CLASS => {
                 template.overhead =
-                    read(node, "overhead", |overhead| quantities(overhead, "podFixed"))?.unwrap_or_default();
+                    read(node, "overhead", |overhead| quantities(overhead, "podFixed"))?
+                        .unwrap_or_default();
                 read(node, "scheduling", |scheduling| {
-                    template.node_selector = read(scheduling, "nodeSelector", labels)?.unwrap_or_default();
+                    template.node_selector =
+                        read(scheduling, "nodeSelector", labels)?.unwrap_or_default();
                     tolerations(scheduling).map(|parsed| template.tolerations = parsed)
                 })?;
                 self.runtimes.push(Class { name: object.name()?, template });
@@ -127,7 +129,12 @@ impl Admission {
         pod
     }
 
-    fn apply_priority(&self, spec: &PodSpec, stage: PodStage, pod: &mut AdmittedPod) -> Option<Denial> {
+    fn apply_priority(
+        &self,
+        spec: &PodSpec,
+        stage: PodStage,
+        pod: &mut AdmittedPod,
+    ) -> Option<Denial> {
         let name = spec.priority_class.as_str();
         let class = match name {
             "system-cluster-critical" => Some((2_000_000_000, false)),
@@ -137,31 +144,44 @@ impl Admission {
         let (priority, never_preempts) = class.unwrap_or_default();
         let is_readmitted = stage == PodStage::New && spec.was_admitted && class.is_some();
         pod.template.priority = spec.priority.filter(|_| !is_readmitted).unwrap_or(priority);
-        pod.template.never_preempts = spec.never_preempts.filter(|_| !is_readmitted).unwrap_or(never_preempts);
+        pod.template.never_preempts =
+            spec.never_preempts.filter(|_| !is_readmitted).unwrap_or(never_preempts);
         if class.is_some() || name.is_empty() {
             return None;
         }
         if self.has_all(&self.priorities) {
             return Some(Denial::NoSuchClass { kind: PRIORITY_CLASS, name: name.to_owned() });
         }
-        pod.unknown_classes.extend(spec.priority.is_none().then(|| (PRIORITY_CLASS, name.to_owned())));
+        pod.unknown_classes
+            .extend(spec.priority.is_none().then(|| (PRIORITY_CLASS, name.to_owned())));
         None
     }
 
-    fn apply_runtime(&mut self, spec: &PodSpec, stage: PodStage, pod: &mut AdmittedPod) -> Option<Denial> {
+    fn apply_runtime(
+        &mut self,
+        spec: &PodSpec,
+        stage: PodStage,
+        pod: &mut AdmittedPod,
+    ) -> Option<Denial> {
         let name = &spec.runtime_class;
         let seen = find(&self.seen_runtimes, name);
         match find(&self.runtimes, name) {
             _ if name.is_empty() => {}
             _ if spec.was_admitted && stage == PodStage::Existing => {
-                let template = PodTemplate { overhead: spec.template.overhead.clone(), ..PodTemplate::default() };
-                self.seen_runtimes.extend(seen.is_none().then(|| Class { name: name.clone(), template }));
+                let template = PodTemplate {
+                    overhead: spec.template.overhead.clone(),
+                    ..PodTemplate::default()
+                };
+                self.seen_runtimes
+                    .extend(seen.is_none().then(|| Class { name: name.clone(), template }));
             }
             Some(class) => {
                 pod.template.overhead.clone_from(&class.overhead);
                 pod.template.node_selector.extend(class.node_selector.clone());
-                let additions =
-                    class.tolerations.iter().filter(|toleration| !spec.template.tolerations.contains(toleration));
+                let additions = class
+                    .tolerations
+                    .iter()
+                    .filter(|toleration| !spec.template.tolerations.contains(toleration));
                 pod.template.tolerations.extend(additions.cloned());
             }
             None if self.has_all(&self.runtimes) => {
@@ -169,16 +189,24 @@ impl Admission {
             }
             None if spec.was_admitted => {}
             None => {
-                pod.template.overhead.extend(seen.map(|class| class.overhead.clone()).unwrap_or_default());
+                pod.template
+                    .overhead
+                    .extend(seen.map(|class| class.overhead.clone()).unwrap_or_default());
                 pod.unknown_classes.push((RUNTIME_CLASS, name.clone()));
             }
         }
         None
     }
 
-    fn apply_limits(&self, spec: &PodSpec, stage: PodStage, pod: &mut AdmittedPod) -> Option<Denial> {
+    fn apply_limits(
+        &self,
+        spec: &PodSpec,
+        stage: PodStage,
+        pod: &mut AdmittedPod,
+    ) -> Option<Denial> {
         let mut amounts = spec.amounts.clone();
-        let limits = || self.limits.iter().filter(|limit| limit.namespace == spec.template.namespace);
+        let limits =
+            || self.limits.iter().filter(|limit| limit.namespace == spec.template.namespace);
         // A pod from a live cluster was already admitted, perhaps before the limit range existed, so it gets no defaults.
         if stage == PodStage::New || !spec.was_admitted {
             limits().for_each(|limit| limit.apply_defaults(&mut amounts));

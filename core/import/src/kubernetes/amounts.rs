@@ -34,19 +34,26 @@ pub struct Amounts {
 impl Amounts {
     /// Parses the resources of a pod `spec` with the API server's defaults. A container's request defaults to its limit. A pod-level request defaults to the pod-level limit if no container requests that resource.
     pub(super) fn from_spec(spec: &Node, on_error: OnError) -> Result<Self, ReadError> {
-        let mut containers =
-            required(spec, "containers", |list| read_each(list, |container| read_container(container, Role::Main)))?;
+        let mut containers = required(spec, "containers", |list| {
+            read_each(list, |container| read_container(container, Role::Main))
+        })?;
         containers.extend(read_list(spec, "initContainers", |container| {
             read_container(
                 container,
-                if text_at(container, &["restartPolicy"]) == Some("Always") { Role::Sidecar } else { Role::Init },
+                if text_at(container, &["restartPolicy"]) == Some("Always") {
+                    Role::Sidecar
+                } else {
+                    Role::Init
+                },
             )
         })?);
-        let pod_level = read(spec, "resources", resources).or_else(|error| on_error(error).map(|()| None))?;
+        let pod_level =
+            read(spec, "resources", resources).or_else(|error| on_error(error).map(|()| None))?;
         let mut pod_level = pod_level.filter(|amounts| *amounts != Container::default());
         if let Some(Container { requests, limits, .. }) = &mut pod_level {
             for (name, limit) in limits.iter() {
-                if !containers.iter().any(|container| container.amounts.requests.contains_key(name)) {
+                if !containers.iter().any(|container| container.amounts.requests.contains_key(name))
+                {
                     requests.entry(name.clone()).or_insert(*limit);
                 }
             }
@@ -56,22 +63,31 @@ impl Amounts {
 
     /// Applies an in-place resize from the status of `pod`: each container holds the larger of its desired and actual requests. Desired requests that the kubelet found infeasible are ignored.
     pub fn resize(&mut self, pod: &Node) -> Result<(), ReadError> {
-        let is_infeasible = condition(pod, "PodResizePending").and_then(|pending| text_at(pending, &["reason"]))
+        let is_infeasible = condition(pod, "PodResizePending")
+            .and_then(|pending| text_at(pending, &["reason"]))
             == Some("Infeasible")
             || text_at(pod, &["status", "resize"]) == Some("Infeasible");
-        for status in
-            ["containerStatuses", "initContainerStatuses"].iter().flat_map(|key| list_at(pod, &["status", key]))
+        for status in ["containerStatuses", "initContainerStatuses"]
+            .iter()
+            .flat_map(|key| list_at(pod, &["status", key]))
         {
-            let container = self
-                .containers
-                .iter_mut()
-                .find(|container| container.role != Role::Init && text_at(status, &["name"]) == Some(&container.name));
-            let (Some(container), Some(actual)) = (container, at(status, &["resources"])) else { continue };
+            let container = self.containers.iter_mut().find(|container| {
+                container.role != Role::Init && text_at(status, &["name"]) == Some(&container.name)
+            });
+            let (Some(container), Some(actual)) = (container, at(status, &["resources"])) else {
+                continue;
+            };
             if is_infeasible {
                 container.amounts.requests.clear();
             }
-            for requests in [quantities(actual, "requests")?, quantities(status, "allocatedResources")?] {
-                merge(&mut container.amounts, &Container { requests, ..Container::default() }, i64::max);
+            for requests in
+                [quantities(actual, "requests")?, quantities(status, "allocatedResources")?]
+            {
+                merge(
+                    &mut container.amounts,
+                    &Container { requests, ..Container::default() },
+                    i64::max,
+                );
             }
         }
         Ok(())
@@ -85,16 +101,16 @@ impl Amounts {
             merged == *actual
         };
         let is_covered = |(index, expected): (usize, &NamedContainer)| {
-            let mut candidates = self.containers.iter().skip(if expected.name.is_empty() { index } else { 0 });
+            let mut candidates =
+                self.containers.iter().skip(if expected.name.is_empty() { index } else { 0 });
             candidates
                 .find(|actual| actual.name == expected.name)
                 .is_some_and(|actual| includes(&actual.amounts, &expected.amounts))
         };
         template.containers.iter().enumerate().all(is_covered)
-            && template
-                .pod_level
-                .as_ref()
-                .is_none_or(|expected| self.pod_level.as_ref().is_some_and(|actual| includes(actual, expected)))
+            && template.pod_level.as_ref().is_none_or(|expected| {
+                self.pod_level.as_ref().is_some_and(|actual| includes(actual, expected))
+            })
     }
 
     /// Adds the containers to `pod`. Returns their total requests and limits, excluding the pod overhead.
@@ -108,22 +124,35 @@ impl Amounts {
                 Role::Sidecar => merge(&mut sidecars, &amounts, i64::saturating_add),
                 Role::Init => merge(&mut amounts, &sidecars, i64::saturating_add),
             }
-            (if *role == Role::Init { &mut pod.init_containers } else { &mut pod.containers }).push(amounts);
+            (if *role == Role::Init { &mut pod.init_containers } else { &mut pod.containers })
+                .push(amounts);
         }
         // Resources of the pod as a whole are at least those of its containers, so they count like an init container's.
         pod.init_containers.extend(self.pod_level.clone());
-        pod.containers.iter().for_each(|container| merge(&mut total, container, i64::saturating_add));
+        pod.containers
+            .iter()
+            .for_each(|container| merge(&mut total, container, i64::saturating_add));
         pod.init_containers.iter().for_each(|container| merge(&mut total, container, i64::max));
-        pod.containers.iter_mut().chain(&mut pod.init_containers).for_each(|container| container.limits.clear());
+        pod.containers
+            .iter_mut()
+            .chain(&mut pod.init_containers)
+            .for_each(|container| container.limits.clear());
         total
     }
 
     /// Returns the names of the containers and then the init containers, in the order used by [`Self::apply_to_template`].
     pub fn container_names(&self) -> Vec<String> {
-        let select =
-            |is_init| self.containers.iter().filter(move |container| (container.role == Role::Init) == is_init);
+        let select = |is_init| {
+            self.containers
+                .iter()
+                .filter(move |container| (container.role == Role::Init) == is_init)
+        };
         let pod_level = self.pod_level.as_ref().map(|_| "spec.resources".to_owned());
-        select(false).chain(select(true)).map(|container| container.name.clone()).chain(pod_level).collect()
+        select(false)
+            .chain(select(true))
+            .map(|container| container.name.clone())
+            .chain(pod_level)
+            .collect()
     }
 }
 
@@ -132,17 +161,30 @@ fn read_container(node: &Node, role: Role) -> Result<NamedContainer, ReadError> 
     amounts.image = read(node, "image", text)?.unwrap_or_default();
     let implied = Container { requests: amounts.limits.clone(), ..Container::default() };
     merge(&mut amounts, &implied, |explicit, _| explicit);
-    Ok(NamedContainer { name: field(node, "name").and_then(|name| text(name).ok()).unwrap_or_default(), amounts, role })
+    Ok(NamedContainer {
+        name: field(node, "name").and_then(|name| text(name).ok()).unwrap_or_default(),
+        amounts,
+        role,
+    })
 }
 
 fn resources(node: &Node) -> Result<Container, ReadError> {
-    Ok(Container { image: String::new(), requests: quantities(node, "requests")?, limits: quantities(node, "limits")? })
+    Ok(Container {
+        image: String::new(),
+        requests: quantities(node, "requests")?,
+        limits: quantities(node, "limits")?,
+    })
 }
 
 pub(super) fn merge(into: &mut Container, other: &Container, combine: fn(i64, i64) -> i64) {
-    for (target, source) in [(&mut into.requests, &other.requests), (&mut into.limits, &other.limits)] {
+    for (target, source) in
+        [(&mut into.requests, &other.requests), (&mut into.limits, &other.limits)]
+    {
         for (name, amount) in source {
-            target.entry(name.clone()).and_modify(|current| *current = combine(*current, *amount)).or_insert(*amount);
+            target
+                .entry(name.clone())
+                .and_modify(|current| *current = combine(*current, *amount))
+                .or_insert(*amount);
         }
     }
 }

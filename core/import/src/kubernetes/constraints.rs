@@ -8,8 +8,9 @@ use switchyard_algorithms::kube::{
     self, Effect, NodePolicy, NodeTerm, PodTemplate, Selector, SpreadConstraint, WhenUnsatisfiable,
 };
 use switchyard_scenario::{
-    Expression, HOSTNAME, Match, NodeAffinityPolicy, NodePreference, NodeTaintsPolicy, Operator, PodAffinity,
-    PodPreference, PodTerm, ServiceSpec, Spread, Taint, TaintEffect, Toleration, TolerationOperator, Unsatisfied,
+    Expression, HOSTNAME, Match, NodeAffinityPolicy, NodePreference, NodeTaintsPolicy, Operator,
+    PodAffinity, PodPreference, PodTerm, ServiceSpec, Spread, Taint, TaintEffect, Toleration,
+    TolerationOperator, Unsatisfied,
 };
 
 /// Copies the labels and constraints of `pod` to `service`. `pod` is the result of admitting `spec`.
@@ -24,7 +25,10 @@ pub fn apply(service: &mut ServiceSpec, spec: &PodSpec, pod: &PodTemplate, cx: &
         terms => terms.unwrap_or_default().iter().map(|term| node_term(term, cx)).collect(),
     };
     for kube::Weighted { weight, term } in &pod.node_affinity.preferred {
-        affinity.node.preferred.push(NodePreference { weight: *weight as u8, labels: node_term(term, cx) });
+        affinity
+            .node
+            .preferred
+            .push(NodePreference { weight: *weight as u8, labels: node_term(term, cx) });
     }
     affinity.pod = pod_affinity(&pod.affinity, &pod.preferred_affinity, cx);
     affinity.anti = pod_affinity(&pod.anti_affinity, &pod.preferred_anti_affinity, cx);
@@ -74,18 +78,20 @@ fn take_ports(service: &mut ServiceSpec, spec: &PodSpec, cx: &mut Context) {
     // The number of generated machines depends on each service's anti-affinity to itself, so use that form if there are no nodes.
     if cx.nodes.is_empty() || entries >= ENTRIES_MAX {
         if !cx.nodes.is_empty() {
-            cx.ignored.add(format!("{} has too many host ports: only its own pods compete for them", service.name));
+            cx.ignored.add(format!(
+                "{} has too many host ports: only its own pods compete for them",
+                service.name
+            ));
         }
         return add_anti_affinity(service);
     }
     for (port, shares) in &spec.ports {
         service.labels.insert(port.clone(), String::new());
-        let labels = vec![Expression { key: port.clone(), operator: Operator::Exists, values: Vec::new() }];
-        service
-            .affinity
-            .anti
-            .required
-            .extend((*shares == HOST_PORT_CAPACITY).then(|| PodTerm { labels, ..PodTerm::default() }));
+        let labels =
+            vec![Expression { key: port.clone(), operator: Operator::Exists, values: Vec::new() }];
+        service.affinity.anti.required.extend(
+            (*shares == HOST_PORT_CAPACITY).then(|| PodTerm { labels, ..PodTerm::default() }),
+        );
     }
 }
 
@@ -106,15 +112,26 @@ fn pod_affinity(
 ) -> PodAffinity {
     let required = required.iter().map(|term| pod_term(term, cx)).collect();
     let preference = |weighted: &kube::Weighted<kube::PodTerm>| {
-        let PodTerm { labels, topology, match_label_keys, mismatch_label_keys } = pod_term(&weighted.term, cx);
-        PodPreference { weight: weighted.weight as u8, labels, topology, match_label_keys, mismatch_label_keys }
+        let PodTerm { labels, topology, match_label_keys, mismatch_label_keys } =
+            pod_term(&weighted.term, cx);
+        PodPreference {
+            weight: weighted.weight as u8,
+            labels,
+            topology,
+            match_label_keys,
+            mismatch_label_keys,
+        }
     };
     PodAffinity { required, preferred: preferred.iter().map(preference).collect() }
 }
 
 fn pod_term(term: &kube::PodTerm, cx: &mut Context) -> PodTerm {
     PodTerm {
-        labels: [term.selector.as_ref().map_or_else(match_nothing, expressions), namespaces(term, cx)].concat(),
+        labels: [
+            term.selector.as_ref().map_or_else(match_nothing, expressions),
+            namespaces(term, cx),
+        ]
+        .concat(),
         topology: term.topology_key.clone(),
         match_label_keys: term.match_label_keys.clone(),
         mismatch_label_keys: term.mismatch_label_keys.clone(),
@@ -126,14 +143,19 @@ fn namespaces(term: &kube::PodTerm, cx: &mut Context) -> Match {
     let is_selected = |(name, labels): &(&String, &kube::Labels)| match &term.namespace_selector {
         None if term.namespaces.is_empty() => **name == cx.namespace,
         selector => {
-            term.namespaces.contains(name) || selector.as_ref().is_some_and(|selector| selector.matches(labels))
+            term.namespaces.contains(name)
+                || selector.as_ref().is_some_and(|selector| selector.matches(labels))
         }
     };
     let (selected, others): (Vec<_>, Vec<_>) = cx.namespaces.iter().partition(is_selected);
     let names = |namespaces: Vec<(&String, _)>| {
         one_of(NAMESPACE_LABEL, namespaces.into_iter().map(|(name, _)| name.clone()).collect())
     };
-    let needs_labels = term.namespace_selector.iter().flat_map(Selector::parts).any(|(key, ..)| key != NAMESPACE_LABEL);
+    let needs_labels = term
+        .namespace_selector
+        .iter()
+        .flat_map(Selector::parts)
+        .any(|(key, ..)| key != NAMESPACE_LABEL);
     // The namespaces of a manifest may have labels that it does not show.
     if needs_labels && cx.nodes.is_empty() || selected.len().min(others.len()) > ENTRIES_MAX {
         cx.ignored.add("the namespaceSelector of a pod affinity is taken to match every namespace");
@@ -149,15 +171,16 @@ fn namespaces(term: &kube::PodTerm, cx: &mut Context) -> Match {
 
 /// Returns a selector that matches no pod or node, like an absent selector in Kubernetes.
 pub fn match_nothing() -> Match {
-    let expression = |operator| Expression { key: "service".to_owned(), operator, values: Vec::new() };
+    let expression =
+        |operator| Expression { key: "service".to_owned(), operator, values: Vec::new() };
     vec![expression(Operator::Exists), expression(Operator::DoesNotExist)]
 }
 
 fn tolerations(spec: &PodSpec, pod: &PodTemplate, cx: &Context) -> Vec<Toleration> {
     // A time-limited toleration of a lost node becomes the service's eviction delay instead.
     let is_delay = |toleration: &&kube::Toleration| {
-        let is_for_lost_node =
-            [NOT_READY, UNREACHABLE].contains(&toleration.key.as_str()) && toleration.effect == Some(Effect::NoExecute);
+        let is_for_lost_node = [NOT_READY, UNREACHABLE].contains(&toleration.key.as_str())
+            && toleration.effect == Some(Effect::NoExecute);
         is_for_lost_node && spec.unreachable_seconds.is_some()
     };
     let mut converted = Vec::new();
@@ -177,7 +200,12 @@ fn tolerations(spec: &PodSpec, pod: &PodTemplate, cx: &Context) -> Vec<Toleratio
             }
             // A scenario's tolerations cannot compare numbers, so list each tolerated taint.
             kube::TolerationOperator::Lt | kube::TolerationOperator::Gt => {
-                for taint in cx.nodes.values().flat_map(|node| &node.taints).filter(|taint| original.tolerates(taint)) {
+                for taint in cx
+                    .nodes
+                    .values()
+                    .flat_map(|node| &node.taints)
+                    .filter(|taint| original.tolerates(taint))
+                {
                     let equal = build(TolerationOperator::Equal, &taint.key, &taint.value);
                     converted.extend((!converted.contains(&equal)).then_some(equal));
                 }

@@ -17,7 +17,8 @@ pub fn admit_replicas(services: &mut [NamespacedService], quotas: &mut [Quota], 
     let existing = services.iter().flat_map(|placed| &placed.converted.existing_pods);
     quota::charge_existing(quotas, existing.map(|(pod, count)| (&pod.charge, *count as i64)));
     if !quotas.is_empty() {
-        cx.ignored.add("quotas limit the pods at the start of a run, and not later scaling or updates");
+        cx.ignored
+            .add("quotas limit the pods at the start of a run, and not later scaling or updates");
     }
     for NamespacedService { converted, .. } in services {
         note_unknown_classes(converted, cx);
@@ -31,18 +32,30 @@ pub fn admit_replicas(services: &mut [NamespacedService], quotas: &mut [Quota], 
 pub fn split_unplaced(converted: &mut ConvertedService, cx: &mut Context) -> Option<ServiceSpec> {
     let ConvertedService { service, next_pod, existing_pods, is_held, .. } = converted;
     let placed = service.placed_on.len() as u16;
-    if service.kind == ServiceKind::Daemon || service.replicas <= placed || placed == 0 && !*is_held {
+    if service.kind == ServiceKind::Daemon || service.replicas <= placed || placed == 0 && !*is_held
+    {
         return None;
     }
-    let mut unplaced = ServiceSpec { replicas: service.replicas - placed, placed_on: Vec::new(), ..service.clone() };
-    set_demand(&mut unplaced, existing_pods.get(usize::from(placed > 0)).map_or(next_pod, |(pending, _)| pending));
+    let mut unplaced = ServiceSpec {
+        replicas: service.replicas - placed,
+        placed_on: Vec::new(),
+        ..service.clone()
+    };
+    set_demand(
+        &mut unplaced,
+        existing_pods.get(usize::from(placed > 0)).map_or(next_pod, |(pending, _)| pending),
+    );
     if *is_held {
-        cx.ignored
-            .add(format!("pods of {} wait for a scheduling gate or a volume: no node matches them", unplaced.name));
+        cx.ignored.add(format!(
+            "pods of {} wait for a scheduling gate or a volume: no node matches them",
+            unplaced.name
+        ));
         unplaced.affinity.node.required = vec![match_nothing()];
     } else if unplaced.requests != service.requests && service.kind == ServiceKind::Service {
-        cx.ignored
-            .add(format!("the new pods of {} ask for other amounts: they are a service of their own", unplaced.name));
+        cx.ignored.add(format!(
+            "the new pods of {} ask for other amounts: they are a service of their own",
+            unplaced.name
+        ));
     } else {
         return None;
     }
@@ -55,13 +68,19 @@ pub fn split_unplaced(converted: &mut ConvertedService, cx: &mut Context) -> Opt
 }
 
 fn admit(converted: &mut ConvertedService, quotas: &mut [Quota], cx: &mut Context) {
-    let ConvertedService { service, next_pod: AdmittedPod { template, charge, denial, .. }, existing_pods, .. } =
-        converted;
+    let ConvertedService {
+        service,
+        next_pod: AdmittedPod { template, charge, denial, .. },
+        existing_pods,
+        ..
+    } = converted;
     let is_job = service.kind == ServiceKind::Job;
     let wanted = match service.kind {
         ServiceKind::Daemon if cx.nodes.is_empty() => defaults::NODE_COUNT.into(),
         ServiceKind::Daemon => cx.nodes.values().filter(|node| gets_daemon(node, template)).count(),
-        _ if is_job && denial.is_none() => service.replicas.min(service.parallelism.unwrap_or(u16::MAX)).into(),
+        _ if is_job && denial.is_none() => {
+            service.replicas.min(service.parallelism.unwrap_or(u16::MAX)).into()
+        }
         _ => service.replicas.into(),
     };
     let existing_pods: usize = existing_pods.iter().map(|(_, count)| count).sum();
@@ -103,7 +122,11 @@ fn gets_daemon(node: &Node, pod: &PodTemplate) -> bool {
             || pod.tolerations.iter().any(|toleration| toleration.tolerates(taint))
     };
     pod.node_selector.iter().all(|(key, value)| node.labels.get(key) == Some(value))
-        && pod.node_affinity.required.as_ref().is_none_or(|terms| terms.iter().any(|term| term.matches(node)))
+        && pod
+            .node_affinity
+            .required
+            .as_ref()
+            .is_none_or(|terms| terms.iter().any(|term| term.matches(node)))
         && node.taints.iter().all(is_tolerated)
 }
 
@@ -116,24 +139,36 @@ fn note_unknown_classes(
         let class = short(class);
         let name = &service.name;
         if *kind == PRIORITY_CLASS && service.priority == 0 {
-            cx.ignored.add(format!("the priority class {class} is not in the file: {name} has priority 0"));
+            cx.ignored.add(format!(
+                "the priority class {class} is not in the file: {name} has priority 0"
+            ));
         } else if *kind != PRIORITY_CLASS && existing_pods.is_empty() {
-            cx.ignored.add(format!("the runtime class {class} is not in the file: {name} may lack its overhead"));
+            cx.ignored.add(format!(
+                "the runtime class {class} is not in the file: {name} may lack its overhead"
+            ));
         }
     }
 }
 
 fn denial_text(denial: &Denial) -> String {
     match denial {
-        Denial::NoSuchClass { kind, name } => format!("the {kind} {name} is not among those of the cluster"),
+        Denial::NoSuchClass { kind, name } => {
+            format!("the {kind} {name} is not among those of the cluster")
+        }
         Denial::AboveLimit { subject, request, limit } => {
             format!("{subject} asks for {request}, and its limit is {limit}")
         }
         Denial::LimitRange { range, subject, bound, detail } => match bound {
-            LimitBound::Min => format!("the LimitRange {range} requires {subject} to request at least {detail}"),
-            LimitBound::Max => format!("the LimitRange {range} requires {subject} to have a limit of at most {detail}"),
+            LimitBound::Min => {
+                format!("the LimitRange {range} requires {subject} to request at least {detail}")
+            }
+            LimitBound::Max => format!(
+                "the LimitRange {range} requires {subject} to have a limit of at most {detail}"
+            ),
             LimitBound::Ratio => {
-                format!("the LimitRange {range} requires {subject} to have a {detail} limit nearer to its request")
+                format!(
+                    "the LimitRange {range} requires {subject} to have a {detail} limit nearer to its request"
+                )
             }
         },
     }
@@ -141,7 +176,8 @@ fn denial_text(denial: &Denial) -> String {
 
 fn quota_text(quota: &Quota, pod: &QuotaCharge) -> String {
     let Quota { name, resource, .. } = quota;
-    let [hard, used, requested] = [quota.hard, quota.used, quota.usage_of(pod)].map(|value| amount(resource, value));
+    let [hard, used, requested] =
+        [quota.hard, quota.used, quota.usage_of(pod)].map(|value| amount(resource, value));
     match quota.container_lacking_resource(pod) {
         Some(_) => format!("the ResourceQuota {name} requires every container to state {resource}"),
         None => {

@@ -5,7 +5,9 @@ use super::object::Object;
 use super::pod::{ConvertedService, from_spec, read_spec};
 use super::workload::{replica_count, template};
 use crate::defaults;
-use crate::tree::{entries, field, flag, items, note_unused_keys, read, required, text, whole_number};
+use crate::tree::{
+    entries, field, flag, items, note_unused_keys, read, required, text, whole_number,
+};
 use switchyard_base::clock::Duration;
 use switchyard_base::yaml::{Node, ReadError};
 use switchyard_scenario::{CONTAINERS, RestartPolicy, ServiceKind};
@@ -16,7 +18,10 @@ pub const VOLCANO: &str = "batch.volcano.sh";
 const DEFAULT_BACKOFF_LIMIT: u32 = 6;
 
 /// Converts a job-like object to services. Returns `None` for other kinds.
-pub fn workload(object: &Object, cx: &mut Context) -> Result<Option<Vec<ConvertedService>>, ReadError> {
+pub fn workload(
+    object: &Object,
+    cx: &mut Context,
+) -> Result<Option<Vec<ConvertedService>>, ReadError> {
     let converted = match (object.kind.as_str(), object.group.as_str()) {
         ("Job", VOLCANO) => volcano_job(object, cx)?,
         ("Job", _) => {
@@ -43,23 +48,32 @@ fn job(
 ) -> Result<ConvertedService, ReadError> {
     let mut converted = template(name, spec, cx)?;
     if ["template", "spec", "restartPolicy"].into_iter().try_fold(spec, field).is_none() {
-        let missing = "\"restartPolicy\" is missing: the pods of a Job are restarted OnFailure or Never";
-        converted.service.restart.policy = Some(restart.ok_or_else(|| ReadError::at(spec.mark, missing))?);
+        let missing =
+            "\"restartPolicy\" is missing: the pods of a Job are restarted OnFailure or Never";
+        converted.service.restart.policy =
+            Some(restart.ok_or_else(|| ReadError::at(spec.mark, missing))?);
     }
     if converted.service.restart.policy == Some(RestartPolicy::Always) {
-        return Err(ReadError::at(spec.mark, "the pods of a Job are restarted OnFailure or Never, not Always"));
+        return Err(ReadError::at(
+            spec.mark,
+            "the pods of a Job are restarted OnFailure or Never, not Always",
+        ));
     }
     let parallelism = read(spec, "parallelism", replica_count)?;
     let completions = read(spec, "completions", replica_count)?.or(parallelism).unwrap_or(1);
     make_job(&mut converted, completions);
-    converted.service.parallelism = Some(parallelism.unwrap_or(1)).filter(|parallelism| *parallelism > 0);
+    converted.service.parallelism =
+        Some(parallelism.unwrap_or(1)).filter(|parallelism| *parallelism > 0);
     if parallelism == Some(0) {
         converted.service.replicas = 0;
-        cx.ignored.add(format!("{} has a parallelism of 0, so it has no pods", converted.service.name));
+        cx.ignored
+            .add(format!("{} has a parallelism of 0, so it has no pods", converted.service.name));
     }
     apply_suspend(std::slice::from_mut(&mut converted), spec, cx)?;
-    converted.service.backoff_limit =
-        Some(read(spec, "backoffLimit", |value| whole_number(value, u32::MAX))?.unwrap_or(DEFAULT_BACKOFF_LIMIT));
+    converted.service.backoff_limit = Some(
+        read(spec, "backoffLimit", |value| whole_number(value, u32::MAX))?
+            .unwrap_or(DEFAULT_BACKOFF_LIMIT),
+    );
     let used = [
         "backoffLimit",
         "completionMode",
@@ -77,11 +91,18 @@ fn job(
 }
 
 /// Scales `parts` to zero if `spec` is suspended, which is how Kueue holds a job until there is capacity. Returns whether it is suspended.
-fn apply_suspend(parts: &mut [ConvertedService], spec: &Node, cx: &mut Context) -> Result<bool, ReadError> {
+fn apply_suspend(
+    parts: &mut [ConvertedService],
+    spec: &Node,
+    cx: &mut Context,
+) -> Result<bool, ReadError> {
     let is_suspended = read(spec, "suspend", flag)?.unwrap_or(false);
     for ConvertedService { service, .. } in parts.iter_mut().filter(|_| is_suspended) {
         service.replicas = 0;
-        cx.ignored.add(format!("{} is suspended, so it has no pods: write suspend: false to see it run", service.name));
+        cx.ignored.add(format!(
+            "{} is suspended, so it has no pods: write suspend: false to see it run",
+            service.name
+        ));
     }
     Ok(is_suspended)
 }
@@ -108,7 +129,9 @@ fn cron(object: &Object, cx: &mut Context) -> Result<ConvertedService, ReadError
             required(template, "spec", |spec| job(name.clone(), spec, None, cx))
         })?;
         let schedule = read(spec, "schedule", text)?.unwrap_or_default();
-        if !apply_suspend(std::slice::from_mut(&mut converted), spec, cx)? && converted.service.replicas > 0 {
+        if !apply_suspend(std::slice::from_mut(&mut converted), spec, cx)?
+            && converted.service.replicas > 0
+        {
             cx.ignored.add(format!(
                 "the CronJob {name} runs once, when the run begins, and not by its schedule of {schedule:?}"
             ));
@@ -124,7 +147,9 @@ fn volcano_job(object: &Object, cx: &mut Context) -> Result<Vec<ConvertedService
     required(object.node, "spec", |spec| {
         let class = read(spec, "priorityClassName", text)?.unwrap_or_default();
         let mut converted = Vec::new();
-        for (index, task) in required(spec, "tasks", |tasks| Ok(items(tasks)?.to_vec()))?.iter().enumerate() {
+        for (index, task) in
+            required(spec, "tasks", |tasks| Ok(items(tasks)?.to_vec()))?.iter().enumerate()
+        {
             let suffix = read(task, "name", text)?.unwrap_or_else(|| format!("task{index}"));
             let result = replica_group(format!("{name}-{suffix}"), task, &class, cx);
             converted.push(result.map_err(|error| error.within_list(index).within("tasks"))?);
@@ -134,14 +159,22 @@ fn volcano_job(object: &Object, cx: &mut Context) -> Result<Vec<ConvertedService
 }
 
 /// Converts a Kubeflow job to one service per role, such as master or worker. Returns `None` for other kinds in that API group.
-fn kubeflow_job(object: &Object, cx: &mut Context) -> Result<Option<Vec<ConvertedService>>, ReadError> {
+fn kubeflow_job(
+    object: &Object,
+    cx: &mut Context,
+) -> Result<Option<Vec<ConvertedService>>, ReadError> {
     let Some(spec) = field(object.node, "spec") else { return Ok(None) };
-    let Some(specs) = entries(spec)?.iter().find(|pair| pair.key.ends_with("ReplicaSpecs")) else { return Ok(None) };
+    let Some(specs) = entries(spec)?.iter().find(|pair| pair.key.ends_with("ReplicaSpecs")) else {
+        return Ok(None);
+    };
     let name = object.name()?;
     let mut converted = Vec::new();
     for role in entries(&specs.node)? {
-        let result = replica_group(format!("{name}-{}", role.key.to_lowercase()), &role.node, "", cx);
-        converted.push(result.map_err(|error| error.within(&role.key).within(&specs.key).within("spec"))?);
+        let result =
+            replica_group(format!("{name}-{}", role.key.to_lowercase()), &role.node, "", cx);
+        converted.push(
+            result.map_err(|error| error.within(&role.key).within(&specs.key).within("spec"))?,
+        );
     }
     read(spec, "runPolicy", |policy| apply_suspend(&mut converted, policy, cx))
         .map_err(|error| error.within("spec"))?;
@@ -149,7 +182,12 @@ fn kubeflow_job(object: &Object, cx: &mut Context) -> Result<Option<Vec<Converte
 }
 
 /// Converts one group of identical pods in a job with several roles. `class` is the default priority class.
-fn replica_group(name: String, node: &Node, class: &str, cx: &mut Context) -> Result<ConvertedService, ReadError> {
+fn replica_group(
+    name: String,
+    node: &Node,
+    class: &str,
+    cx: &mut Context,
+) -> Result<ConvertedService, ReadError> {
     let pods = read(node, "replicas", replica_count)?.unwrap_or(1);
     let mut converted = required(node, "template", |template| {
         let mut spec = read_spec(template, cx)?;
@@ -177,18 +215,31 @@ fn job_set(object: &Object, cx: &mut Context) -> Result<Vec<ConvertedService>, R
                         job(format!("{name}-{suffix}"), spec, Some(RestartPolicy::OnFailure), cx)
                     })
                 })?;
-                note_unused_keys(entry, &["groupName", "name", "replicas", "template"], "a Job", &mut cx.ignored)?;
+                note_unused_keys(
+                    entry,
+                    &["groupName", "name", "replicas", "template"],
+                    "a Job",
+                    &mut cx.ignored,
+                )?;
                 let service = &mut converted.service;
                 let max = CONTAINERS as u16;
                 service.replicas = service.replicas.saturating_mul(copies).min(max);
-                service.parallelism =
-                    service.parallelism.map(|parallelism| parallelism.saturating_mul(copies).clamp(1, max));
+                service.parallelism = service
+                    .parallelism
+                    .map(|parallelism| parallelism.saturating_mul(copies).clamp(1, max));
                 Ok::<_, ReadError>(converted)
             };
-            converted.push(read_entry().map_err(|error| error.within_list(index).within("replicatedJobs"))?);
+            converted.push(
+                read_entry().map_err(|error| error.within_list(index).within("replicatedJobs"))?,
+            );
         }
         apply_suspend(&mut converted, spec, cx)?;
-        note_unused_keys(spec, &["replicatedJobs", "suspend", "ttlSecondsAfterFinished"], "a JobSet", &mut cx.ignored)?;
+        note_unused_keys(
+            spec,
+            &["replicatedJobs", "suspend", "ttlSecondsAfterFinished"],
+            "a JobSet",
+            &mut cx.ignored,
+        )?;
         Ok(converted)
     })
 }

@@ -34,57 +34,84 @@ impl LimitRangeItem {
         let read_item = |node: &Node| {
             let min = quantities(node, "min")?;
             let max = quantities(node, "max")?;
-            let mut defaults = Container { requests: min.clone(), limits: max.clone(), ..Container::default() };
+            let mut defaults =
+                Container { requests: min.clone(), limits: max.clone(), ..Container::default() };
             defaults.limits.extend(quantities(node, "default")?);
             defaults.requests.extend(defaults.limits.clone());
             defaults.requests.extend(quantities(node, "defaultRequest")?);
-            let ratios = read(node, "maxLimitRequestRatio", |map| entries(map)?.iter().map(ratio).collect())?;
+            let ratios = read(node, "maxLimitRequestRatio", |map| {
+                entries(map)?.iter().map(ratio).collect()
+            })?;
             let kind = text_at(node, &["type"]).unwrap_or("Container").to_owned();
             let namespace = namespace.clone();
             let name = name.clone();
-            Ok(Self { namespace, name, kind, defaults, min, max, ratios: ratios.unwrap_or_default() })
+            Ok(Self {
+                namespace,
+                name,
+                kind,
+                defaults,
+                min,
+                max,
+                ratios: ratios.unwrap_or_default(),
+            })
         };
         required(object.node, "spec", |spec| read_list(spec, "limits", read_item))
     }
 
     pub fn apply_defaults(&self, amounts: &mut Amounts) {
         if self.kind == "Container" {
-            amounts
-                .containers
-                .iter_mut()
-                .for_each(|container| merge(&mut container.amounts, &self.defaults, |explicit, _| explicit));
+            amounts.containers.iter_mut().for_each(|container| {
+                merge(&mut container.amounts, &self.defaults, |explicit, _| explicit)
+            });
         }
     }
 
     /// Returns the reason why this entry rejects a pod with `amounts`, if any. `total` is the total for the whole pod.
     pub fn denial(&self, amounts: &Amounts, total: &Container) -> Option<Denial> {
         match self.kind.as_str() {
-            "Container" => amounts
-                .containers
-                .iter()
-                .find_map(|container| self.violation(display_name(&container.name), &container.amounts)),
+            "Container" => amounts.containers.iter().find_map(|container| {
+                self.violation(display_name(&container.name), &container.amounts)
+            }),
             "Pod" => self.violation("Pod", total),
             _ => None,
         }
     }
 
-    fn violation(&self, subject: &str, Container { requests, limits, .. }: &Container) -> Option<Denial> {
-        let denial =
-            |bound, detail| Denial::LimitRange { range: self.name.clone(), subject: subject.to_owned(), bound, detail };
-        let is_below = |(name, min): &(&String, &i64)| requests.get(*name).is_none_or(|request| request < min);
-        let is_above = |(name, max): &(&String, &i64)| limits.get(*name).max(requests.get(*name)) > Some(max);
-        let is_unlimited = |(name, _): &(&String, &i64)| !limits.contains_key(*name);
-        let exceeds_ratio = |(name, ratio): &&(String, f64)| match (requests.get(name), limits.get(name)) {
-            (Some(request @ 1..), Some(limit @ 1..)) => *limit as f64 / *request as f64 > *ratio,
-            _ => true,
+    fn violation(
+        &self,
+        subject: &str,
+        Container { requests, limits, .. }: &Container,
+    ) -> Option<Denial> {
+        let denial = |bound, detail| Denial::LimitRange {
+            range: self.name.clone(),
+            subject: subject.to_owned(),
+            bound,
+            detail,
         };
+        let is_below =
+            |(name, min): &(&String, &i64)| requests.get(*name).is_none_or(|request| request < min);
+        let is_above =
+            |(name, max): &(&String, &i64)| limits.get(*name).max(requests.get(*name)) > Some(max);
+        let is_unlimited = |(name, _): &(&String, &i64)| !limits.contains_key(*name);
+        let exceeds_ratio =
+            |(name, ratio): &&(String, f64)| match (requests.get(name), limits.get(name)) {
+                (Some(request @ 1..), Some(limit @ 1..)) => {
+                    *limit as f64 / *request as f64 > *ratio
+                }
+                _ => true,
+            };
         if let Some((name, min)) = self.min.iter().find(is_below) {
             return Some(denial(LimitBound::Min, format_with_resource(name, *min)));
         }
-        if let Some((name, max)) = self.max.iter().find(|bound| is_above(bound) || is_unlimited(bound)) {
+        if let Some((name, max)) =
+            self.max.iter().find(|bound| is_above(bound) || is_unlimited(bound))
+        {
             return Some(denial(LimitBound::Max, format_with_resource(name, *max)));
         }
-        self.ratios.iter().find(exceeds_ratio).map(|(name, _)| denial(LimitBound::Ratio, name.clone()))
+        self.ratios
+            .iter()
+            .find(exceeds_ratio)
+            .map(|(name, _)| denial(LimitBound::Ratio, name.clone()))
     }
 }
 
@@ -92,10 +119,15 @@ impl LimitRangeItem {
 pub fn above_limit(amounts: &Amounts) -> Option<Denial> {
     amounts.containers.iter().find_map(|container| {
         let Container { requests, limits, .. } = &container.amounts;
-        let (name, limit) = limits.iter().find(|(name, limit)| requests.get(*name) > Some(limit))?;
+        let (name, limit) =
+            limits.iter().find(|(name, limit)| requests.get(*name) > Some(limit))?;
         let request = format_with_resource(name, requests[name]);
         let limit = amount(name, *limit);
-        Some(Denial::AboveLimit { subject: display_name(&container.name).to_owned(), request, limit })
+        Some(Denial::AboveLimit {
+            subject: display_name(&container.name).to_owned(),
+            request,
+            limit,
+        })
     })
 }
 

@@ -57,7 +57,8 @@ impl Pod<'_, '_, '_> {
     }
 
     fn service(&self, name: &str, cx: &mut Context) -> Result<ConvertedService, ReadError> {
-        from_spec(name.to_owned(), self.object.node, self.spec(cx)?, cx).map_err(|error| self.object.locate(error))
+        from_spec(name.to_owned(), self.object.node, self.spec(cx)?, cx)
+            .map_err(|error| self.object.locate(error))
     }
 
     fn revision(&self) -> Option<&str> {
@@ -68,7 +69,9 @@ impl Pod<'_, '_, '_> {
 }
 
 /// Groups the pods among `objects` under their top-level owners.
-pub fn group_by_owner<'o, 'n, 'a>(objects: &'o [Object<'n, 'a>]) -> Result<Cluster<'o, 'n, 'a>, ReadError> {
+pub fn group_by_owner<'o, 'n, 'a>(
+    objects: &'o [Object<'n, 'a>],
+) -> Result<Cluster<'o, 'n, 'a>, ReadError> {
     let mut controllers = BTreeMap::new();
     let mut owners = Vec::new();
     for (index, object) in objects.iter().enumerate() {
@@ -81,7 +84,11 @@ pub fn group_by_owner<'o, 'n, 'a>(objects: &'o [Object<'n, 'a>]) -> Result<Clust
     // Follow owner references as far as the file has them. No real chain is as long as the limit.
     let root = |first: usize| {
         (0..OWNER_DEPTH_MAX).fold(first, |index, _| {
-            owners[index].as_ref().and_then(|owner| controllers.get(owner)).copied().unwrap_or(index)
+            owners[index]
+                .as_ref()
+                .and_then(|owner| controllers.get(owner))
+                .copied()
+                .unwrap_or(index)
         })
     };
     let mut cluster = Cluster::default();
@@ -104,7 +111,10 @@ pub fn group_by_owner<'o, 'n, 'a>(objects: &'o [Object<'n, 'a>]) -> Result<Clust
             continue;
         }
         let spec = field(object.node, "spec");
-        let node = spec.map(|spec| read(spec, "nodeName", text)).transpose().map_err(|error| object.locate(error))?;
+        let node = spec
+            .map(|spec| read(spec, "nodeName", text))
+            .transpose()
+            .map_err(|error| object.locate(error))?;
         let pod = Pod { object, node: node.flatten().filter(|name| !name.is_empty()) };
         match &owners[index] {
             None if field(object.node, "status").is_none() => {}
@@ -121,9 +131,11 @@ pub fn group_by_owner<'o, 'n, 'a>(objects: &'o [Object<'n, 'a>]) -> Result<Clust
                             cluster.roots[*root_index].1.push(pod);
                         }
                     }
-                    None => {
-                        cluster.orphans.entry(controller_of(object, owner, pod.node.as_deref())?).or_default().push(pod)
-                    }
+                    None => cluster
+                        .orphans
+                        .entry(controller_of(object, owner, pod.node.as_deref())?)
+                        .or_default()
+                        .push(pod),
                 }
             }
         }
@@ -134,7 +146,10 @@ pub fn group_by_owner<'o, 'n, 'a>(objects: &'o [Object<'n, 'a>]) -> Result<Clust
 /// Returns whether `object` is a pod or creates pods.
 pub fn makes_pods(object: &Object) -> bool {
     let kind = object.kind.as_str();
-    let is_workload = kind == "Pod" || CONTROLLER_KINDS.contains(&kind) || kind.ends_with("Job") || kind == "JobSet";
+    let is_workload = kind == "Pod"
+        || CONTROLLER_KINDS.contains(&kind)
+        || kind.ends_with("Job")
+        || kind == "JobSet";
     is_workload || object.group == "serving.knative.dev"
 }
 
@@ -144,7 +159,8 @@ fn has_finished(object: &Object) -> Result<bool, ReadError> {
     let status = field(object.node, "status");
     let is_true = |condition: &Node| {
         let has_field = |key, expected| matches!(condition.get(key).map(|node| &node.value), Some(Value::Text(text)) if text == expected);
-        (has_field("type", "Complete") || has_field("type", "Failed")) && has_field("status", "True")
+        (has_field("type", "Complete") || has_field("type", "Failed"))
+            && has_field("status", "True")
     };
     Ok(match object.kind.as_str() {
         "Pod" => {
@@ -153,7 +169,9 @@ fn has_finished(object: &Object) -> Result<bool, ReadError> {
                 || metadata.is_some_and(|metadata| field(metadata, "deletionTimestamp").is_some())
         }
         "Job" => match status.and_then(|status| field(status, "conditions")) {
-            Some(conditions) => items(conditions).map_err(|error| object.locate(error))?.iter().any(is_true),
+            Some(conditions) => {
+                items(conditions).map_err(|error| object.locate(error))?.iter().any(is_true)
+            }
             None => false,
         },
         _ => false,
@@ -162,13 +180,21 @@ fn has_finished(object: &Object) -> Result<bool, ReadError> {
 
 /// Returns whether other objects make `object` redundant: it is an old ReplicaSet with no replicas, or a job with several roles whose dependents are in the file.
 fn is_replaced(object: &Object, owner_keys: &BTreeSet<&Key>) -> bool {
-    let replicas = || field(object.node, "spec").and_then(|spec| spec.get("replicas")).map(|replicas| &replicas.value);
+    let replicas = || {
+        field(object.node, "spec")
+            .and_then(|spec| spec.get("replicas"))
+            .map(|replicas| &replicas.value)
+    };
     match object.kind.as_str() {
         "ReplicaSet" => {
-            object.owner().is_ok_and(|owner| owner.is_some()) && matches!(replicas(), Some(Value::Unsigned(0)))
+            object.owner().is_ok_and(|owner| owner.is_some())
+                && matches!(replicas(), Some(Value::Unsigned(0)))
         }
         kind if CONTROLLER_KINDS.contains(&kind) && object.group != job::VOLCANO => false,
-        kind => (kind.ends_with("Job") || kind == "JobSet") && object.key().is_ok_and(|key| owner_keys.contains(&key)),
+        kind => {
+            (kind.ends_with("Job") || kind == "JobSet")
+                && object.key().is_ok_and(|key| owner_keys.contains(&key))
+        }
     }
 }
 
@@ -177,7 +203,9 @@ fn controller_of(pod: &Object, owner: &Key, node: Option<&str>) -> Result<Key, R
     let name = match owner.kind.as_str() {
         "Node" => {
             let name = pod.name()?;
-            node.and_then(|node| name.strip_suffix(node)?.strip_suffix('-')).unwrap_or(&name).to_owned()
+            node.and_then(|node| name.strip_suffix(node)?.strip_suffix('-'))
+                .unwrap_or(&name)
+                .to_owned()
         }
         _ => pod.deployment(owner).map_or_else(|| owner.name.clone(), |deployment| deployment.name),
     };
@@ -200,7 +228,9 @@ pub fn place_existing_pods(
     match object.kind.as_str() {
         "Job" => service.replicas = service.replicas.saturating_sub(succeeded.unwrap_or(0) as u16),
         // A CronJob has no pods between its runs.
-        "CronJob" if !pods.is_empty() || !cx.nodes.is_empty() => service.replicas = pods.len() as u16,
+        "CronJob" if !pods.is_empty() || !cx.nodes.is_empty() => {
+            service.replicas = pods.len() as u16
+        }
         _ => {}
     }
     if !pods.is_empty() {
@@ -211,7 +241,11 @@ pub fn place_existing_pods(
 }
 
 /// Takes requests and priorities from existing pods, which include the changes made by admission. Replicas differ only by revision, so one bound pod represents all bound pods, and one pending pod all pending ones.
-fn adopt_pod_demands(converted: &mut ConvertedService, pods: &[Pod], cx: &mut Context) -> Result<(), ReadError> {
+fn adopt_pod_demands(
+    converted: &mut ConvertedService,
+    pods: &[Pod],
+    cx: &mut Context,
+) -> Result<(), ReadError> {
     let (bound, pending): (Vec<_>, Vec<_>) = pods.iter().partition(|pod| pod.node.is_some());
     converted.existing_pods.clear();
     converted.is_held = pending.first().is_some_and(|pod| is_held(pod.object.node));
@@ -220,16 +254,26 @@ fn adopt_pod_demands(converted: &mut ConvertedService, pods: &[Pod], cx: &mut Co
         let pod = cx.admission.admit(&spec, PodStage::Existing);
         let other = group.iter().find(|other| other.revision() != group[0].revision());
         if let Some(other) = other.and_then(|other| other.spec(cx).ok())
-            && cx.admission.admit(&other, PodStage::Existing).charge.requests().ne(pod.charge.requests())
+            && cx
+                .admission
+                .admit(&other, PodStage::Existing)
+                .charge
+                .requests()
+                .ne(pod.charge.requests())
         {
             let name = &converted.service.name;
             let sample_pod = group[0].object.name().unwrap_or_default();
-            cx.ignored.add(format!("the pods of {name} ask for different amounts: those of {sample_pod} are used"));
+            cx.ignored.add(format!(
+                "the pods of {name} ask for different amounts: those of {sample_pod} are used"
+            ));
         }
         if spec.covers(&converted.spec) {
             let admitted = cx.admission.admit(&spec, PodStage::New);
             // The node affinity of a daemon's pod names only its own node.
-            converted.next_pod = AdmittedPod { template: std::mem::take(&mut converted.next_pod.template), ..admitted };
+            converted.next_pod = AdmittedPod {
+                template: std::mem::take(&mut converted.next_pod.template),
+                ..admitted
+            };
         }
         converted.existing_pods.push((pod, group.len()));
     }
@@ -244,8 +288,10 @@ fn assign_nodes(converted: &mut ConvertedService, pods: &[Pod], cx: &mut Context
         let before = placed.len();
         placed.retain(|name| cx.nodes.contains_key(name));
         if placed.len() < before {
-            cx.ignored
-                .add(format!("pods of {} are on nodes that are not in the file: they wait for others", service.name));
+            cx.ignored.add(format!(
+                "pods of {} are on nodes that are not in the file: they wait for others",
+                service.name
+            ));
         }
     }
     if service.kind == ServiceKind::Daemon {
@@ -264,7 +310,11 @@ fn assign_nodes(converted: &mut ConvertedService, pods: &[Pod], cx: &mut Context
 }
 
 /// Converts pods whose `owner` is not in the file to services, one per group of similar pods.
-pub fn orphan_services(owner: &Key, pods: Vec<Pod>, cx: &mut Context) -> Result<Vec<ConvertedService>, ReadError> {
+pub fn orphan_services(
+    owner: &Key,
+    pods: Vec<Pod>,
+    cx: &mut Context,
+) -> Result<Vec<ConvertedService>, ReadError> {
     let mut groups: Vec<(ConvertedService, Vec<Pod>)> = Vec::new();
     let is_known_kind = CONTROLLER_KINDS.contains(&owner.kind.as_str()) || owner.kind == "Node";
     let mut has_pending = false;
@@ -283,7 +333,10 @@ pub fn orphan_services(owner: &Key, pods: Vec<Pod>, cx: &mut Context) -> Result<
         }
         has_pending = pod.node.is_none();
         let converted = pod.service(&owner.name, cx)?;
-        match groups.iter_mut().find(|(existing, _)| existing.service.requests == converted.service.requests) {
+        match groups
+            .iter_mut()
+            .find(|(existing, _)| existing.service.requests == converted.service.requests)
+        {
             Some((_, pods)) => pods.push(pod),
             None => groups.push((converted, vec![pod])),
         }
@@ -298,24 +351,30 @@ pub fn orphan_services(owner: &Key, pods: Vec<Pod>, cx: &mut Context) -> Result<
         }
         match owner.kind.as_str() {
             "StatefulSet" => {
-                service.update = UpdateStrategy { surge: Portion::Count(0), unavailable: Portion::Count(1) };
+                service.update =
+                    UpdateStrategy { surge: Portion::Count(0), unavailable: Portion::Count(1) };
                 service.eviction_delay = EvictionDelay::Never;
                 workload::spread_by_default(&mut converted);
             }
             "DaemonSet" | "Node" => {
                 service.kind = ServiceKind::Daemon;
                 service.replicas = 1;
-                service.update = UpdateStrategy { surge: Portion::Count(0), unavailable: Portion::Count(1) };
+                service.update =
+                    UpdateStrategy { surge: Portion::Count(0), unavailable: Portion::Count(1) };
                 service.eviction_delay = EvictionDelay::Never;
                 // The DaemonSet's template is unknown, so assume that no node needs another pod.
                 converted.next_pod.template.node_affinity.required = Some(Vec::new());
                 drop_node_names(&mut service.affinity.node.required);
-                let hosts: BTreeSet<_> = pods.iter().filter_map(|pod| Some(cx.hostname(pod.node.as_ref()?))).collect();
+                let hosts: BTreeSet<_> =
+                    pods.iter().filter_map(|pod| Some(cx.hostname(pod.node.as_ref()?))).collect();
                 if owner.kind == "Node" && hosts.len() <= ENTRIES_MAX {
-                    service.affinity.node.required = vec![vec![one_of(HOSTNAME, hosts.into_iter().collect())]];
+                    service.affinity.node.required =
+                        vec![vec![one_of(HOSTNAME, hosts.into_iter().collect())]];
                 }
             }
-            "Job" | "CronJob" => job::make_job(&mut converted, pods.len().min(u16::MAX.into()) as u16),
+            "Job" | "CronJob" => {
+                job::make_job(&mut converted, pods.len().min(u16::MAX.into()) as u16)
+            }
             _ => workload::spread_by_default(&mut converted),
         }
         adopt_pod_demands(&mut converted, &pods, cx)?;

@@ -18,14 +18,20 @@ pub const UNSCHEDULABLE: &str = "node.kubernetes.io/unschedulable";
 
 /// Parses a Node object into the scheduler's type, omitting its images.
 pub fn read_node(object: &Object) -> Result<Node, ReadError> {
-    let mut node = Node { name: object.name()?, labels: metadata_labels(object.node)?, ..Node::default() };
+    let mut node =
+        Node { name: object.name()?, labels: metadata_labels(object.node)?, ..Node::default() };
     node.labels.entry(HOSTNAME.to_owned()).or_insert_with(|| node.name.clone());
     let allocatable = read(object.node, "status", |status| {
-        quantities(status, if field(status, "allocatable").is_some() { "allocatable" } else { "capacity" })
+        quantities(
+            status,
+            if field(status, "allocatable").is_some() { "allocatable" } else { "capacity" },
+        )
     })?;
     node.allocatable = allocatable.unwrap_or_default();
     node.pods_max = Some(
-        node.allocatable.remove("pods").map_or(DEFAULT_POD_CAPACITY, |pods| u32::try_from(pods).unwrap_or(u32::MAX)),
+        node.allocatable
+            .remove("pods")
+            .map_or(DEFAULT_POD_CAPACITY, |pods| u32::try_from(pods).unwrap_or(u32::MAX)),
     );
     read(object.node, "spec", |spec| {
         node.taints = read_list(spec, "taints", taint)?;
@@ -33,9 +39,15 @@ pub fn read_node(object: &Object) -> Result<Node, ReadError> {
     })?;
     // Kubernetes adds these taints within seconds of a cordon or a changed condition, so add them if they are missing.
     let is_down = !condition(object.node, "Ready").is_none_or(is_condition_true);
-    for (keys, applies) in [(&[UNSCHEDULABLE][..], node.unschedulable), (&[NOT_READY, UNREACHABLE], is_down)] {
+    for (keys, applies) in
+        [(&[UNSCHEDULABLE][..], node.unschedulable), (&[NOT_READY, UNREACHABLE], is_down)]
+    {
         if applies && !node.taints.iter().any(|taint| keys.contains(&taint.key.as_str())) {
-            node.taints.push(Taint { key: keys[0].to_owned(), value: String::new(), effect: Effect::NoSchedule });
+            node.taints.push(Taint {
+                key: keys[0].to_owned(),
+                value: String::new(),
+                effect: Effect::NoSchedule,
+            });
         }
     }
     Ok(node)
@@ -45,9 +57,12 @@ pub fn read_node(object: &Object) -> Result<Node, ReadError> {
 pub(super) fn node(object: &Object, cx: &mut Context) -> Result<NodeSpec, ReadError> {
     let mut node = read_node(object)?;
     defaults::label_as_kubelet(&mut node.labels);
-    let amounts = scenario_amounts(&mut node.allocatable.iter().map(|(name, amount)| (name.as_str(), *amount)));
-    let images =
-        read(object.node, "status", |status| read_list(status, "images", |image| read_list(image, "names", text)))?;
+    let amounts = scenario_amounts(
+        &mut node.allocatable.iter().map(|(name, amount)| (name.as_str(), *amount)),
+    );
+    let images = read(object.node, "status", |status| {
+        read_list(status, "images", |image| read_list(image, "names", text))
+    })?;
     let name = node.name.clone();
     let mut labels = node.labels.clone();
     if at(object.node, &["metadata", "labels", HOSTNAME]).is_none() {
@@ -55,7 +70,9 @@ pub(super) fn node(object: &Object, cx: &mut Context) -> Result<NodeSpec, ReadEr
         labels.remove(HOSTNAME);
     }
     if ["allocatable", "capacity"].iter().all(|key| at(object.node, &["status", key]).is_none()) {
-        cx.ignored.add(format!("the node {name} states no capacity: 4 processors and 16 GiB are assumed"));
+        cx.ignored.add(format!(
+            "the node {name} states no capacity: 4 processors and 16 GiB are assumed"
+        ));
     }
     let spec = NodeSpec {
         name: Some(name.clone()),

@@ -8,8 +8,11 @@ use switchyard_base::yaml::{Node, ReadError, Value};
 /// The label that distinguishes the ReplicaSets of a Deployment.
 pub const REVISION_LABEL: &str = "pod-template-hash";
 /// The labels in which the pods of a StatefulSet differ: name, ordinal and revision.
-pub const PER_POD_LABELS: [&str; 3] =
-    ["statefulset.kubernetes.io/pod-name", "apps.kubernetes.io/pod-index", "controller-revision-hash"];
+pub const PER_POD_LABELS: [&str; 3] = [
+    "statefulset.kubernetes.io/pod-name",
+    "apps.kubernetes.io/pod-index",
+    "controller-revision-hash",
+];
 /// The deepest nesting of lists that is read.
 const DEPTH_MAX: usize = 4;
 
@@ -39,17 +42,22 @@ impl Object<'_, '_> {
 
     /// Returns the object's name, or else its `generateName` prefix. One of the two is required.
     pub fn name(&self) -> Result<String, ReadError> {
-        let name = required(self.node, "metadata", |metadata| match read(metadata, "name", text)? {
-            Some(name) => Ok(Some(name)),
-            None => Ok(read(metadata, "generateName", text)?.map(|start| start.trim_end_matches('-').to_owned())),
-        })?;
+        let name =
+            required(self.node, "metadata", |metadata| match read(metadata, "name", text)? {
+                Some(name) => Ok(Some(name)),
+                None => Ok(read(metadata, "generateName", text)?
+                    .map(|start| start.trim_end_matches('-').to_owned())),
+            })?;
         let name = name.filter(|name| !name.is_empty());
         name.ok_or_else(|| ReadError::at(self.node.mark, "\"name\" is missing").within("metadata"))
     }
 
     pub fn namespace(&self) -> Result<String, ReadError> {
         let declared = read(self.node, "metadata", |metadata| read(metadata, "namespace", text))?;
-        Ok(declared.flatten().filter(|name| !name.is_empty()).unwrap_or_else(|| "default".to_owned()))
+        Ok(declared
+            .flatten()
+            .filter(|name| !name.is_empty())
+            .unwrap_or_else(|| "default".to_owned()))
     }
 
     pub fn key(&self) -> Result<Key, ReadError> {
@@ -58,11 +66,14 @@ impl Object<'_, '_> {
 
     /// Returns the key of the object's controller, from `ownerReferences`.
     pub fn owner(&self) -> Result<Option<Key>, ReadError> {
-        let Some(owners) = field(self.node, "metadata").and_then(|metadata| field(metadata, "ownerReferences")) else {
+        let Some(owners) =
+            field(self.node, "metadata").and_then(|metadata| field(metadata, "ownerReferences"))
+        else {
             return Ok(None);
         };
-        let is_controller =
-            |owner: &&Node| field(owner, "controller").is_some_and(|flag| matches!(flag.value, Value::Bool(true)));
+        let is_controller = |owner: &&Node| {
+            field(owner, "controller").is_some_and(|flag| matches!(flag.value, Value::Bool(true)))
+        };
         let Some(owner) = items(owners)?.iter().find(is_controller) else { return Ok(None) };
         let key = |owner| {
             Ok(Key {
@@ -71,7 +82,9 @@ impl Object<'_, '_> {
                 name: required(owner, "name", text)?,
             })
         };
-        key(owner).map(Some).map_err(|error: ReadError| error.within("ownerReferences").within("metadata"))
+        key(owner)
+            .map(Some)
+            .map_err(|error: ReadError| error.within("ownerReferences").within("metadata"))
     }
 
     /// Returns the Deployment of a pod whose `owner` is a ReplicaSet. A ReplicaSet's name is its Deployment's name plus the template hash.
@@ -90,7 +103,8 @@ impl Object<'_, '_> {
 pub fn objects<'n, 'a>(documents: &'n [Node<'a>]) -> Result<Vec<Object<'n, 'a>>, ReadError> {
     let mut found = Vec::new();
     for (index, document) in documents.iter().enumerate() {
-        let mut path = if documents.len() > 1 { vec![format!("document {}", index + 1)] } else { Vec::new() };
+        let mut path =
+            if documents.len() > 1 { vec![format!("document {}", index + 1)] } else { Vec::new() };
         // After an error, `path` still points to the failing value.
         add(document, None, &mut path, 0, &mut found).map_err(|error| locate(&path, error))?;
     }
@@ -113,7 +127,9 @@ fn add<'n, 'a>(
         return Err(ReadError::at(node.mark, "Lists are nested too deeply"));
     }
     let mut add_items = |list: &'n Node<'a>, kind: Option<&str>, path: &mut Vec<String>| {
-        for (index, item) in items(list)?.iter().enumerate().filter(|(_, item)| !matches!(item.value, Value::Null)) {
+        for (index, item) in
+            items(list)?.iter().enumerate().filter(|(_, item)| !matches!(item.value, Value::Null))
+        {
             path.push(index.to_string());
             add(item, kind, path, depth + 1, found)?;
             path.pop();
@@ -157,7 +173,9 @@ fn add_named<'n, 'a>(
     let pairs = entries(node)?;
     let has_objects = |node: &Node| match &node.value {
         Value::Map(_) => node.get("kind").is_some(),
-        Value::List(items) => !items.is_empty() && items.iter().all(|item| item.get("kind").is_some()),
+        Value::List(items) => {
+            !items.is_empty() && items.iter().all(|item| item.get("kind").is_some())
+        }
         _ => false,
     };
     if pairs.is_empty() || !pairs.iter().all(|pair| has_objects(&pair.node)) {

@@ -7,17 +7,20 @@ use switchyard_base::yaml::{Node, ReadError, Value};
 
 /// Replaces `${NAME}` and `${{NAME}}` in `document`, if it is a Template.
 pub fn fill(document: &mut Node) -> Result<(), ReadError> {
-    let is_template =
-        matches!(document.get("kind").map(|kind| &kind.value), Some(Value::Text(kind)) if kind == "Template");
-    let Some(parameters) = field(document, "parameters").filter(|_| is_template) else { return Ok(()) };
+    let is_template = matches!(document.get("kind").map(|kind| &kind.value), Some(Value::Text(kind)) if kind == "Template");
+    let Some(parameters) = field(document, "parameters").filter(|_| is_template) else {
+        return Ok(());
+    };
     let parameter = |node: &Node| {
         let value = read(node, "value", text)?;
         // A parameter that would be generated at random uses its name as a placeholder.
         let name = required(node, "name", text)?;
         Ok((name.clone(), value.unwrap_or_else(|| name.to_lowercase())))
     };
-    let values: BTreeMap<String, String> =
-        read_each(parameters, parameter).map_err(|error| error.within("parameters"))?.into_iter().collect();
+    let values: BTreeMap<String, String> = read_each(parameters, parameter)
+        .map_err(|error| error.within("parameters"))?
+        .into_iter()
+        .collect();
     fill_in(document, &values);
     Ok(())
 }
@@ -29,7 +32,9 @@ fn fill_in(node: &mut Node, values: &BTreeMap<String, String>) {
         Value::Text(text) if text.contains("${") => {
             let mut filled = text.to_string();
             for (name, value) in values {
-                filled = filled.replace(&format!("${{{{{name}}}}}"), value).replace(&format!("${{{name}}}"), value);
+                filled = filled
+                    .replace(&format!("${{{{{name}}}}}"), value)
+                    .replace(&format!("${{{name}}}"), value);
             }
             node.value = match filled.parse() {
                 Ok(number) => Value::Unsigned(number),

@@ -4,8 +4,8 @@ use super::read_list;
 use super::value::{list_at, text_at, to_read_error};
 use crate::tree::{labels, one_of, read, required, text, whole_number};
 use switchyard_algorithms::kube::{
-    Effect, NodePolicy, NodeTerm, Operator, PodTemplate, PodTerm, Requirement, Selector, SpreadConstraint, Taint,
-    Toleration, TolerationOperator, Weighted, WhenUnsatisfiable,
+    Effect, NodePolicy, NodeTerm, Operator, PodTemplate, PodTerm, Requirement, Selector,
+    SpreadConstraint, Taint, Toleration, TolerationOperator, Weighted, WhenUnsatisfiable,
 };
 use switchyard_base::yaml::{Node, ReadError};
 
@@ -22,9 +22,13 @@ pub(super) fn constraints(spec: &Node) -> Result<PodTemplate, ReadError> {
     };
     read(spec, "affinity", |affinity| {
         let terms = |rules: &Node| {
-            Ok((read_list(rules, REQUIRED_AFFINITY, pod_term)?, preferred(rules, "podAffinityTerm", pod_term)?))
+            Ok((
+                read_list(rules, REQUIRED_AFFINITY, pod_term)?,
+                preferred(rules, "podAffinityTerm", pod_term)?,
+            ))
         };
-        (pod.affinity, pod.preferred_affinity) = read(affinity, "podAffinity", terms)?.unwrap_or_default();
+        (pod.affinity, pod.preferred_affinity) =
+            read(affinity, "podAffinity", terms)?.unwrap_or_default();
         (pod.anti_affinity, pod.preferred_anti_affinity) =
             read(affinity, "podAntiAffinity", terms)?.unwrap_or_default();
         read(affinity, "nodeAffinity", |nodes| {
@@ -43,12 +47,17 @@ pub fn selector(node: &Node) -> Result<Selector, ReadError> {
 /// Parses the `labelSelector` of `term`, without the expressions that the API server merged in from `matchLabelKeys`. The keys express the same condition, and also apply to the next revision.
 fn pod_selector(term: &Node) -> Result<Option<Selector>, ReadError> {
     let is_merged = |expression: &Node| {
-        list_at(term, &["matchLabelKeys"]).iter().any(|key| text_at(key, &[]) == text_at(expression, &["key"]))
+        list_at(term, &["matchLabelKeys"])
+            .iter()
+            .any(|key| text_at(key, &[]) == text_at(expression, &["key"]))
     };
     read(term, "labelSelector", |node| selector_without(node, &is_merged))
 }
 
-fn selector_without(node: &Node, is_dropped: &dyn Fn(&Node) -> bool) -> Result<Selector, ReadError> {
+fn selector_without(
+    node: &Node,
+    is_dropped: &dyn Fn(&Node) -> bool,
+) -> Result<Selector, ReadError> {
     let exact = read(node, "matchLabels", labels)?.unwrap_or_default();
     let exact = exact.into_iter().map(|(key, value)| Requirement::equals(key, value));
     let others = read_list(node, "matchExpressions", |expression| {
@@ -62,8 +71,12 @@ fn requirement(node: &Node) -> Result<Requirement, ReadError> {
     let values = read_list(node, "values", text)?;
     let invalid = |message: &str| Err(ReadError::at(node.mark, message).within("values"));
     match operator {
-        Operator::In | Operator::NotIn if values.is_empty() => invalid("expected at least one value"),
-        Operator::Exists | Operator::DoesNotExist if !values.is_empty() => invalid("expected no values"),
+        Operator::In | Operator::NotIn if values.is_empty() => {
+            invalid("expected at least one value")
+        }
+        Operator::Exists | Operator::DoesNotExist if !values.is_empty() => {
+            invalid("expected no values")
+        }
         Operator::Gt | Operator::Lt if values.len() != 1 || values[0].parse::<i64>().is_err() => {
             invalid("expected one whole number, in quotes")
         }
@@ -77,7 +90,10 @@ pub fn node_terms(node: &Node) -> Result<Vec<NodeTerm>, ReadError> {
 }
 
 fn node_term(node: &Node) -> Result<NodeTerm, ReadError> {
-    Ok(NodeTerm { labels: selector(node)?, fields: read_list(node, "matchFields", requirement)?.into_iter().collect() })
+    Ok(NodeTerm {
+        labels: selector(node)?,
+        fields: read_list(node, "matchFields", requirement)?.into_iter().collect(),
+    })
 }
 
 fn pod_term(node: &Node) -> Result<PodTerm, ReadError> {
@@ -105,14 +121,20 @@ fn preferred<T>(
 }
 
 fn spread(node: &Node) -> Result<SpreadConstraint, ReadError> {
-    let actions =
-        [("DoNotSchedule", WhenUnsatisfiable::DoNotSchedule), ("ScheduleAnyway", WhenUnsatisfiable::ScheduleAnyway)];
-    let policy =
-        |key| read(node, key, |value| one_of(value, &[("Honor", NodePolicy::Honor), ("Ignore", NodePolicy::Ignore)]));
+    let actions = [
+        ("DoNotSchedule", WhenUnsatisfiable::DoNotSchedule),
+        ("ScheduleAnyway", WhenUnsatisfiable::ScheduleAnyway),
+    ];
+    let policy = |key| {
+        read(node, key, |value| {
+            one_of(value, &[("Honor", NodePolicy::Honor), ("Ignore", NodePolicy::Ignore)])
+        })
+    };
     Ok(SpreadConstraint {
         max_skew: required(node, "maxSkew", |value| whole_number(value, u32::MAX))?,
         topology_key: required(node, "topologyKey", text)?,
-        when_unsatisfiable: read(node, "whenUnsatisfiable", |value| one_of(value, &actions))?.unwrap_or_default(),
+        when_unsatisfiable: read(node, "whenUnsatisfiable", |value| one_of(value, &actions))?
+            .unwrap_or_default(),
         selector: pod_selector(node)?,
         min_domains: read(node, "minDomains", |value| whole_number(value, u32::MAX))?,
         node_affinity_policy: policy("nodeAffinityPolicy")?.unwrap_or(NodePolicy::Honor),
@@ -134,7 +156,11 @@ fn toleration(node: &Node) -> Result<Toleration, ReadError> {
         key: read(node, "key", text)?.unwrap_or_default(),
         operator: read(node, "operator", |value| one_of(value, &operators))?.unwrap_or_default(),
         value: read(node, "value", text)?.unwrap_or_default(),
-        effect: if text_at(node, &["effect"]) == Some("") { None } else { read(node, "effect", effect)? },
+        effect: if text_at(node, &["effect"]) == Some("") {
+            None
+        } else {
+            read(node, "effect", effect)?
+        },
     })
 }
 

@@ -122,8 +122,9 @@ pub fn pod(name: String, node: &Node, cx: &mut Context) -> Result<ConvertedServi
 pub fn read_spec(node: &Node, cx: &mut Context) -> Result<PodSpec, ReadError> {
     let mut spec = PodSpec::read(node, cx.namespace.clone(), &mut |error| cx.leave_out(error))?;
     spec.amounts.resize(node).or_else(|error| cx.leave_out(error))?;
-    let has_claim =
-        |volume: &Node| ["persistentVolumeClaim", "ephemeral"].iter().any(|key| field(volume, key).is_some());
+    let has_claim = |volume: &Node| {
+        ["persistentVolumeClaim", "ephemeral"].iter().any(|key| field(volume, key).is_some())
+    };
     if list_at(node, &["spec", "volumes"]).iter().any(has_claim) {
         cx.ignored.add("volumes are assumed to be available on every node");
     }
@@ -131,8 +132,15 @@ pub fn read_spec(node: &Node, cx: &mut Context) -> Result<PodSpec, ReadError> {
 }
 
 /// Converts `spec`, which was parsed from `node`, to a service.
-pub fn from_spec(name: String, node: &Node, spec: PodSpec, cx: &mut Context) -> Result<ConvertedService, ReadError> {
-    let mut next_pod = cx.admission.admit(&spec, if spec.was_admitted { PodStage::Existing } else { PodStage::New });
+pub fn from_spec(
+    name: String,
+    node: &Node,
+    spec: PodSpec,
+    cx: &mut Context,
+) -> Result<ConvertedService, ReadError> {
+    let mut next_pod = cx
+        .admission
+        .admit(&spec, if spec.was_admitted { PodStage::Existing } else { PodStage::New });
     if let Some(node) = spec.node_name.as_ref().filter(|_| spec.was_admitted) {
         require_node(&mut next_pod.template, node);
     }
@@ -173,16 +181,27 @@ pub fn scenario_amounts(quantities: &mut dyn Iterator<Item = (&str, i64)>) -> Am
 }
 
 /// Builds a service from the pod settings that only a simulation needs: image, probes and restart policy.
-fn service(name: String, node: &Node, spec: &PodSpec, cx: &mut Context) -> Result<ServiceSpec, ReadError> {
+fn service(
+    name: String,
+    node: &Node,
+    spec: &PodSpec,
+    cx: &mut Context,
+) -> Result<ServiceSpec, ReadError> {
     let containers = list_at(node, &["containers"]).len();
     if containers == 0 {
-        return Err(ReadError::at(node.mark, "a pod has at least one container").within("containers"));
+        return Err(
+            ReadError::at(node.mark, "a pod has at least one container").within("containers")
+        );
     }
     check_limits(node, spec)?;
     note_ignored(&name, node, spec, cx)?;
-    let policies =
-        [("Always", RestartPolicy::Always), ("OnFailure", RestartPolicy::OnFailure), ("Never", RestartPolicy::Never)];
-    let policy = read(node, "restartPolicy", |value| one_of(value, &policies))?.unwrap_or(RestartPolicy::Always);
+    let policies = [
+        ("Always", RestartPolicy::Always),
+        ("OnFailure", RestartPolicy::OnFailure),
+        ("Never", RestartPolicy::Never),
+    ];
+    let policy = read(node, "restartPolicy", |value| one_of(value, &policies))?
+        .unwrap_or(RestartPolicy::Always);
     let after = |seconds: u32| EvictionDelay::After(Duration::from_secs(seconds.into()));
     Ok(ServiceSpec {
         name,
@@ -196,7 +215,11 @@ fn service(name: String, node: &Node, spec: &PodSpec, cx: &mut Context) -> Resul
         liveness: probes(node, "livenessProbe")?.into_iter().next(),
         readiness: slowest(probes(node, "readinessProbe")?),
         // A kubelet restarts a container immediately, and then after 10 s, 20 s, ... 300 s.
-        restart: Restart { policy: Some(policy), first: Some(Duration::ZERO), ..Restart::default() },
+        restart: Restart {
+            policy: Some(policy),
+            first: Some(Duration::ZERO),
+            ..Restart::default()
+        },
         eviction_delay: spec.unreachable_seconds.map_or(EvictionDelay::Never, after),
         ..ServiceSpec::default()
     })
@@ -204,8 +227,12 @@ fn service(name: String, node: &Node, spec: &PodSpec, cx: &mut Context) -> Resul
 
 /// Rejects a manifest in which an explicit request exceeds an explicit limit.
 fn check_limits(node: &Node, spec: &PodSpec) -> Result<(), ReadError> {
-    let numbered =
-        |key| list_at(node, &[key]).iter().enumerate().map(move |(index, container)| (key, index, container));
+    let numbered = |key| {
+        list_at(node, &[key])
+            .iter()
+            .enumerate()
+            .map(move |(index, container)| (key, index, container))
+    };
     for ((key, index, container), parsed) in
         numbered("containers").chain(numbered("initContainers")).zip(&spec.amounts.containers)
     {
@@ -217,36 +244,61 @@ fn check_limits(node: &Node, spec: &PodSpec) -> Result<(), ReadError> {
             let limit = amount(name, *limit);
             let mark = at(container, &["resources", "requests", name]).unwrap_or(container).mark;
             let error = ReadError::at(mark, format!("{request} is more than its limit of {limit}"));
-            return Err(error.within(name).within("requests").within("resources").within_list(index).within(key));
+            return Err(error
+                .within(name)
+                .within("requests")
+                .within("resources")
+                .within_list(index)
+                .within(key));
         }
     }
     Ok(())
 }
 
 /// Adds notes about the pod settings that are approximated or unused.
-fn note_ignored(name: &str, node: &Node, spec: &PodSpec, cx: &mut Context) -> Result<(), ReadError> {
+fn note_ignored(
+    name: &str,
+    node: &Node,
+    spec: &PodSpec,
+    cx: &mut Context,
+) -> Result<(), ReadError> {
     let containers = list_at(node, &["containers"]).len();
     let ignored = &mut cx.ignored;
     if containers > 1 {
         ignored.add(format!("the {containers} containers of a pod of {name} are taken as one"));
     }
     if spec.amounts.containers.len() > containers {
-        ignored.add(format!("the init containers of {name} take no time, and hold room for the pod"));
+        ignored
+            .add(format!("the init containers of {name} take no time, and hold room for the pod"));
     }
     if spec.scheduler.is_some() {
         ignored.add("every pod is placed by the rules of the default scheduler");
     }
     note_unused_keys(node, KEYS, "a pod", ignored)?;
     for (key, description, used) in LIST_KEYS {
-        list_at(node, &[key]).iter().try_for_each(|item| note_unused_keys(item, used, description, ignored))?;
+        list_at(node, &[key])
+            .iter()
+            .try_for_each(|item| note_unused_keys(item, used, description, ignored))?;
     }
     let Some(affinity) = field(node, "affinity") else { return Ok(()) };
-    note_unused_keys(affinity, &["nodeAffinity", "podAffinity", "podAntiAffinity"], "affinity", ignored)?;
-    let used =
-        ["labelSelector", "matchLabelKeys", "mismatchLabelKeys", "namespaceSelector", "namespaces", "topologyKey"];
+    note_unused_keys(
+        affinity,
+        &["nodeAffinity", "podAffinity", "podAntiAffinity"],
+        "affinity",
+        ignored,
+    )?;
+    let used = [
+        "labelSelector",
+        "matchLabelKeys",
+        "mismatchLabelKeys",
+        "namespaceSelector",
+        "namespaces",
+        "topologyKey",
+    ];
     for key in ["podAffinity", "podAntiAffinity"] {
-        let preferred =
-            list_at(affinity, &[key, PREFERRED_AFFINITY]).iter().filter_map(|value| field(value, "podAffinityTerm"));
+        let preferred = list_at(affinity, &[key, PREFERRED_AFFINITY])
+            .iter()
+            .filter_map(|value| field(value, "podAffinityTerm"));
         for term in list_at(affinity, &[key, REQUIRED_AFFINITY]).iter().chain(preferred) {
             note_unused_keys(term, &used, "a pod affinity", ignored)?;
         }

@@ -8,12 +8,17 @@ use switchyard_scenario::Health;
 
 /// Returns the probes under `key` in the containers of a pod's `spec`.
 pub fn probes(spec: &Node, key: &str) -> Result<Vec<Health>, ReadError> {
-    Ok(read_list(spec, "containers", |container| read(container, key, probe))?.into_iter().flatten().collect())
+    Ok(read_list(spec, "containers", |container| read(container, key, probe))?
+        .into_iter()
+        .flatten()
+        .collect())
 }
 
 /// Returns the probe that passes last, since a pod is ready only when all its containers are.
 pub fn slowest(probes: Vec<Health>) -> Option<Health> {
-    let time = |check: &Health| check.delay.unwrap_or_default().0 + check.interval.0 * u64::from(check.successes - 1);
+    let time = |check: &Health| {
+        check.delay.unwrap_or_default().0 + check.interval.0 * u64::from(check.successes - 1)
+    };
     probes.into_iter().max_by_key(time)
 }
 
@@ -26,7 +31,9 @@ fn probe(probe: &Node) -> Result<Health, ReadError> {
                 .unwrap_or(default),
         )
     };
-    let seconds = |key: &str, default: u32| Ok::<_, ReadError>(Duration::from_secs(number(key, default)?.into()));
+    let seconds = |key: &str, default: u32| {
+        Ok::<_, ReadError>(Duration::from_secs(number(key, default)?.into()))
+    };
     Ok(Health {
         interval: seconds("periodSeconds", 10)?,
         timeout: seconds("timeoutSeconds", 1)?,

@@ -34,9 +34,9 @@ pub fn prune(text: &str) -> Option<String> {
         let indent = line.len() - line.trim_start_matches(' ').len();
         let is_item = line[indent..].starts_with("- ");
         // List items may be indented further than their key, or equally.
-        if skipped_key_indent
-            .is_some_and(|key_indent| indent > key_indent || indent == key_indent && is_item || line.trim().is_empty())
-        {
+        if skipped_key_indent.is_some_and(|key_indent| {
+            indent > key_indent || indent == key_indent && is_item || line.trim().is_empty()
+        }) {
             pruned.push('\n');
             continue;
         }

@@ -6,7 +6,9 @@ use super::read_list;
 use super::spec::PodSpec;
 use super::value::{at, list_at, quantities, to_read_error};
 use crate::tree::{one_of, read, required, text};
-use switchyard_algorithms::kube::{Container, Labels, Operator, PodTemplate, Quantities, Requirement, Selector};
+use switchyard_algorithms::kube::{
+    Container, Labels, Operator, PodTemplate, Quantities, Requirement, Selector,
+};
 use switchyard_base::yaml::{Node, ReadError};
 
 /// The resources that every container must specify if a quota limits them, unless the pod has pod-level resources.
@@ -39,43 +41,75 @@ pub struct Quota {
 
 impl QuotaCharge {
     /// Computes the charge of a pod. `total` is the total of `amounts`, without the overhead of `pod`.
-    pub(super) fn new(spec: &PodSpec, pod: &PodTemplate, amounts: &Amounts, mut total: Container) -> Self {
+    pub(super) fn new(
+        spec: &PodSpec,
+        pod: &PodTemplate,
+        amounts: &Amounts,
+        mut total: Container,
+    ) -> Self {
         let mut charge = Self { namespace: pod.namespace.clone(), ..Self::default() };
         let specifies = |amounts: &Container, key: &str| match key.split_once('.') {
             Some(("requests", name)) => amounts.requests.contains_key(name),
             other => other.is_some_and(|(_, name)| amounts.limits.contains_key(name)),
         };
         let unstated = |key| {
-            Some((key, amounts.containers.iter().find(|container| !specifies(&container.amounts, key))?.name.clone()))
+            Some((
+                key,
+                amounts
+                    .containers
+                    .iter()
+                    .find(|container| !specifies(&container.amounts, key))?
+                    .name
+                    .clone(),
+            ))
         };
-        charge.unstated.extend(REQUIRED.into_iter().filter(|_| amounts.pod_level.is_none()).filter_map(unstated));
-        let is_best_effort =
-            ["cpu", "memory"].iter().all(|name| total.requests.get(*name).is_none_or(|request| *request == 0));
+        charge.unstated.extend(
+            REQUIRED.into_iter().filter(|_| amounts.pod_level.is_none()).filter_map(unstated),
+        );
+        let is_best_effort = ["cpu", "memory"]
+            .iter()
+            .all(|name| total.requests.get(*name).is_none_or(|request| *request == 0));
         let required = pod.affinity.iter().chain(&pod.anti_affinity);
-        let preferred =
-            pod.preferred_affinity.iter().chain(&pod.preferred_anti_affinity).map(|weighted| &weighted.term);
-        let is_cross_namespace =
-            required.chain(preferred).any(|term| !term.namespaces.is_empty() || term.namespace_selector.is_some());
+        let preferred = pod
+            .preferred_affinity
+            .iter()
+            .chain(&pod.preferred_anti_affinity)
+            .map(|weighted| &weighted.term);
+        let is_cross_namespace = required
+            .chain(preferred)
+            .any(|term| !term.namespaces.is_empty() || term.namespace_selector.is_some());
         let scopes = [
             Some(if is_best_effort { "BestEffort" } else { "NotBestEffort" }),
             Some(if spec.has_deadline { "Terminating" } else { "NotTerminating" }),
             is_cross_namespace.then_some("CrossNamespacePodAffinity"),
             (!spec.priority_class.is_empty()).then_some("PriorityClass"),
         ];
-        charge.scopes.extend(scopes.into_iter().flatten().map(|scope| (scope.to_owned(), spec.priority_class.clone())));
-        let mut overhead =
-            Container { requests: pod.overhead.clone(), limits: pod.overhead.clone(), image: String::new() };
+        charge.scopes.extend(
+            scopes
+                .into_iter()
+                .flatten()
+                .map(|scope| (scope.to_owned(), spec.priority_class.clone())),
+        );
+        let mut overhead = Container {
+            requests: pod.overhead.clone(),
+            limits: pod.overhead.clone(),
+            image: String::new(),
+        };
         overhead.limits.retain(|name, _| total.limits.contains_key(name));
         merge(&mut total, &overhead, i64::saturating_add);
-        let requests = total.requests.into_iter().map(|(name, amount)| (format!("requests.{name}"), amount));
-        let limits = total.limits.into_iter().map(|(name, amount)| (format!("limits.{name}"), amount));
+        let requests =
+            total.requests.into_iter().map(|(name, amount)| (format!("requests.{name}"), amount));
+        let limits =
+            total.limits.into_iter().map(|(name, amount)| (format!("limits.{name}"), amount));
         charge.amounts.extend(requests.chain(limits).chain([("pods".to_owned(), 1)]));
         charge
     }
 
     /// Returns the resources that the pod reserves on its node, including overhead.
     pub(super) fn requests(&self) -> impl Iterator<Item = (&str, i64)> {
-        self.amounts.iter().filter_map(|(key, amount)| Some((key.strip_prefix("requests.")?, *amount)))
+        self.amounts
+            .iter()
+            .filter_map(|(key, amount)| Some((key.strip_prefix("requests.")?, *amount)))
     }
 }
 
@@ -91,7 +125,10 @@ impl Quota {
 
     /// Returns the name of the first container that omits this quota's resource although it is required.
     pub fn container_lacking_resource<'a>(&self, pod: &'a QuotaCharge) -> Option<&'a str> {
-        pod.unstated.iter().find(|(resource, _)| *resource == self.resource).map(|(_, name)| name.as_str())
+        pod.unstated
+            .iter()
+            .find(|(resource, _)| *resource == self.resource)
+            .map(|(_, name)| name.as_str())
     }
 
     fn covers(&self, pod: &QuotaCharge) -> bool {
@@ -105,7 +142,11 @@ pub fn tightest_quota<'a>(quotas: &'a [Quota], pod: &QuotaCharge) -> Option<(&'a
         Some(requested) => Some((quota, (quota.hard - quota.used).max(0).checked_div(requested)?)),
         None => Some((quota, 0)),
     };
-    quotas.iter().filter(|quota| quota.covers(pod)).filter_map(with_headroom).min_by_key(|(_, headroom)| *headroom)
+    quotas
+        .iter()
+        .filter(|quota| quota.covers(pod))
+        .filter_map(with_headroom)
+        .min_by_key(|(_, headroom)| *headroom)
 }
 
 /// Returns a quota that rejects `pod`, if any.
@@ -121,26 +162,44 @@ pub fn charge(quotas: &mut [Quota], pod: &QuotaCharge, pods: i64) {
 }
 
 /// Sets each quota's usage to the charge of the `existing` pods (each with its count), or to the usage in its status if that is larger. A status also counts pods that are not in the files, but a manifest has no status.
-pub fn charge_existing<'a>(quotas: &mut [Quota], existing: impl Iterator<Item = (&'a QuotaCharge, i64)>) {
-    let reported: Vec<i64> = quotas.iter_mut().map(|quota| std::mem::take(&mut quota.used)).collect();
+pub fn charge_existing<'a>(
+    quotas: &mut [Quota],
+    existing: impl Iterator<Item = (&'a QuotaCharge, i64)>,
+) {
+    let reported: Vec<i64> =
+        quotas.iter_mut().map(|quota| std::mem::take(&mut quota.used)).collect();
     existing.for_each(|(pod, pods)| charge(quotas, pod, pods));
-    quotas.iter_mut().zip(reported).for_each(|(quota, reported)| quota.used = quota.used.max(reported));
+    quotas
+        .iter_mut()
+        .zip(reported)
+        .for_each(|(quota, reported)| quota.used = quota.used.max(reported));
 }
 
 /// Returns whether the quota has an empty `scopeSelector`. Share links from Switchyard's second release omit the selector's content.
 pub fn has_unknown_scopes(quota: &Node) -> bool {
-    at(quota, &["spec", "scopeSelector"]).is_some_and(|selector| list_at(selector, &["matchExpressions"]).is_empty())
+    at(quota, &["spec", "scopeSelector"])
+        .is_some_and(|selector| list_at(selector, &["matchExpressions"]).is_empty())
 }
 
 fn scopes(spec: &Node) -> Result<Selector, ReadError> {
-    let named = |node: &Node| Requirement::new(text(node)?, Operator::Exists, Vec::new()).map_err(to_read_error);
+    let named = |node: &Node| {
+        Requirement::new(text(node)?, Operator::Exists, Vec::new()).map_err(to_read_error)
+    };
     let expression = |node: &Node| {
         let operator = required(node, "operator", |value| one_of(value, &Operator::ALL))?;
-        Requirement::new(required(node, "scopeName", text)?, operator, read_list(node, "values", text)?)
-            .map_err(to_read_error)
+        Requirement::new(
+            required(node, "scopeName", text)?,
+            operator,
+            read_list(node, "values", text)?,
+        )
+        .map_err(to_read_error)
     };
-    let selected = read(spec, "scopeSelector", |node| read_list(node, "matchExpressions", expression))?;
-    Ok(read_list(spec, "scopes", named)?.into_iter().chain(selected.into_iter().flatten()).collect())
+    let selected =
+        read(spec, "scopeSelector", |node| read_list(node, "matchExpressions", expression))?;
+    Ok(read_list(spec, "scopes", named)?
+        .into_iter()
+        .chain(selected.into_iter().flatten())
+        .collect())
 }
 
 /// Parses a ResourceQuota into one `Quota` per resource, each with the usage from its status.
@@ -148,7 +207,8 @@ pub fn quotas(object: &Object) -> Result<Vec<Quota>, ReadError> {
     let namespace = object.namespace()?;
     let name = object.name()?;
     let hard = read(object.node, "spec", |spec| quantities(spec, "hard"))?.unwrap_or_default();
-    let used = read(object.node, "status", |status| quantities(status, "used"))?.unwrap_or_default();
+    let used =
+        read(object.node, "status", |status| quantities(status, "used"))?.unwrap_or_default();
     let scopes = read(object.node, "spec", scopes)?.unwrap_or_default();
     let to_quota = |(key, hard): (String, i64)| Quota {
         namespace: namespace.clone(),

@@ -12,7 +12,9 @@ pub fn is_cpu(resource: &str) -> bool {
 pub fn is_bytes(resource: &str) -> bool {
     resource.ends_with("requests.storage")
         || !resource.contains('/')
-            && (resource.ends_with("memory") || resource.ends_with("storage") || resource.contains("hugepages-"))
+            && (resource.ends_with("memory")
+                || resource.ends_with("storage")
+                || resource.contains("hugepages-"))
 }
 
 /// Formats an amount in manifest notation: `1.6`, `183m`, `512Mi`, `3.5Gi`. Rounds towards zero, so that free capacity is never overstated.
@@ -26,7 +28,10 @@ pub fn amount(resource: &str, value: i64) -> String {
         GIBIBYTE..TEBIBYTE => (GIBIBYTE, "Gi", 100),
         _ => (TEBIBYTE, "Ti", 100),
     };
-    format!("{}{suffix}", (i128::from(value) * steps_per_unit / i128::from(unit)) as f64 / steps_per_unit as f64)
+    format!(
+        "{}{suffix}",
+        (i128::from(value) * steps_per_unit / i128::from(unit)) as f64 / steps_per_unit as f64
+    )
 }
 
 /// Formats an amount followed by its resource name, such as `1.6 cpu`.

@@ -6,7 +6,9 @@ use super::placement::selector;
 use super::pod::ConvertedService;
 use super::quota::{self, Quota};
 use super::{Context, NamespacedService, creation};
-use crate::tree::{Ignored, field, note_unused_keys, read, required, text, unexpected, whole_number};
+use crate::tree::{
+    Ignored, field, note_unused_keys, read, required, text, unexpected, whole_number,
+};
 use switchyard_base::hint::short;
 use switchyard_base::yaml::{Node, ReadError, Value};
 use switchyard_scenario::{Budget, CONTAINERS, Match, Portion};
@@ -60,14 +62,21 @@ impl Rules {
                     budget,
                 });
             }
-            ("ResourceQuota", "") if !quota::has_unknown_scopes(node) => match quota::quotas(object) {
-                Ok(quotas) => self.quotas.extend(quotas),
-                Err(error) => cx.leave_out(object.locate(error))?,
-            },
-            ("LimitRange" | "RuntimeClass", _) => {
-                cx.admission.try_add(object).map(drop).or_else(|error| cx.leave_out(object.locate(error)))?;
+            ("ResourceQuota", "") if !quota::has_unknown_scopes(node) => {
+                match quota::quotas(object) {
+                    Ok(quotas) => self.quotas.extend(quotas),
+                    Err(error) => cx.leave_out(object.locate(error))?,
+                }
             }
-            ("HorizontalPodAutoscaler", _) => self.scalers.push(scaler(object, ["minReplicas", "maxReplicas"], 1)?),
+            ("LimitRange" | "RuntimeClass", _) => {
+                cx.admission
+                    .try_add(object)
+                    .map(drop)
+                    .or_else(|error| cx.leave_out(object.locate(error)))?;
+            }
+            ("HorizontalPodAutoscaler", _) => {
+                self.scalers.push(scaler(object, ["minReplicas", "maxReplicas"], 1)?)
+            }
             ("ScaledObject", "keda.sh") => {
                 self.scalers.push(scaler(object, ["minReplicaCount", "maxReplicaCount"], 0)?);
             }
@@ -88,7 +97,8 @@ impl Rules {
 fn clamp_replicas(services: &mut [NamespacedService], rules: &Rules, cx: &mut Context) {
     for scaler in &rules.scalers {
         let (kind, name) = &scaler.target;
-        let is_target = |key: &Key| key.kind == *kind && key.name == *name && key.namespace == scaler.namespace;
+        let is_target =
+            |key: &Key| key.kind == *kind && key.name == *name && key.namespace == scaler.namespace;
         if !services.iter().any(|entry| is_target(&entry.key)) {
             let scaler_name = short(&scaler.name);
             let name = short(name);
@@ -96,11 +106,14 @@ fn clamp_replicas(services: &mut [NamespacedService], rules: &Rules, cx: &mut Co
                 "the autoscaler {scaler_name} is not simulated: {name}, which it scales, is not in the file"
             ));
         }
-        for NamespacedService { converted, .. } in services.iter_mut().filter(|entry| is_target(&entry.key)) {
+        for NamespacedService { converted, .. } in
+            services.iter_mut().filter(|entry| is_target(&entry.key))
+        {
             let service = &mut converted.service;
             // An autoscaler ignores a workload that was scaled to zero.
             if service.replicas > 0 {
-                service.replicas = service.replicas.clamp(scaler.min_replicas.max(1), scaler.max_replicas.max(1));
+                service.replicas =
+                    service.replicas.clamp(scaler.min_replicas.max(1), scaler.max_replicas.max(1));
                 service.placed_on.truncate(service.replicas.into());
             }
             let note = format!(
@@ -129,12 +142,19 @@ fn no_behavior_note(name: &str) -> String {
 }
 
 /// Gives each budget to the services that it selects.
-fn apply_budgets(services: &mut [NamespacedService], budgets: &[DisruptionBudget], cx: &mut Context) {
+fn apply_budgets(
+    services: &mut [NamespacedService],
+    budgets: &[DisruptionBudget],
+    cx: &mut Context,
+) {
     for DisruptionBudget { name, namespace, labels, budget } in budgets {
         let mut has_match = false;
-        for NamespacedService { converted: ConvertedService { service, .. }, key } in services.iter_mut() {
-            let matches =
-                labels.as_ref().is_some_and(|selector| selector.iter().all(|label| label.holds(&service.labels)));
+        for NamespacedService { converted: ConvertedService { service, .. }, key } in
+            services.iter_mut()
+        {
+            let matches = labels
+                .as_ref()
+                .is_some_and(|selector| selector.iter().all(|label| label.holds(&service.labels)));
             if !matches || key.namespace != *namespace {
                 continue;
             }
@@ -155,18 +175,28 @@ fn budget(spec: &Node, cx: &mut Context) -> Result<(Option<Match>, Budget), Read
     let min_available = read(spec, "minAvailable", portion)?;
     let max_unavailable = read(spec, "maxUnavailable", portion)?;
     if min_available.is_some() && max_unavailable.is_some() {
-        return Err(ReadError::at(spec.mark, "minAvailable and maxUnavailable: expected one of them"));
+        return Err(ReadError::at(
+            spec.mark,
+            "minAvailable and maxUnavailable: expected one of them",
+        ));
     }
     // If neither field is set, the disruption controller expects no pods, and so allows no evictions.
-    let max_unavailable = max_unavailable.or(Some(Portion::Count(0)).filter(|_| min_available.is_none()));
+    let max_unavailable =
+        max_unavailable.or(Some(Portion::Count(0)).filter(|_| min_available.is_none()));
     let labels = read(spec, "selector", selector)?.as_ref().map(expressions);
     let used = ["minAvailable", "maxUnavailable", "selector", "unhealthyPodEvictionPolicy"];
     note_unused_keys(spec, &used, "a PodDisruptionBudget", &mut cx.ignored)?;
     Ok((labels, Budget { min_available, max_unavailable }))
 }
 
-fn scaler(object: &Object, [min_key, max_key]: [&str; 2], default_min: u16) -> Result<Scaler, ReadError> {
-    let count = |node: &Node| Ok::<_, ReadError>(whole_number(node, u32::MAX)?.min(CONTAINERS as u32) as u16);
+fn scaler(
+    object: &Object,
+    [min_key, max_key]: [&str; 2],
+    default_min: u16,
+) -> Result<Scaler, ReadError> {
+    let count = |node: &Node| {
+        Ok::<_, ReadError>(whole_number(node, u32::MAX)?.min(CONTAINERS as u32) as u16)
+    };
     required(object.node, "spec", |spec| {
         let target = required(spec, "scaleTargetRef", |target| {
             let kind = read(target, "kind", text)?.unwrap_or_else(|| "Deployment".to_owned());
@@ -180,9 +210,9 @@ fn scaler(object: &Object, [min_key, max_key]: [&str; 2], default_min: u16) -> R
             target,
             min_replicas,
             max_replicas: max_replicas.max(min_replicas),
-            has_behavior: BEHAVIORS
-                .iter()
-                .any(|path| path.iter().try_fold(object.node, |node, key| field(node, key)).is_some()),
+            has_behavior: BEHAVIORS.iter().any(|path| {
+                path.iter().try_fold(object.node, |node, key| field(node, key)).is_some()
+            }),
         })
     })
 }
@@ -192,7 +222,9 @@ pub fn surge(node: &Node, ignored: &mut Ignored) -> Result<Portion, ReadError> {
     let Value::Text(value) = &node.value else { return portion(node) };
     match value.strip_suffix('%').and_then(|number| number.parse::<u32>().ok()) {
         Some(percent @ 101..) => {
-            ignored.add(format!("a maxSurge of {percent}% is taken as 100%: with either, all new pods start at once"));
+            ignored.add(format!(
+                "a maxSurge of {percent}% is taken as 100%: with either, all new pods start at once"
+            ));
             Ok(Portion::Percent(100))
         }
         _ => portion(node),
@@ -201,13 +233,18 @@ pub fn surge(node: &Node, ignored: &mut Ignored) -> Result<Portion, ReadError> {
 
 /// Parses a number of pods, or a percentage such as 25%.
 pub fn portion(node: &Node) -> Result<Portion, ReadError> {
-    let invalid = || unexpected(node, "a number of pods such as 2, or a part of them from 0% to 100%");
+    let invalid =
+        || unexpected(node, "a number of pods such as 2, or a part of them from 0% to 100%");
     match &node.value {
         Value::Unsigned(count) => u16::try_from(*count).map(Portion::Count).map_err(|_| invalid()),
         Value::Text(value) => {
             let percent = value.strip_suffix('%').and_then(|number| number.parse().ok());
             let number = || value.parse().ok().map(Portion::Count);
-            percent.filter(|percent| *percent <= 100).map(Portion::Percent).or_else(number).ok_or_else(invalid)
+            percent
+                .filter(|percent| *percent <= 100)
+                .map(Portion::Percent)
+                .or_else(number)
+                .ok_or_else(invalid)
         }
         _ => Err(invalid()),
     }

@@ -7,11 +7,12 @@ use switchyard_scenario::{ScenarioError, ServiceSpec};
 
 /// Words that begin an action of a Helm template.
 const HELM_KEYWORDS: [&str; 16] = [
-    "if", "else", "end", "with", "range", "define", "include", "template", "block", "toYaml", "tpl", "printf",
-    "default", "quote", "required", "lookup",
+    "if", "else", "end", "with", "range", "define", "include", "template", "block", "toYaml",
+    "tpl", "printf", "default", "quote", "required", "lookup",
 ];
 /// The built-in objects of Helm templates.
-const HELM_OBJECTS: [&str; 6] = [".Values", ".Release", ".Chart", ".Capabilities", ".Template", ".Files"];
+const HELM_OBJECTS: [&str; 6] =
+    [".Values", ".Release", ".Chart", ".Capabilities", ".Template", ".Files"];
 
 /// The error message for a Helm template.
 const TEMPLATE_HINT: &str = "this is a Helm template, not yet a manifest: `helm template CHART` renders it, where CHART is \
@@ -20,9 +21,9 @@ const TEMPLATE_HINT: &str = "this is a Helm template, not yet a manifest: `helm 
 const UNFILLED_HINT: &str = "{{ ... }} has yet to be filled in here: render this template first";
 const KUSTOMIZATION_HINT: &str = "this is a kustomization, which names the files of its manifests: `kubectl kustomize \
                              FOLDER` renders it";
-const CHART_HINT: &str = "this describes a Helm chart: `helm template FOLDER` renders its manifests";
-const VALUES_HINT: &str =
-    "these are the values of a Helm chart: `helm template CHART --values FILE` renders its manifests";
+const CHART_HINT: &str =
+    "this describes a Helm chart: `helm template FOLDER` renders its manifests";
+const VALUES_HINT: &str = "these are the values of a Helm chart: `helm template CHART --values FILE` renders its manifests";
 
 /// Keys of a kustomization.
 const KUSTOMIZE_KEYS: [&str; 9] = [
@@ -49,8 +50,10 @@ pub fn starts_as_manifest(text: &str) -> bool {
 /// Returns whether `text` looks like a manifest, kustomization or Helm file rather than a scenario. `keys` are the top-level keys of its first document.
 pub fn is_kubernetes(text: &str, keys: &[String]) -> bool {
     let has = |key: &str| keys.iter().any(|candidate| candidate == key);
-    let mentions = |word: &str| text.contains(&format!("{word}:")) || text.contains(&format!("\"{word}\""));
-    let is_comment = |line: &str| line.trim().is_empty() || line.starts_with('#') || line.trim_end() == "---";
+    let mentions =
+        |word: &str| text.contains(&format!("{word}:")) || text.contains(&format!("\"{word}\""));
+    let is_comment =
+        |line: &str| line.trim().is_empty() || line.starts_with('#') || line.trim_end() == "---";
     !has("version")
         && (keys.is_empty() && text.lines().all(is_comment)
             || KUSTOMIZE_KEYS.iter().any(|key| has(key))
@@ -76,7 +79,8 @@ pub fn explain_map(node: &Node) -> Option<ReadError> {
 
 /// Returns an explanation if `object` is a Kustomization that must be rendered first.
 pub fn explain_object(object: &Object) -> Option<&'static str> {
-    (object.kind == "Kustomization" && object.group != "kustomize.toolkit.fluxcd.io").then_some(KUSTOMIZATION_HINT)
+    (object.kind == "Kustomization" && object.group != "kustomize.toolkit.fluxcd.io")
+        .then_some(KUSTOMIZATION_HINT)
 }
 
 /// Replaces a YAML syntax `error` with a more helpful one if `text` is a template.
@@ -89,11 +93,15 @@ pub fn explain(text: &str, error: ScenarioError) -> ScenarioError {
 
 /// Replaces `error` with a more helpful one if its line has an unrendered placeholder. Other lines are not checked, because a valid manifest may contain templates for other programs, such as alerts.
 pub fn explain_value(text: &str, error: ScenarioError) -> ScenarioError {
-    let line = (error.line as usize).checked_sub(1).and_then(|line| text.lines().nth(line)).unwrap_or_default();
+    let line = (error.line as usize)
+        .checked_sub(1)
+        .and_then(|line| text.lines().nth(line))
+        .unwrap_or_default();
     match find_template_action(line) {
-        Some((mark, is_helm)) => {
-            error_at(Mark { line: error.line, ..mark }, if is_helm { TEMPLATE_HINT } else { UNFILLED_HINT })
-        }
+        Some((mark, is_helm)) => error_at(
+            Mark { line: error.line, ..mark },
+            if is_helm { TEMPLATE_HINT } else { UNFILLED_HINT },
+        ),
         None => error,
     }
 }
@@ -104,8 +112,11 @@ fn error_at(Mark { line, column }: Mark, message: &str) -> ScenarioError {
 
 /// Rejects a service whose name or image has an unrendered placeholder. Such a template can still be valid YAML.
 pub fn check_rendered(service: &ServiceSpec, mark: Mark) -> Result<(), ReadError> {
-    match find_template_action(&service.name).or_else(|| find_template_action(&service.image.name)) {
-        Some((_, is_helm)) => Err(ReadError::at(mark, if is_helm { TEMPLATE_HINT } else { UNFILLED_HINT })),
+    match find_template_action(&service.name).or_else(|| find_template_action(&service.image.name))
+    {
+        Some((_, is_helm)) => {
+            Err(ReadError::at(mark, if is_helm { TEMPLATE_HINT } else { UNFILLED_HINT }))
+        }
         None => Ok(()),
     }
 }
@@ -113,9 +124,12 @@ pub fn check_rendered(service: &ServiceSpec, mark: Mark) -> Result<(), ReadError
 /// Returns the position of the first template action (`{{`) outside comments, and whether it is Helm's. Helm actions take precedence.
 fn find_template_action(text: &str) -> Option<(Mark, bool)> {
     let mut other = None;
-    for (number, line) in text.lines().enumerate().filter(|(_, line)| !line.trim_start().starts_with('#')) {
+    for (number, line) in
+        text.lines().enumerate().filter(|(_, line)| !line.trim_start().starts_with('#'))
+    {
         for (start, _) in line.match_indices("{{") {
-            let mark = Mark { line: number as u32 + 1, column: line[..start].chars().count() as u32 + 1 };
+            let mark =
+                Mark { line: number as u32 + 1, column: line[..start].chars().count() as u32 + 1 };
             let inner = line[start + 2..].trim_start_matches('-').trim_start();
             let word: String = inner.chars().take_while(|c| c.is_ascii_alphabetic()).collect();
             let is_helm = match word.as_str() {

@@ -6,7 +6,8 @@ use super::value::{at, list_at, metadata_labels, quantities, seconds, text_at};
 use super::{priority, read_list};
 use crate::tree::{field, read, required, text};
 use switchyard_algorithms::kube::{
-    Effect, NodeAffinity, NodeTerm, PodTemplate, Quantities, Requirement, Taint, Toleration, TolerationOperator,
+    Effect, NodeAffinity, NodeTerm, PodTemplate, Quantities, Requirement, Taint, Toleration,
+    TolerationOperator,
 };
 use switchyard_base::yaml::{Node, ReadError};
 
@@ -46,17 +47,20 @@ impl PodSpec {
     pub fn read(pod: &Node, namespace: String, on_error: OnError) -> Result<Self, ReadError> {
         let labels = metadata_labels(pod)?;
         required(pod, "spec", |spec| {
-            let name = |key| Ok::<_, ReadError>(read(spec, key, text)?.filter(|name| !name.is_empty()));
+            let name =
+                |key| Ok::<_, ReadError>(read(spec, key, text)?.filter(|name| !name.is_empty()));
             let amounts = Amounts::from_spec(spec, on_error)?;
             let overhead = quantities(spec, "overhead")?;
             let template = PodTemplate { namespace, labels, overhead, ..constraints(spec)? };
-            let runtime_class = name("runtimeClassName").or_else(|error| on_error(error).map(|()| None))?;
+            let runtime_class =
+                name("runtimeClassName").or_else(|error| on_error(error).map(|()| None))?;
             Ok(Self {
                 amounts,
                 ports: host_ports(spec),
                 priority_class: name("priorityClassName")?.unwrap_or_default(),
                 priority: read(spec, "priority", priority)?,
-                never_preempts: text_at(spec, &["preemptionPolicy"]).map(|policy| policy == "Never"),
+                never_preempts: text_at(spec, &["preemptionPolicy"])
+                    .map(|policy| policy == "Never"),
                 runtime_class: runtime_class.unwrap_or_default(),
                 node_name: name("nodeName")?,
                 scheduler: name("schedulerName")?.filter(|name| name != "default-scheduler"),
@@ -80,15 +84,19 @@ impl PodSpec {
         fn has_all<T: PartialEq>(actual: &[T], expected: &[T]) -> bool {
             expected.iter().all(|value| actual.contains(value))
         }
-        let labels = [(&actual.labels, &expected.labels), (&actual.node_selector, &expected.node_selector)];
-        let classes =
-            [(&self.priority_class, &template.priority_class), (&self.runtime_class, &template.runtime_class)];
+        let labels =
+            [(&actual.labels, &expected.labels), (&actual.node_selector, &expected.node_selector)];
+        let classes = [
+            (&self.priority_class, &template.priority_class),
+            (&self.runtime_class, &template.runtime_class),
+        ];
         self.amounts.covers(&template.amounts)
-            && labels
-                .iter()
-                .all(|(actual, expected)| expected.iter().all(|(key, value)| actual.get(key) == Some(value)))
+            && labels.iter().all(|(actual, expected)| {
+                expected.iter().all(|(key, value)| actual.get(key) == Some(value))
+            })
             && classes.iter().all(|(actual, expected)| expected.is_empty() || actual == expected)
-            && (expected.node_affinity == NodeAffinity::default() || actual.node_affinity == expected.node_affinity)
+            && (expected.node_affinity == NodeAffinity::default()
+                || actual.node_affinity == expected.node_affinity)
             && has_all(&actual.tolerations, &expected.tolerations)
             && has_all(&actual.spread, &expected.spread)
             && has_all(&actual.affinity, &expected.affinity)
@@ -99,7 +107,10 @@ impl PodSpec {
 
 /// Returns a node selector term that matches only the node `name`.
 pub fn node_name_term(name: &str) -> NodeTerm {
-    NodeTerm { fields: [Requirement::equals("metadata.name", name)].into_iter().collect(), ..NodeTerm::default() }
+    NodeTerm {
+        fields: [Requirement::equals("metadata.name", name)].into_iter().collect(),
+        ..NodeTerm::default()
+    }
 }
 
 /// Restricts `pod` to the node `name`.
@@ -121,15 +132,20 @@ pub(super) fn pin(pod: &mut PodTemplate, name: &str) {
 }
 
 fn host_ports(spec: &Node) -> Quantities {
-    let key = if text_at(spec, &["hostNetwork"]) == Some("true") { "containerPort" } else { "hostPort" };
+    let key =
+        if text_at(spec, &["hostNetwork"]) == Some("true") { "containerPort" } else { "hostPort" };
     let sidecars = list_at(spec, &["initContainers"])
         .iter()
         .filter(|container| text_at(container, &["restartPolicy"]) == Some("Always"));
     let mut taken = Quantities::new();
-    for port in
-        list_at(spec, &["containers"]).iter().chain(sidecars).flat_map(|container| list_at(container, &["ports"]))
+    for port in list_at(spec, &["containers"])
+        .iter()
+        .chain(sidecars)
+        .flat_map(|container| list_at(container, &["ports"]))
     {
-        let Some(number) = field(port, key).and_then(|value| text(value).ok()).filter(|value| value != "0") else {
+        let Some(number) =
+            field(port, key).and_then(|value| text(value).ok()).filter(|value| value != "0")
+        else {
             continue;
         };
         let name = format!("{number}/{}", text_at(port, &["protocol"]).unwrap_or("TCP"));
@@ -146,8 +162,11 @@ fn host_ports(spec: &Node) -> Quantities {
 
 /// Returns how long the pod tolerates an unreachable node, from the first matching toleration. Admission adds a default of 300 s if none matches.
 fn unreachable_seconds(spec: &Node, pod: &PodTemplate) -> Result<Option<u32>, ReadError> {
-    let taint = Taint { key: UNREACHABLE.to_owned(), value: String::new(), effect: Effect::NoExecute };
-    let times = read_list(spec, "tolerations", |toleration| read(toleration, "tolerationSeconds", seconds))?;
+    let taint =
+        Taint { key: UNREACHABLE.to_owned(), value: String::new(), effect: Effect::NoExecute };
+    let times = read_list(spec, "tolerations", |toleration| {
+        read(toleration, "tolerationSeconds", seconds)
+    })?;
     let first = pod.tolerations.iter().position(|toleration| toleration.tolerates(&taint));
     Ok(first.map_or(Some(300), |index| times[index]))
 }

@@ -32,7 +32,9 @@ pub fn list_at<'n, 'a>(node: &'n Node<'a>, path: &[&str]) -> &'n [Node<'a>] {
 }
 
 pub fn metadata_labels(object: &Node) -> Result<Labels, ReadError> {
-    Ok(read(object, "metadata", |metadata| read(metadata, "labels", labels))?.flatten().unwrap_or_default())
+    Ok(read(object, "metadata", |metadata| read(metadata, "labels", labels))?
+        .flatten()
+        .unwrap_or_default())
 }
 
 pub fn annotation<'n>(object: &'n Node, key: &str) -> Option<&'n str> {
@@ -40,7 +42,9 @@ pub fn annotation<'n>(object: &'n Node, key: &str) -> Option<&'n str> {
 }
 
 pub fn condition<'n, 'a>(object: &'n Node<'a>, kind: &str) -> Option<&'n Node<'a>> {
-    list_at(object, &["status", "conditions"]).iter().find(|condition| text_at(condition, &["type"]) == Some(kind))
+    list_at(object, &["status", "conditions"])
+        .iter()
+        .find(|condition| text_at(condition, &["type"]) == Some(kind))
 }
 
 pub fn is_condition_true(condition: &Node) -> bool {
@@ -53,11 +57,16 @@ pub fn quantities(node: &Node, key: &str) -> Result<Quantities, ReadError> {
         let value = quantity(&pair.node).map_err(|error| error.within(&pair.key))?;
         let value = if is_cpu(&pair.key) { value * 1_000.0 } else { value };
         // A product of doubles may lie just above the whole number that was written.
-        let rounded = if (value - value.round()).abs() <= value * 1e-15 { value.round() } else { value.ceil() };
+        let rounded = if (value - value.round()).abs() <= value * 1e-15 {
+            value.round()
+        } else {
+            value.ceil()
+        };
         Ok((pair.key.to_string(), rounded as i64))
     };
     let has_value = |pair: &&Pair| !matches!(pair.node.value, Value::Null);
-    Ok(read(node, key, |map| entries(map)?.iter().filter(has_value).map(read_entry).try_gather())?.unwrap_or_default())
+    Ok(read(node, key, |map| entries(map)?.iter().filter(has_value).map(read_entry).try_gather())?
+        .unwrap_or_default())
 }
 
 /// Parses a number of seconds, which has 64 bits in Kubernetes, and clamps it to the range of `u32`.
@@ -72,12 +81,16 @@ pub fn seconds(node: &Node) -> Result<u32, ReadError> {
 /// Parses the timestamp at `path`, such as `2026-03-01T09:30:00Z`, into Unix seconds.
 pub fn timestamp_at(node: &Node, path: &[&str]) -> Option<i64> {
     let text = text_at(node, path)?;
-    let number = |from: usize, digits: usize| text.get(from..from + digits)?.parse::<u16>().ok().map(i64::from);
+    let number = |from: usize, digits: usize| {
+        text.get(from..from + digits)?.parse::<u16>().ok().map(i64::from)
+    };
     // Count years from March, so that the leap day is the last day of a year.
     let months = number(0, 4)? * 12 + number(5, 2)? - 3;
     let year = months / 12;
     let month = months % 12;
-    let days = year * 365 + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + number(8, 2)? - 719_469;
+    let days =
+        year * 365 + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + number(8, 2)?
+            - 719_469;
     Some(((days * 24 + number(11, 2)?) * 60 + number(14, 2)?) * 60 + number(17, 2)?)
 }
 

@@ -6,15 +6,26 @@ use super::rules::{portion, surge};
 use super::{Context, job};
 use crate::tree::{field, note_unused_keys, one_of, read, required, text, whole_number};
 use switchyard_base::yaml::{Node, ReadError};
-use switchyard_scenario::{CONTAINERS, EvictionDelay, Portion, ServiceKind, Spread, Unsatisfied, UpdateStrategy};
+use switchyard_scenario::{
+    CONTAINERS, EvictionDelay, Portion, ServiceKind, Spread, Unsatisfied, UpdateStrategy,
+};
 
 /// Converts a workload object to services. Returns `None` for kinds that create no pods.
-pub fn workload(object: &Object, cx: &mut Context) -> Result<Option<Vec<ConvertedService>>, ReadError> {
+pub fn workload(
+    object: &Object,
+    cx: &mut Context,
+) -> Result<Option<Vec<ConvertedService>>, ReadError> {
     let converted = match (object.kind.as_str(), object.group.as_str()) {
         ("Pod", _) => vec![bare_pod(object, cx)?],
-        ("Deployment" | "ReplicaSet" | "ReplicationController" | "DeploymentConfig" | "CloneSet" | "Rollout", _) => {
-            deployment(object, cx)?.into_iter().collect()
-        }
+        (
+            "Deployment"
+            | "ReplicaSet"
+            | "ReplicationController"
+            | "DeploymentConfig"
+            | "CloneSet"
+            | "Rollout",
+            _,
+        ) => deployment(object, cx)?.into_iter().collect(),
         ("StatefulSet", _) => vec![stateful_set(object, cx)?],
         ("DaemonSet", _) => vec![daemon_set(object, cx)?],
         ("Service" | "Configuration", "serving.knative.dev") => vec![knative(object, cx)?],
@@ -24,7 +35,11 @@ pub fn workload(object: &Object, cx: &mut Context) -> Result<Option<Vec<Converte
 }
 
 /// Converts the pod template in a workload's `spec` to a service.
-pub fn template(name: String, spec: &Node, cx: &mut Context) -> Result<ConvertedService, ReadError> {
+pub fn template(
+    name: String,
+    spec: &Node,
+    cx: &mut Context,
+) -> Result<ConvertedService, ReadError> {
     required(spec, "template", |template| pod(name, template, cx))
 }
 
@@ -47,7 +62,10 @@ fn deployment(object: &Object, cx: &mut Context) -> Result<Option<ConvertedServi
     let name = object.name()?;
     required(object.node, "spec", |spec| {
         if let (None, Some(_)) = (field(spec, "template"), field(spec, "workloadRef")) {
-            cx.ignored.add(format!("the {} {name} is taken for the workload that it refers to", object.kind));
+            cx.ignored.add(format!(
+                "the {} {name} is taken for the workload that it refers to",
+                object.kind
+            ));
             return Ok(None);
         }
         let mut converted = template(name, spec, cx)?;
@@ -91,7 +109,8 @@ fn strategy(node: &Node, cx: &mut Context) -> Result<UpdateStrategy, ReadError> 
     let default = UpdateStrategy::default();
     let mut update = |part: &Node| {
         Ok(UpdateStrategy {
-            surge: read(part, "maxSurge", |value| surge(value, &mut cx.ignored))?.unwrap_or(default.surge),
+            surge: read(part, "maxSurge", |value| surge(value, &mut cx.ignored))?
+                .unwrap_or(default.surge),
             unavailable: read(part, "maxUnavailable", portion)?.unwrap_or(default.unavailable),
         })
     };
@@ -101,14 +120,21 @@ fn strategy(node: &Node, cx: &mut Context) -> Result<UpdateStrategy, ReadError> 
     }
     let update = found.unwrap_or(default);
     if update.surge.is_zero() && update.unavailable.is_zero() {
-        Err(ReadError::at(node.mark, "maxSurge and maxUnavailable are both 0: then no pod could ever be replaced"))
+        Err(ReadError::at(
+            node.mark,
+            "maxSurge and maxUnavailable are both 0: then no pod could ever be replaced",
+        ))
     } else {
         Ok(update)
     }
 }
 
 /// Parses the update strategy of a StatefulSet or DaemonSet. Their pods have a fixed identity or node, so the default has no surge.
-fn in_place_strategy(spec: &Node, workload_kind: &str, cx: &mut Context) -> Result<UpdateStrategy, ReadError> {
+fn in_place_strategy(
+    spec: &Node,
+    workload_kind: &str,
+    cx: &mut Context,
+) -> Result<UpdateStrategy, ReadError> {
     let default = UpdateStrategy { surge: Portion::Count(0), unavailable: Portion::Count(1) };
     let update = read(spec, "updateStrategy", |node| {
         if read(node, "type", text)?.is_some_and(|kind| kind == "OnDelete") {
@@ -117,8 +143,14 @@ fn in_place_strategy(spec: &Node, workload_kind: &str, cx: &mut Context) -> Resu
             ));
         }
         read(node, "rollingUpdate", |part| {
-            note_unused_keys(part, &["maxSurge", "maxUnavailable"], "a rolling update", &mut cx.ignored)?;
-            let surge = read(part, "maxSurge", |value| surge(value, &mut cx.ignored))?.unwrap_or(default.surge);
+            note_unused_keys(
+                part,
+                &["maxSurge", "maxUnavailable"],
+                "a rolling update",
+                &mut cx.ignored,
+            )?;
+            let surge = read(part, "maxSurge", |value| surge(value, &mut cx.ignored))?
+                .unwrap_or(default.surge);
             let unavailable = read(part, "maxUnavailable", portion)?.unwrap_or(default.unavailable);
             let is_stuck = surge.is_zero() && unavailable.is_zero();
             Ok(if is_stuck { default } else { UpdateStrategy { surge, unavailable } })
@@ -134,7 +166,8 @@ fn stateful_set(object: &Object, cx: &mut Context) -> Result<ConvertedService, R
         let service = &mut converted.service;
         service.replicas = read(spec, "replicas", replica_count)?.unwrap_or(1);
         let policies = [("OrderedReady", true), ("Parallel", false)];
-        service.ordered = read(spec, "podManagementPolicy", |value| one_of(value, &policies))?.unwrap_or(true);
+        service.ordered =
+            read(spec, "podManagementPolicy", |value| one_of(value, &policies))?.unwrap_or(true);
         service.update = in_place_strategy(spec, "StatefulSet", cx)?;
         // A lost node may come back, so a replacement could duplicate the pod's identity.
         service.eviction_delay = EvictionDelay::Never;
@@ -181,9 +214,9 @@ fn knative(object: &Object, cx: &mut Context) -> Result<ConvertedService, ReadEr
             .and_then(|value| field(value, "annotations"));
         let mut replicas = 1;
         for key in ["initial-scale", "min-scale", "initialScale", "minScale"] {
-            let Some(scale) =
-                annotations.and_then(|annotations| field(annotations, &format!("autoscaling.knative.dev/{key}")))
-            else {
+            let Some(scale) = annotations.and_then(|annotations| {
+                field(annotations, &format!("autoscaling.knative.dev/{key}"))
+            }) else {
                 continue;
             };
             replicas = text(scale)?.parse().unwrap_or(replicas).max(replicas);
@@ -209,5 +242,6 @@ pub fn spread_by_default(converted: &mut ConvertedService) {
         optional: true,
         ..Spread::default()
     };
-    converted.service.spread = vec![soft(3, switchyard_scenario::HOSTNAME), soft(5, "topology.kubernetes.io/zone")];
+    converted.service.spread =
+        vec![soft(3, switchyard_scenario::HOSTNAME), soft(5, "topology.kubernetes.io/zone")];
 }

@@ -39,8 +39,16 @@ const QUEUE: usize = 14;
 const PRECEDING_JOB: usize = 16;
 
 /// The columns whose values the simulation uses. They must be -1 or non-negative.
-const USED: [usize; 8] =
-    [SUBMIT_TIME, RUN_TIME, ALLOCATED_PROCESSORS, USED_MEMORY, REQUESTED_PROCESSORS, REQUESTED_TIME, USER, QUEUE];
+const USED: [usize; 8] = [
+    SUBMIT_TIME,
+    RUN_TIME,
+    ALLOCATED_PROCESSORS,
+    USED_MEMORY,
+    REQUESTED_PROCESSORS,
+    REQUESTED_TIME,
+    USER,
+    QUEUE,
+];
 
 /// The fields of a job line that the importer uses. Unknown values (-1) are `None`.
 pub(super) struct Job {
@@ -74,11 +82,13 @@ impl Job {
             let Some(name) = COLUMNS.get(count) else {
                 return Err(error_at("", format!("more than 18 columns: {word:?} is extra")));
             };
-            let number =
-                number(word).ok_or_else(|| error_at(name, format!("{:?} where a number was expected", short(word))))?;
+            let number = number(word).ok_or_else(|| {
+                error_at(name, format!("{:?} where a number was expected", short(word)))
+            })?;
             // Clock adjustments can produce negative values, which are harmless in unused columns.
             if number < 0.0 && number != -1.0 && USED.contains(&count) {
-                let message = format!("{number} where a number from 0 up, or -1 for unknown, was expected");
+                let message =
+                    format!("{number} where a number from 0 up, or -1 for unknown, was expected");
                 return Err(error_at(name, message));
             }
             numbers[count] = number;
@@ -86,7 +96,10 @@ impl Job {
         }
         if count < 18 {
             let column = text.trim_end().chars().count() as u32 + 1;
-            let message = format!("the line ends after {count} of 18 columns: expected the {} here", COLUMNS[count]);
+            let message = format!(
+                "the line ends after {count} of 18 columns: expected the {} here",
+                COLUMNS[count]
+            );
             return Err(ScenarioError { line, column, path: String::new(), message });
         }
         let value = |index: usize| (numbers[index] >= 0.0).then_some(numbers[index]);
@@ -97,7 +110,9 @@ impl Job {
             number: numbers[JOB_NUMBER] as i64,
             submit_time: time(SUBMIT_TIME),
             run_time: time(RUN_TIME),
-            processors: above_zero(ALLOCATED_PROCESSORS).or(above_zero(REQUESTED_PROCESSORS)).map(|count| count as u32),
+            processors: above_zero(ALLOCATED_PROCESSORS)
+                .or(above_zero(REQUESTED_PROCESSORS))
+                .map(|count| count as u32),
             unplaced: numbers[ALLOCATED_PROCESSORS] == 0.0,
             requested_time: time(REQUESTED_TIME).filter(|time| !time.is_zero()),
             memory: above_zero(USED_MEMORY),
@@ -135,7 +150,8 @@ impl Job {
 fn number(word: &str) -> Option<f64> {
     let digits = word.strip_prefix('-').unwrap_or(word).as_bytes();
     if (1..=15).contains(&digits.len()) && digits.iter().all(u8::is_ascii_digit) {
-        let number = digits.iter().fold(0_u64, |number, digit| number * 10 + u64::from(digit - b'0')) as f64;
+        let number =
+            digits.iter().fold(0_u64, |number, digit| number * 10 + u64::from(digit - b'0')) as f64;
         return Some(if digits.len() < word.len() { -number } else { number });
     }
     word.parse().ok().filter(|number: &f64| number.is_finite())

@@ -33,14 +33,19 @@ pub(super) fn to_tabs(line: &str) -> String {
 /// Joins units to their numbers in the rows of `text` that have more than `width` cells between tabs. In a row that fits
 /// its header, a word such as `m` is a cell.
 pub(super) fn attach_spare_units(text: &str, width: usize) -> String {
-    let attach = |line: &str| if line.split('\t').count() > width { attach_units(line) } else { line.to_owned() };
+    let attach = |line: &str| {
+        if line.split('\t').count() > width { attach_units(line) } else { line.to_owned() }
+    };
     text.split_inclusive('\n').map(attach).collect()
 }
 
 /// Returns the number of words in the phrase that `words` begin with.
 fn phrase_length(words: &[&str]) -> Option<usize> {
     let start = words.first_chunk::<3>()?;
-    PHRASES.iter().any(|phrase| phrase.iter().zip(start).all(|(a, b)| a.eq_ignore_ascii_case(b))).then_some(start.len())
+    PHRASES
+        .iter()
+        .any(|phrase| phrase.iter().zip(start).all(|(a, b)| a.eq_ignore_ascii_case(b)))
+        .then_some(start.len())
 }
 
 /// Returns the number of words in the brackets that the first word opens, as in `(in ms)`.

@@ -9,7 +9,8 @@ use super::number::{NumberFormat, time_unit};
 use csv::StringRecord;
 
 /// Headings of I/O bursts on no particular device.
-const IO: [&str; 8] = ["io", "ioburst", "iobursttime", "iotime", "iowait", "io时间", "io操作", "io操作时间"];
+const IO: [&str; 8] =
+    ["io", "ioburst", "iobursttime", "iotime", "iowait", "io时间", "io操作", "io操作时间"];
 /// Device names, each with the headings of its I/O bursts.
 const DEVICES: [(&str, &[&str]); 5] = [
     ("input", &["inputtime"]),
@@ -48,7 +49,8 @@ pub(super) fn columns(header: &StringRecord) -> Vec<BurstColumn> {
         let heading = Heading::parse(cell);
         let word = heading.word.replace(|c: char| c.is_ascii_digit(), "");
         let (label, unit) = split_brackets(&heading.unit);
-        let is_length = || column_by_name(&word).is_some_and(|(column, _)| KNOWN_COLUMNS[column].0 == "length");
+        let is_length =
+            || column_by_name(&word).is_some_and(|(column, _)| KNOWN_COLUMNS[column].0 == "length");
         let device = match DEVICES.iter().find(|(_, names)| names.contains(&word.as_str())) {
             Some((device, _)) => Some((*device).to_owned()),
             None if IO.contains(&word.as_str()) => Some(label),
@@ -60,9 +62,12 @@ pub(super) fn columns(header: &StringRecord) -> Vec<BurstColumn> {
         };
         columns.push(BurstColumn { index, unit, device, word });
     }
-    let alternates = |pair: &[BurstColumn]| pair[0].index + 1 == pair[1].index && pair[0].is_cpu() != pair[1].is_cpu();
+    let alternates = |pair: &[BurstColumn]| {
+        pair[0].index + 1 == pair[1].index && pair[0].is_cpu() != pair[1].is_cpu()
+    };
     // If another column has the length, `cpu` is the number of processors.
-    let has_processors = columns.iter().any(|column| column.word == "cpu") && !has_alike_cpu_headings(&columns);
+    let has_processors =
+        columns.iter().any(|column| column.word == "cpu") && !has_alike_cpu_headings(&columns);
     if columns.len() < 3 || !columns.windows(2).all(alternates) || has_processors {
         return Vec::new();
     }
@@ -82,16 +87,26 @@ pub(super) fn has_alike_cpu_headings(columns: &[BurstColumn]) -> bool {
 }
 
 /// Returns the index in `columns` of the first or last one, if it is the sum of the others in all `rows` of numbers.
-pub(super) fn find_total(columns: &[BurstColumn], rows: &[StringRecord], format: NumberFormat) -> Option<usize> {
+pub(super) fn find_total(
+    columns: &[BurstColumn],
+    rows: &[StringRecord],
+    format: NumberFormat,
+) -> Option<usize> {
     const TOLERANCE: f64 = 1e-9;
     let default_unit = columns.iter().find_map(|column| column.unit).unwrap_or(1.0);
     let seconds = |row: &StringRecord, column: &BurstColumn| {
-        format.parse_amount(row.get(column.index)?, column.unit.unwrap_or(default_unit), time_unit).ok()
+        format
+            .parse_amount(row.get(column.index)?, column.unit.unwrap_or(default_unit), time_unit)
+            .ok()
     };
-    let rows: Vec<Vec<f64>> =
-        rows.iter().filter_map(|row| columns.iter().map(|column| seconds(row, column)).collect()).collect();
+    let rows: Vec<Vec<f64>> = rows
+        .iter()
+        .filter_map(|row| columns.iter().map(|column| seconds(row, column)).collect())
+        .collect();
     [0, columns.len().checked_sub(1)?].into_iter().find(|&index| {
-        let is_sum = |row: &Vec<f64>| (row.iter().sum::<f64>() - 2.0 * row[index]).abs() <= TOLERANCE * row[index];
+        let is_sum = |row: &Vec<f64>| {
+            (row.iter().sum::<f64>() - 2.0 * row[index]).abs() <= TOLERANCE * row[index]
+        };
         columns[index].is_cpu() && !rows.is_empty() && rows.iter().all(is_sum)
     })
 }
@@ -100,12 +115,18 @@ pub(super) fn find_total(columns: &[BurstColumn], rows: &[StringRecord], format:
 fn split_brackets(text: &str) -> (String, Option<f64>) {
     let mut labels = Vec::new();
     let mut unit = None;
-    for part in text.split(|c| ";,；，()[]（）".contains(c)).map(str::trim).filter(|part| !part.is_empty()) {
+    for part in
+        text.split(|c| ";,；，()[]（）".contains(c)).map(str::trim).filter(|part| !part.is_empty())
+    {
         // The letter in `disk d` is part of a name.
-        let last_word = part.rsplit_once([' ', '/']).filter(|(label, word)| word.len() > 1 || label.ends_with(" in"));
+        let last_word = part
+            .rsplit_once([' ', '/'])
+            .filter(|(label, word)| word.len() > 1 || label.ends_with(" in"));
         if let Some(seconds) = time_unit(part.trim_start_matches("in ")) {
             unit = Some(seconds);
-        } else if let Some((label, seconds)) = last_word.and_then(|(label, word)| Some((label, time_unit(word)?))) {
+        } else if let Some((label, seconds)) =
+            last_word.and_then(|(label, word)| Some((label, time_unit(word)?)))
+        {
             labels.push(label.trim_end_matches(" in").trim_end_matches([' ', '/', ':', '-']));
             unit = Some(seconds);
         } else {

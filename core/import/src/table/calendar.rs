@@ -7,7 +7,8 @@ pub(super) const DAY: f64 = 86_400.0;
 /// Seconds in an hour.
 pub(super) const HOUR: f64 = 3_600.0;
 
-const MONTHS: [&str; 12] = ["jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"];
+const MONTHS: [&str; 12] =
+    ["jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"];
 
 /// The order of day and month in a date such as `03/01/2026`.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -27,12 +28,18 @@ pub(super) fn parse_clock(cell: &str, leading_unit: f64) -> Option<f64> {
     let am_pm = cell[digits.len()..].trim().to_ascii_lowercase();
     let (days, rest) = digits.split_once('-').unwrap_or(("", digits));
     let integer = |part: &str| part.parse::<u32>().ok().map(f64::from);
-    let sixtieths = |part: &str| part.replace(',', ".").parse().ok().filter(|value: &f64| (0.0..=60.0).contains(value));
+    let sixtieths = |part: &str| {
+        part.replace(',', ".").parse().ok().filter(|value: &f64| (0.0..=60.0).contains(value))
+    };
     let (head, last) = rest.rsplit_once(':')?;
     let seconds = match head.split_once(':') {
-        Some((hours, minutes)) => integer(hours)? * HOUR + integer(minutes)? * 60.0 + sixtieths(last)?,
+        Some((hours, minutes)) => {
+            integer(hours)? * HOUR + integer(minutes)? * 60.0 + sixtieths(last)?
+        }
         None if last.len() < 2 => return None,
-        None if !days.is_empty() || !am_pm.is_empty() => integer(head)? * HOUR + sixtieths(last)? * 60.0,
+        None if !days.is_empty() || !am_pm.is_empty() => {
+            integer(head)? * HOUR + sixtieths(last)? * 60.0
+        }
         None if last.len() > 2 => integer(head)? * 60.0 + sixtieths(last)?,
         None => integer(head)? * leading_unit + sixtieths(last)? * (leading_unit / 60.0),
     };
@@ -82,7 +89,9 @@ impl Date {
             Some(MONTHS.iter().position(|month| month.eq_ignore_ascii_case(name))? as i64 + 1)
         };
         let (year, numbers, is_ambiguous) = match (month(0), month(1)) {
-            (None, named) if parts[0].len() == 4 => (number(0)?, [named.or(number(1))?, number(2)?], false),
+            (None, named) if parts[0].len() == 4 => {
+                (number(0)?, [named.or(number(1))?, number(2)?], false)
+            }
             (Some(month), _) => (number(2)?, [month, number(1)?], false),
             (_, Some(month)) => (number(2)?, [month, number(0)?], false),
             // Digits with spaces are more likely a number with thousands separators.
@@ -92,7 +101,10 @@ impl Date {
         };
         let year = if parts[0].len() < 4 && parts[2].len() == 2 { 2_000 + year } else { year };
         let date = Self { year, numbers, is_ambiguous, seconds };
-        let exists = date.unix_seconds(DateOrder::MonthFirst).or(date.unix_seconds(DateOrder::DayFirst)).is_some();
+        let exists = date
+            .unix_seconds(DateOrder::MonthFirst)
+            .or(date.unix_seconds(DateOrder::DayFirst))
+            .is_some();
         (exists && words.next().is_none()).then_some(date)
     }
 
@@ -117,23 +129,30 @@ impl Date {
             (true, DateOrder::DayFirst) => [self.numbers[1], self.numbers[0]],
             _ => self.numbers,
         };
-        if !(1970..=9_999).contains(&self.year) || !(1..=12).contains(&month) || !(1..=31).contains(&day) {
+        if !(1970..=9_999).contains(&self.year)
+            || !(1..=12).contains(&month)
+            || !(1..=31).contains(&day)
+        {
             return None;
         }
         // Count years from March, so that the leap day is the last day of a year.
-        let (year, month) = if month > 2 { (self.year, month - 3) } else { (self.year - 1, month + 9) };
-        let days = year * 365 + year / 4 - year / 100 + year / 400 + (month * 153 + 2) / 5 + day - 719_469;
+        let (year, month) =
+            if month > 2 { (self.year, month - 3) } else { (self.year - 1, month + 9) };
+        let days =
+            year * 365 + year / 4 - year / 100 + year / 400 + (month * 153 + 2) / 5 + day - 719_469;
         Some(days as f64 * DAY + self.seconds)
     }
 }
 
 /// Parses a time such as `10:00:00`, optionally followed by `Z`, `UTC`, `+01:00`, `+0100` or `+01`, into seconds since midnight UTC.
 fn time_of_day(text: &str) -> Option<f64> {
-    let text = text.trim_end_matches('Z').trim_end_matches("UTC").trim_end_matches("GMT").trim_end();
+    let text =
+        text.trim_end_matches('Z').trim_end_matches("UTC").trim_end_matches("GMT").trim_end();
     let Some(sign) = text.find(['+', '-']) else { return parse_clock(text, HOUR) };
     let zone = text[sign + 1..].replace(':', "");
     let number = u32::from(zone.parse::<u16>().ok()?);
-    let utc_offset = 60.0 * f64::from(if zone.len() > 2 { number / 100 * 60 + number % 100 } else { number * 60 });
+    let utc_offset = 60.0
+        * f64::from(if zone.len() > 2 { number / 100 * 60 + number % 100 } else { number * 60 });
     Some(
         parse_clock(text[..sign].trim_end(), HOUR)?
             - if text[sign..].starts_with('+') { utc_offset } else { -utc_offset },

@@ -34,13 +34,17 @@ impl ColumnChooser {
         let map = ColumnMap::default();
         if let Ok(mut sheet) = Sheet::find(head, &map) {
             let survey = Survey::from_sheet(&mut sheet);
-            survey.unused_columns(&sheet).find(|index| !Heading::parse(&sheet.header[*index]).is_result())?;
+            survey
+                .unused_columns(&sheet)
+                .find(|index| !Heading::parse(&sheet.header[*index]).is_result())?;
             let first_row = sheet.rows().1.filter_map(Result::ok).find(|row| !is_rule(row))?;
             return Some(Self::new(&sheet.header, &first_row, &sheet.columns));
         }
         let (header, first_row) = sheet::likely_header(head)?;
-        let mut chooser =
-            Self { is_refused: true, ..Self::new(&header, &first_row, &Columns::from_header(&header, &map)) };
+        let mut chooser = Self {
+            is_refused: true,
+            ..Self::new(&header, &first_row, &Columns::from_header(&header, &map))
+        };
         if chooser.heading_of("arrival").is_none() {
             // Map the arrival to no heading explicitly, so that a heading that resembles "arrival" causes no error.
             chooser.pick("arrival", None);
@@ -50,7 +54,8 @@ impl ColumnChooser {
 
     /// Creates a chooser for a file, which may be gzipped. Returns `None` if the file is not a table or needs no chooser.
     pub fn of_file(name: &str, bytes: &[u8]) -> Option<Self> {
-        let incoming = Incoming::new(bytes).ok().filter(|file| file.log(None, name) == Some(Format::Csv))?;
+        let incoming =
+            Incoming::new(bytes).ok().filter(|file| file.log(None, name) == Some(Format::Csv))?;
         Self::from_text(&encoding::decode(&incoming.bytes(0).ok()?)?)
     }
 
@@ -58,7 +63,8 @@ impl ColumnChooser {
         let mut headings: Vec<(String, String)> = Vec::new();
         for (index, heading) in header.iter().enumerate().take(HEADINGS_MAX) {
             if !heading.is_empty() && headings.iter().all(|(existing, _)| existing != heading) {
-                headings.push((heading.to_owned(), cut(first_row.get(index).unwrap_or_default(), 20)));
+                headings
+                    .push((heading.to_owned(), cut(first_row.get(index).unwrap_or_default(), 20)));
             }
         }
         let mut picks = BTreeMap::new();
@@ -69,9 +75,12 @@ impl ColumnChooser {
                 "cpu" => "nodes",
                 _ => column,
             };
-            let heading =
-                columns.position_of(column).or(columns.position_of(fallback)).and_then(|(index, _)| header.get(index));
-            let index = headings.iter().position(|(existing, _)| Some(existing.as_str()) == heading);
+            let heading = columns
+                .position_of(column)
+                .or(columns.position_of(fallback))
+                .and_then(|(index, _)| header.get(index));
+            let index =
+                headings.iter().position(|(existing, _)| Some(existing.as_str()) == heading);
             picks.extend(index.map(|index| (column, index)));
         }
         Self { headings, picks, map: ColumnMap::default(), is_refused: false }
@@ -95,11 +104,15 @@ impl ColumnChooser {
     /// Assigns the heading at `index` to `column` and to no other. `None` declares that the table has no such column.
     pub fn pick(&mut self, column: &'static str, index: Option<usize>) {
         let index = index.filter(|index| *index < self.headings.len());
-        let conflicts = self.picks.iter().filter(|(_, picked)| Some(**picked) == index).map(|(name, _)| *name);
+        let conflicts =
+            self.picks.iter().filter(|(_, picked)| Some(**picked) == index).map(|(name, _)| *name);
         // Clear the column's fallback too, or it would be read instead.
-        let fallback =
-            [("name", "id"), ("cpu", "nodes")].into_iter().find(|(primary, _)| *primary == column && index.is_none());
-        for name in conflicts.chain([column]).chain(fallback.map(|(_, other)| other)).collect::<Vec<_>>() {
+        let fallback = [("name", "id"), ("cpu", "nodes")]
+            .into_iter()
+            .find(|(primary, _)| *primary == column && index.is_none());
+        for name in
+            conflicts.chain([column]).chain(fallback.map(|(_, other)| other)).collect::<Vec<_>>()
+        {
             self.picks.remove(name);
             // The keys of `picks` are known columns.
             let _ = self.map.set(name, "");
@@ -113,7 +126,8 @@ impl ColumnChooser {
 
     /// Returns whether the assignments determine how long tasks run.
     pub fn is_complete(&self) -> bool {
-        self.picks.contains_key("length") || self.picks.contains_key("start") && self.picks.contains_key("end")
+        self.picks.contains_key("length")
+            || self.picks.contains_key("start") && self.picks.contains_key("end")
     }
 
     /// Returns the mapping with which to read the table.

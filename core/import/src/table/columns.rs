@@ -19,15 +19,22 @@ impl Heading {
         let cell = cell.trim_start_matches('#').trim();
         let cell = if cell.is_empty() { "#" } else { cell };
         let (name, bracket) = match cell.split_once(['(', '[', '（']) {
-            Some((name, rest)) if !name.trim().is_empty() => (name, rest.trim_end_matches([')', ']', '）', ' ', ':'])),
+            Some((name, rest)) if !name.trim().is_empty() => {
+                (name, rest.trim_end_matches([')', ']', '）', ' ', ':']))
+            }
             _ => (cell, ""),
         };
         // Keep tabs, because they separate columns and not words.
-        let is_significant = |ch: &char| (*ch == '\t' || !ch.is_whitespace()) && !"_-.*`:/'’的".contains(*ch);
-        let word: String = name.to_lowercase().chars().filter(is_significant).map(fold_letter).collect();
+        let is_significant =
+            |ch: &char| (*ch == '\t' || !ch.is_whitespace()) && !"_-.*`:/'’的".contains(*ch);
+        let word: String =
+            name.to_lowercase().chars().filter(is_significant).map(fold_letter).collect();
         let bracket = bracket.trim().to_lowercase();
-        let word = if bracket.starts_with("abs") && word == "deadline" { word + "absolute" } else { word };
-        let unit = ["in ", "en ", "em ", "单位：", "单位:"].iter().find_map(|prefix| bracket.strip_prefix(prefix));
+        let word =
+            if bracket.starts_with("abs") && word == "deadline" { word + "absolute" } else { word };
+        let unit = ["in ", "en ", "em ", "单位：", "单位:"]
+            .iter()
+            .find_map(|prefix| bracket.strip_prefix(prefix));
         Self { word, unit: unit.unwrap_or(&bracket).trim().to_owned() }
     }
 
@@ -64,9 +71,14 @@ pub(super) fn column_by_name(word: &str) -> Option<(usize, usize)> {
     let find = |word: &str| {
         let rank = |names: &[&str]| names.iter().position(|name| *name == word);
         let foreign = || {
-            FOREIGN_NAMES.iter().find_map(|(column, names)| Some((rank(names)? + FOREIGN_PENALTY, index_of(column)?)))
+            FOREIGN_NAMES.iter().find_map(|(column, names)| {
+                Some((rank(names)? + FOREIGN_PENALTY, index_of(column)?))
+            })
         };
-        let direct = KNOWN_COLUMNS.iter().enumerate().find_map(|(column, (_, names))| Some((column, rank(names)?)));
+        let direct = KNOWN_COLUMNS
+            .iter()
+            .enumerate()
+            .find_map(|(column, (_, names))| Some((column, rank(names)?)));
         direct.or_else(|| foreign().map(|(rank, column)| (column, rank)))
     };
     let affixed = |Affixes { prefixes, suffixes, columns }: &Affixes| {
@@ -77,7 +89,9 @@ pub(super) fn column_by_name(word: &str) -> Option<(usize, usize)> {
                 stems.extend(stems[index].strip_prefix(affix));
             }
         }
-        let without_suffix = stems.iter().flat_map(|stem| suffixes.iter().filter_map(|affix| stem.strip_suffix(affix)));
+        let without_suffix = stems
+            .iter()
+            .flat_map(|stem| suffixes.iter().filter_map(|affix| stem.strip_suffix(affix)));
         stems[1..]
             .iter()
             .copied()
@@ -85,7 +99,9 @@ pub(super) fn column_by_name(word: &str) -> Option<(usize, usize)> {
             .filter_map(find)
             .find(|(column, _)| columns.contains(&KNOWN_COLUMNS[*column].0))
     };
-    find(word).or_else(|| AFFIXES.iter().find_map(affixed).map(|(column, rank)| (column, rank + AFFIX_PENALTY)))
+    find(word).or_else(|| {
+        AFFIXES.iter().find_map(affixed).map(|(column, rank)| (column, rank + AFFIX_PENALTY))
+    })
 }
 
 fn index_of(column: &str) -> Option<usize> {
@@ -94,14 +110,20 @@ fn index_of(column: &str) -> Option<usize> {
 
 /// Returns the unit for `column` that `heading` gives in brackets or as its last word.
 fn unit_in(heading: &str, column: usize) -> Option<f64> {
-    let last = || heading.rsplit_once([' ', '_', '-', '/']).and_then(|(_, last)| unit_of(column, &last.to_lowercase()));
+    let last = || {
+        heading
+            .rsplit_once([' ', '_', '-', '/'])
+            .and_then(|(_, last)| unit_of(column, &last.to_lowercase()))
+    };
     unit_of(column, &Heading::parse(heading).unit).or_else(last)
 }
 
 /// Returns the size of the unit `word` in seconds or megabytes, if `column` holds times or sizes.
 fn unit_of(column: usize, word: &str) -> Option<f64> {
     match KNOWN_COLUMNS[column].0 {
-        "arrival" | "length" | "deadline" | "estimate" | "period" | "io_every" | "io_length" => time_unit(word),
+        "arrival" | "length" | "deadline" | "estimate" | "period" | "io_every" | "io_length" => {
+            time_unit(word)
+        }
         "start" | "end" | "time" | "walltime" | "phase" | "due" => time_unit(word),
         "memory" | "disk" => size_unit(word),
         _ => None,
@@ -148,12 +170,18 @@ impl Columns {
             if cell.trim().is_empty() || columns.reads_column(index) {
                 continue;
             }
-            columns.is_transposed |=
-                index > 0 && if map.is_empty() { cell.contains(is_digit) } else { cell.starts_with(is_digit) };
+            columns.is_transposed |= index > 0
+                && if map.is_empty() {
+                    cell.contains(is_digit)
+                } else {
+                    cell.starts_with(is_digit)
+                };
             let heading = Heading::parse(cell);
             with_d_suffix.extend((heading.unit == "d").then_some(index));
             let stem = heading.word.strip_suffix('i').unwrap_or(&heading.word);
-            if let Some(symbol) = SYMBOLS.iter().position(|(_, spellings)| spellings.contains(&stem)) {
+            if let Some(symbol) =
+                SYMBOLS.iter().position(|(_, spellings)| spellings.contains(&stem))
+            {
                 symbols[symbol] = Some((index, time_unit(&heading.unit).unwrap_or(1.0)));
                 columns.with_unit.extend(time_unit(&heading.unit).map(|_| index));
             }
@@ -167,13 +195,19 @@ impl Columns {
             }
         }
         // In `Deadline (D)` the letter is a symbol, unless lengths are in days too.
-        if let Some((index, _)) = columns.position_of("deadline").filter(|(index, _)| with_d_suffix.contains(index))
-            && columns.position_of("length").is_none_or(|(index, _)| !with_d_suffix.contains(&index))
+        if let Some((index, _)) =
+            columns.position_of("deadline").filter(|(index, _)| with_d_suffix.contains(index))
+            && columns
+                .position_of("length")
+                .is_none_or(|(index, _)| !with_d_suffix.contains(&index))
         {
             columns.set_position("deadline", Some((index, 1.0)));
         }
         // `symbols[0]` is the length and `symbols[1]` the period. Single letters count only in a periodic task set.
-        if !columns.has("length") && symbols[0].is_some() && (symbols[1].is_some() || columns.has("period")) {
+        if !columns.has("length")
+            && symbols[0].is_some()
+            && (symbols[1].is_some() || columns.has("period"))
+        {
             for ((column, _), position) in SYMBOLS.into_iter().zip(symbols) {
                 columns.set_unless_mapped(column, columns.position_of(column).or(position));
             }
@@ -187,8 +221,9 @@ impl Columns {
         let mut columns = Self { width: row.len(), ..Self::default() };
         for (column, heading) in map.entries() {
             let position = heading.and_then(|heading| find(heading, row));
-            let unit =
-                heading.zip(position).and_then(|(heading, index)| columns.mapped_unit(column, heading, &row[index]));
+            let unit = heading
+                .zip(position)
+                .and_then(|(heading, index)| columns.mapped_unit(column, heading, &row[index]));
             columns.is_incomplete |= heading.is_some() && position.is_none();
             columns.is_mapped[column] = true;
             columns.positions[column] = position.map(|index| (index, unit.unwrap_or(1.0)));
@@ -208,27 +243,37 @@ impl Columns {
         let word = short(&word);
         let heading = short(heading);
         if unit.is_none() {
-            self.notes.push(format!("{word:?} is no unit for the column {heading:?}, and is ignored"));
-        } else if file_unit.is_some() && file_unit != unit {
             self.notes
-                .push(format!("the column {heading:?} is read in {word}, although its heading names another unit"));
+                .push(format!("{word:?} is no unit for the column {heading:?}, and is ignored"));
+        } else if file_unit.is_some() && file_unit != unit {
+            self.notes.push(format!(
+                "the column {heading:?} is read in {word}, although its heading names another unit"
+            ));
         }
         unit.or(file_unit)
     }
 
     fn use_first_burst_as_length(&mut self) {
-        if let Some(&BurstColumn { index, unit, .. }) = self.bursts.iter().find(|burst| burst.is_cpu()) {
+        if let Some(&BurstColumn { index, unit, .. }) =
+            self.bursts.iter().find(|burst| burst.is_cpu())
+        {
             self.set_position("length", Some((index, unit.unwrap_or(1.0))));
             self.with_unit.extend(unit.map(|_| index));
         }
     }
 
     /// Decides from `rows` whether CPU columns with unlike headings are all bursts or include a total, and notes the result.
-    pub fn resolve_total(&mut self, header: &StringRecord, rows: &[StringRecord], format: NumberFormat) {
+    pub fn resolve_total(
+        &mut self,
+        header: &StringRecord,
+        rows: &[StringRecord],
+        format: NumberFormat,
+    ) {
         if bursts::has_alike_cpu_headings(&self.bursts) {
             return;
         }
-        let total = bursts::find_total(&self.bursts, rows, format).map(|index| self.bursts.remove(index));
+        let total =
+            bursts::find_total(&self.bursts, rows, format).map(|index| self.bursts.remove(index));
         self.use_first_burst_as_length();
         let [first, .., last] = &self.bursts[..] else { return };
         let first = short(&header[first.index]);
@@ -245,7 +290,9 @@ impl Columns {
 
     /// Fills missing columns from their fallbacks, and drops redundant columns.
     fn apply_fallbacks(&mut self) {
-        for (column, others) in [("length", &["start", "end"][..]), ("deadline", &["due"]), ("arrival", &["phase"])] {
+        for (column, others) in
+            [("length", &["start", "end"][..]), ("deadline", &["due"]), ("arrival", &["phase"])]
+        {
             if others.iter().all(|other| self.is_mapped(other) && self.has(other)) {
                 self.set_unless_mapped(column, None);
             }
@@ -253,7 +300,9 @@ impl Columns {
         if self.has("arrival") || !self.has("period") {
             self.set_position("phase", None);
         }
-        let arrival = ["arrival", "phase", "start", "time"].into_iter().find_map(|column| self.position_of(column));
+        let arrival = ["arrival", "phase", "start", "time"]
+            .into_iter()
+            .find_map(|column| self.position_of(column));
         self.set_unless_mapped("arrival", arrival);
         self.set_position("time", None);
         // Wall time is the requested time if the table also has a length, and otherwise the length.
@@ -269,8 +318,9 @@ impl Columns {
     pub fn take_units(&mut self, row: &StringRecord) -> bool {
         let mut positions = self.positions;
         let mut with_unit = Vec::new();
-        let word_at =
-            |index: usize| row.get(index).unwrap_or_default().trim_matches(['(', ')', '[', ']']).to_lowercase();
+        let word_at = |index: usize| {
+            row.get(index).unwrap_or_default().trim_matches(['(', ')', '[', ']']).to_lowercase()
+        };
         for (column, position) in positions.iter_mut().enumerate() {
             let Some((index, column_unit)) = position else { continue };
             let word = word_at(*index);
@@ -348,7 +398,9 @@ impl Columns {
 pub(super) fn find(heading: &str, header: &StringRecord) -> Option<usize> {
     let wanted = Heading::parse(heading);
     let loosely = |needs_same_unit: bool| {
-        let matches = |found: Heading| found.word == wanted.word && (!needs_same_unit || found.unit == wanted.unit);
+        let matches = |found: Heading| {
+            found.word == wanted.word && (!needs_same_unit || found.unit == wanted.unit)
+        };
         header.iter().position(|cell| !cell.is_empty() && matches(Heading::parse(cell)))
     };
     header
@@ -368,7 +420,11 @@ pub(super) fn unused_note(cell: &str) -> String {
 pub(super) fn did_you_mean(column: &str, header: &StringRecord) -> Option<String> {
     let (_, names) = KNOWN_COLUMNS.iter().find(|(name, _)| *name == column)?;
     // Short names are within one typo of almost anything.
-    let long_names: Vec<_> = names.iter().copied().filter(|name| name.chars().count() > 4).collect();
-    let unknown = header.iter().map(Heading::parse).filter(|heading| heading.known_column().is_none());
-    unknown.map(|heading| switchyard_base::hint::hint(&heading.word, &long_names)).find(|hint| !hint.is_empty())
+    let long_names: Vec<_> =
+        names.iter().copied().filter(|name| name.chars().count() > 4).collect();
+    let unknown =
+        header.iter().map(Heading::parse).filter(|heading| heading.known_column().is_none());
+    unknown
+        .map(|heading| switchyard_base::hint::hint(&heading.word, &long_names))
+        .find(|hint| !hint.is_empty())
 }

@@ -15,7 +15,8 @@ use switchyard_base::hint::short;
 /// The columns that JMeter writes in milliseconds.
 const JMETER_TIMES: [&str; 4] = ["elapsed", "latency", "connect", "idletime"];
 /// Columns that are typical of JMeter. Its settings can turn off any of them.
-const JMETER_MARKS: [&str; 5] = ["responsecode", "responsemessage", "threadname", "grpthreads", "allthreads"];
+const JMETER_MARKS: [&str; 5] =
+    ["responsecode", "responsemessage", "threadname", "grpthreads", "allthreads"];
 
 /// Returns whether `header` belongs to a known program's log. If so, adjusts `columns` to that program's columns and units.
 pub(super) fn recognise(header: &StringRecord, columns: &mut Columns) -> bool {
@@ -23,8 +24,14 @@ pub(super) fn recognise(header: &StringRecord, columns: &mut Columns) -> bool {
     let find = |name: &str| words.iter().position(|word| word == name);
     let has_all = |names: &[&str]| names.iter().all(|name| find(name).is_some());
     // In a course exercise, `realtime` may be a flag, so require further Nextflow columns.
-    let nextflow_markers: [&[&str]; 6] =
-        [&["hash"], &["nativeid"], &["%cpu"], &["peakrss"], &["status", "exit"], &["submit", "duration"]];
+    let nextflow_markers: [&[&str]; 6] = [
+        &["hash"],
+        &["nativeid"],
+        &["%cpu"],
+        &["peakrss"],
+        &["status", "exit"],
+        &["submit", "duration"],
+    ];
     if let Some(realtime) = find("realtime").filter(|_| nextflow_markers.into_iter().any(has_all)) {
         columns.set_unless_mapped("length", Some((realtime, 1.0)));
         if let Some(limit) = find("time") {
@@ -33,13 +40,20 @@ pub(super) fn recognise(header: &StringRecord, columns: &mut Columns) -> bool {
             }
             columns.set_unless_mapped("estimate", Some((limit, 1.0)));
         }
-        for (column, unit) in [("length", 1e-3), ("estimate", 1e-3), ("memory", MB_PER_BYTE), ("disk", MB_PER_BYTE)] {
-            let without_unit = columns.position_of(column).filter(|(index, _)| !columns.has_unit(*index));
-            columns.set_position(column, without_unit.map(|(index, _)| (index, unit)).or(columns.position_of(column)));
+        for (column, unit) in
+            [("length", 1e-3), ("estimate", 1e-3), ("memory", MB_PER_BYTE), ("disk", MB_PER_BYTE)]
+        {
+            let without_unit =
+                columns.position_of(column).filter(|(index, _)| !columns.has_unit(*index));
+            columns.set_position(
+                column,
+                without_unit.map(|(index, _)| (index, unit)).or(columns.position_of(column)),
+            );
         }
         return true;
     }
-    let is_jmeter = has_all(&["timestamp", "elapsed"]) && JMETER_MARKS.into_iter().any(|mark| find(mark).is_some())
+    let is_jmeter = has_all(&["timestamp", "elapsed"])
+        && JMETER_MARKS.into_iter().any(|mark| find(mark).is_some())
         || header.iter().take(3).eq(["timeStamp", "elapsed", "label"]);
     if is_jmeter {
         if let Some((index, _)) = columns.position_of("length")

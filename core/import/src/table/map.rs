@@ -26,10 +26,17 @@ impl ColumnMap {
         let Some((index, _)) = column_by_name(&Heading::parse(column).word)
             .filter(|(index, _)| !FALLBACK_COLUMNS.contains(&KNOWN_COLUMNS[*index].0))
         else {
-            let names = KNOWN_COLUMNS.iter().map(|(name, _)| *name).filter(|name| !FALLBACK_COLUMNS.contains(name));
+            let names = KNOWN_COLUMNS
+                .iter()
+                .map(|(name, _)| *name)
+                .filter(|name| !FALLBACK_COLUMNS.contains(name));
             let names: Vec<_> = ["work"].into_iter().chain(names).collect();
             let hint = hint(column, &names);
-            return Err(format!("there is no column {:?}: expected one of {}{hint}", short(column), names.join(", ")));
+            return Err(format!(
+                "there is no column {:?}: expected one of {}{hint}",
+                short(column),
+                names.join(", ")
+            ));
         };
         self.headings.insert(index, heading.trim().to_owned());
         Ok(())
@@ -42,6 +49,8 @@ impl ColumnMap {
 
     /// Returns each mapped column's index in [`KNOWN_COLUMNS`], and its heading if it has one.
     pub(super) fn entries(&self) -> impl Iterator<Item = (usize, Option<&str>)> {
-        self.headings.iter().map(|(index, heading)| (*index, Some(heading.as_str()).filter(|text| !text.is_empty())))
+        self.headings.iter().map(|(index, heading)| {
+            (*index, Some(heading.as_str()).filter(|text| !text.is_empty()))
+        })
     }
 }

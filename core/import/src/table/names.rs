@@ -113,9 +113,23 @@ pub(super) const KNOWN_COLUMNS: [(&str, &[&str]); 27] = [
     ),
     (
         "class",
-        &["class", "type", "kind", "category", "tasktype", "jobtype", "processtype", "jobclass", "queue", "类型"],
+        &[
+            "class",
+            "type",
+            "kind",
+            "category",
+            "tasktype",
+            "jobtype",
+            "processtype",
+            "jobclass",
+            "queue",
+            "类型",
+        ],
     ),
-    ("priority", &["priority", "prio", "pri", "prioritylevel", "prioritynumber", "nice", "优先级", "优先数"]),
+    (
+        "priority",
+        &["priority", "prio", "pri", "prioritylevel", "prioritynumber", "nice", "优先级", "优先数"],
+    ),
     (
         "cpu",
         &[
@@ -151,7 +165,19 @@ pub(super) const KNOWN_COLUMNS: [(&str, &[&str]); 27] = [
             "requestedcores",
         ],
     ),
-    ("memory", &["memory", "mem", "ram", "memorysize", "内存", "reqmem", "memoryrequest", "memoryrequested"]),
+    (
+        "memory",
+        &[
+            "memory",
+            "mem",
+            "ram",
+            "memorysize",
+            "内存",
+            "reqmem",
+            "memoryrequest",
+            "memoryrequested",
+        ],
+    ),
     ("disk", &["disk", "storage", "diskspace"]),
     ("deadline", &["deadline", "relativedeadline", "due", "截止时间"]),
     (
@@ -190,12 +216,48 @@ pub(super) const KNOWN_COLUMNS: [(&str, &[&str]); 27] = [
     ),
     ("output", &["output", "outputsize"]),
     ("start", &["start", "starttime", "started", "begin", "开始时间"]),
-    ("end", &["end", "ended", "finish", "finished", "completion", "completed", "stop", "完成时间", "结束时间"]),
+    (
+        "end",
+        &[
+            "end",
+            "ended",
+            "finish",
+            "finished",
+            "completion",
+            "completed",
+            "stop",
+            "完成时间",
+            "结束时间",
+        ],
+    ),
     ("walltime", &["walltime", "wallclock", "wallclocktime"]),
     ("time", &["time", "timestamp"]),
     ("phase", &["phase", "offset", "firstrelease", "releaseoffset", "相位"]),
-    ("due", &["absolutedeadline", "deadlineabsolute", "absdeadline", "deadlineabs", "duedate", "绝对截止时间"]),
-    ("nodes", &["nnodes", "allocnodes", "nodes", "numnodes", "nodecount", "reqnodes", "ntasks", "width", "slots"]),
+    (
+        "due",
+        &[
+            "absolutedeadline",
+            "deadlineabsolute",
+            "absdeadline",
+            "deadlineabs",
+            "duedate",
+            "绝对截止时间",
+        ],
+    ),
+    (
+        "nodes",
+        &[
+            "nnodes",
+            "allocnodes",
+            "nodes",
+            "numnodes",
+            "nodecount",
+            "reqnodes",
+            "ntasks",
+            "width",
+            "slots",
+        ],
+    ),
 ];
 
 /// Further headings: abbreviations, and Chinese, Spanish, Portuguese, French and German names as normalised by [`fold_letter`]. They rank below all names in [`KNOWN_COLUMNS`], and are never suggested as spelling corrections.
@@ -280,8 +342,12 @@ pub(super) const AFFIXES: [Affixes; 6] = [
 ];
 
 /// The letters by which papers on real-time scheduling name the columns of a task set.
-pub(super) const SYMBOLS: [(&str, &[&str]); 4] =
-    [("length", &["c", "e"]), ("period", &["t", "p"]), ("deadline", &["d"]), ("phase", &["o", "φ"])];
+pub(super) const SYMBOLS: [(&str, &[&str]); 4] = [
+    ("length", &["c", "e"]),
+    ("period", &["t", "p"]),
+    ("deadline", &["d"]),
+    ("phase", &["o", "φ"]),
+];
 
 /// Headings of results that the simulation computes itself. They appear in tables of solved exercises.
 pub(super) const RESULTS: [&str; 50] = [

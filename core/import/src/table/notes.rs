@@ -92,11 +92,17 @@ impl Notes {
             headings.into_iter().for_each(|heading| self.add(unused_note(heading)));
         } else {
             let first: Vec<_> = headings.iter().copied().take(UNUSED_MAX).map(short).collect();
-            self.trailing_note = Some(format!("{} columns are not used: {}, ...", headings.len(), first.join(", ")));
+            self.trailing_note =
+                Some(format!("{} columns are not used: {}, ...", headings.len(), first.join(", ")));
         }
-        let heading = |column: &str| columns.position_of(column).map(|(index, _)| short(&header[index]));
-        if let (None, Some(start), Some(end)) = (heading("length"), heading("start"), heading("end")) {
-            self.add(format!("no column says how long tasks run: a length is the time from {start:?} to {end:?}"));
+        let heading =
+            |column: &str| columns.position_of(column).map(|(index, _)| short(&header[index]));
+        if let (None, Some(start), Some(end)) =
+            (heading("length"), heading("start"), heading("end"))
+        {
+            self.add(format!(
+                "no column says how long tasks run: a length is the time from {start:?} to {end:?}"
+            ));
         }
         if let (None, Some(nodes)) = (heading("cpu"), heading("nodes")) {
             self.add(format!("no column says how many processors a task holds: it holds as many as {nodes:?} says"));
@@ -111,7 +117,10 @@ impl Notes {
                 );
             }
         }
-        if survey.is_log && columns.has("start") && columns.position_of("start") == columns.position_of("arrival") {
+        if survey.is_log
+            && columns.has("start")
+            && columns.position_of("start") == columns.position_of("arrival")
+        {
             self.add("no column says when jobs were submitted: each arrives when it started");
         }
         if let Some(arrival) = heading("arrival").filter(|_| survey.may_be_serial) {
@@ -124,19 +133,26 @@ impl Notes {
     /// Records the details of a task row that may need a note.
     pub fn note_row(&mut self, row: &Row, bursts: Option<&RowBursts>, header: &StringRecord) {
         let is_unnamed = |(index, heading): (usize, &str)| {
-            heading.is_empty() && !row.columns.reads_column(index) && !row.record.get(index).unwrap_or("").is_empty()
+            heading.is_empty()
+                && !row.columns.reads_column(index)
+                && !row.record.get(index).unwrap_or("").is_empty()
         };
         self.has_unnamed |= header.iter().enumerate().any(is_unnamed);
         if self.ambiguous_clock.is_none() && row.counts_hours() {
             let unitless_cell = |column| {
-                row.text(column).filter(|_| row.columns.position_of(column).is_some_and(|(_, unit)| unit == 1.0))
+                row.text(column).filter(|_| {
+                    row.columns.position_of(column).is_some_and(|(_, unit)| unit == 1.0)
+                })
             };
-            let mut cells =
-                ["arrival", "length", "deadline", "estimate", "period"].into_iter().filter_map(unitless_cell);
+            let mut cells = ["arrival", "length", "deadline", "estimate", "period"]
+                .into_iter()
+                .filter_map(unitless_cell);
             self.ambiguous_clock = cells.find(|cell| calendar::is_two_part_clock(cell)).map(short);
         }
         if row.survey.epoch != Epoch::Run && row.survey.slurm.is_none() {
-            let is_bare = row.text("length").is_some_and(|cell| row.survey.number_format.parse_number(cell).is_ok());
+            let is_bare = row
+                .text("length")
+                .is_some_and(|cell| row.survey.number_format.parse_number(cell).is_ok());
             self.has_bare_lengths |= is_bare;
         }
         self.rows += 1;
@@ -150,28 +166,40 @@ impl Notes {
     }
 
     fn note_device(&mut self, device: &str) {
-        if !device.is_empty() && self.devices.len() < Self::SHOWN_MAX && !self.devices.iter().any(|name| name == device)
+        if !device.is_empty()
+            && self.devices.len() < Self::SHOWN_MAX
+            && !self.devices.iter().any(|name| name == device)
         {
             self.devices.push(device.to_owned());
-            self.add(format!("{:?} is read as a device, which serves one I/O burst at a time", short(device)));
+            self.add(format!(
+                "{:?} is read as a device, which serves one I/O burst at a time",
+                short(device)
+            ));
         }
     }
 
     /// Adds the notes on assumptions about the whole table, and returns all notes.
     pub fn sentences(mut self, tasks: &[TaskSpec], sheet: &Sheet, epoch: Epoch) -> Vec<String> {
         if self.step_rows > 0 {
-            self.add(format!("job steps left out, as a job includes its steps: {}", self.step_rows));
+            self.add(format!(
+                "job steps left out, as a job includes its steps: {}",
+                self.step_rows
+            ));
         }
         let total = tasks.len() + self.left_out_count();
-        for (count, description) in self.remarks.into_iter().zip(REMARKS).filter(|(count, _)| *count > 0) {
+        for (count, description) in
+            self.remarks.into_iter().zip(REMARKS).filter(|(count, _)| *count > 0)
+        {
             self.add(format!("{count} of {total} jobs {description}"));
         }
         self.note_times(sheet, epoch);
         self.messages.extend(self.units.sentences(sheet));
         // Textbooks use both relative and absolute deadlines. Warn only if every task could meet its deadline as an absolute time.
-        let is_after_end =
-            |task: &TaskSpec| task.deadline.is_some_and(|deadline| deadline.0 >= task.arrival.0 + task.work.0);
-        let is_unqualified = |(index, _): (usize, f64)| !sheet.header[index].to_lowercase().contains("rel");
+        let is_after_end = |task: &TaskSpec| {
+            task.deadline.is_some_and(|deadline| deadline.0 >= task.arrival.0 + task.work.0)
+        };
+        let is_unqualified =
+            |(index, _): (usize, f64)| !sheet.header[index].to_lowercase().contains("rel");
         if sheet.columns.position_of("deadline").is_some_and(is_unqualified)
             && epoch == Epoch::Run
             && tasks.iter().all(is_after_end)
@@ -183,7 +211,10 @@ impl Notes {
             self.add("a column without a name is not used");
         }
         if self.skipped > Self::SHOWN_MAX {
-            self.add(format!("further lines that are not tasks: {}", self.skipped - Self::SHOWN_MAX));
+            self.add(format!(
+                "further lines that are not tasks: {}",
+                self.skipped - Self::SHOWN_MAX
+            ));
         }
         self.messages
     }
@@ -196,14 +227,19 @@ impl Notes {
         }
         match epoch {
             Epoch::Run => {}
-            Epoch::Calendar | Epoch::SpreadsheetDays => self.add("arrivals are dates: they count from the first one"),
-            Epoch::Unix(unit) => self.add(format!("arrivals are Unix times in {unit}: they count from the first one")),
+            Epoch::Calendar | Epoch::SpreadsheetDays => {
+                self.add("arrivals are dates: they count from the first one")
+            }
+            Epoch::Unix(unit) => self
+                .add(format!("arrivals are Unix times in {unit}: they count from the first one")),
             Epoch::Midnight => self.add("arrivals are times of day: they count from the first one"),
-            Epoch::Overnight => self.add("arrivals are times of day and pass midnight: they count from the first one"),
+            Epoch::Overnight => self
+                .add("arrivals are times of day and pass midnight: they count from the first one"),
         }
         // A length without a unit is often in minutes if arrivals are clock times, or shares their unit if that is milliseconds or days.
         let is_in_doubt = !matches!(epoch, Epoch::Calendar | Epoch::Unix("s"));
-        if let Some((index, 1.0)) = sheet.columns.position_of("length").filter(|_| self.has_bare_lengths && is_in_doubt)
+        if let Some((index, 1.0)) =
+            sheet.columns.position_of("length").filter(|_| self.has_bare_lengths && is_in_doubt)
             && !sheet.columns.has_unit(index)
         {
             let heading = short(&sheet.header[index]);

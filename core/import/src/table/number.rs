@@ -27,10 +27,14 @@ pub(super) struct NumberFormat {
 
 impl NumberFormat {
     /// The initial format, before any cell has been examined.
-    pub const UNCLEAR: Self =
-        Self { comma: SeparatorRole::Unclear, point: SeparatorRole::Unclear, date_order: DateOrder::Unclear };
+    pub const UNCLEAR: Self = Self {
+        comma: SeparatorRole::Unclear,
+        point: SeparatorRole::Unclear,
+        date_order: DateOrder::Unclear,
+    };
     /// The format with a decimal point, which is assumed for comma-separated tables.
-    pub const ENGLISH: Self = Self { comma: SeparatorRole::Thousands, point: SeparatorRole::Fraction, ..Self::UNCLEAR };
+    pub const ENGLISH: Self =
+        Self { comma: SeparatorRole::Thousands, point: SeparatorRole::Fraction, ..Self::UNCLEAR };
 
     /// Updates the format from an unambiguous cell, such as `2,5`.
     pub fn learn(&mut self, cell: &str) {
@@ -40,17 +44,24 @@ impl NumberFormat {
             && digits.bytes().all(|byte| byte.is_ascii_digit() || b",.".contains(&byte))
             && !is_grouped_by(digits, separator)
         {
-            *(if separator == "," { &mut self.comma } else { &mut self.point }) = SeparatorRole::Fraction;
+            *(if separator == "," { &mut self.comma } else { &mut self.point }) =
+                SeparatorRole::Fraction;
         }
     }
 
     /// Returns the final format after all cells were examined. If one character is the decimal separator, the other separates thousands.
     pub fn settled(self) -> Self {
         match (self.comma, self.point) {
-            (SeparatorRole::Fraction, SeparatorRole::Unclear) => Self { point: SeparatorRole::Thousands, ..self },
-            (SeparatorRole::Unclear, SeparatorRole::Fraction) => Self { comma: SeparatorRole::Thousands, ..self },
+            (SeparatorRole::Fraction, SeparatorRole::Unclear) => {
+                Self { point: SeparatorRole::Thousands, ..self }
+            }
+            (SeparatorRole::Unclear, SeparatorRole::Fraction) => {
+                Self { comma: SeparatorRole::Thousands, ..self }
+            }
             // Default to a decimal point, as in programming languages.
-            (SeparatorRole::Unclear, SeparatorRole::Unclear) => Self { point: SeparatorRole::Fraction, ..self },
+            (SeparatorRole::Unclear, SeparatorRole::Unclear) => {
+                Self { point: SeparatorRole::Fraction, ..self }
+            }
             _ => self,
         }
     }
@@ -68,7 +79,8 @@ impl NumberFormat {
             1 => meaning == SeparatorRole::Fraction,
             _ => false,
         };
-        let (integer_part, thousands) = if has_fraction { (&text[..last], other) } else { (text, separator) };
+        let (integer_part, thousands) =
+            if has_fraction { (&text[..last], other) } else { (text, separator) };
         let has_thousands = integer_part.contains(thousands);
         if has_thousands && !is_grouped_by(integer_part, thousands) {
             Err(NumberError::NoNumber)
@@ -82,10 +94,15 @@ impl NumberFormat {
     /// Parses a number without a unit.
     pub fn parse_number(&self, cell: &str) -> Result<f64, NumberError> {
         let cell = &*to_half_width(cell);
-        let grouping = |ch: char| matches!(ch, ' ' | '\'' | '’' | '\u{a0}' | '\u{202f}' | '\u{2009}');
+        let grouping =
+            |ch: char| matches!(ch, ' ' | '\'' | '’' | '\u{a0}' | '\u{202f}' | '\u{2009}');
         let is_grouped = cell.contains(grouping)
-            && cell.split(grouping).skip(1).all(|group| group.bytes().take_while(u8::is_ascii_digit).count() == 3);
-        let joined: Cow<str> = if is_grouped { Cow::Owned(cell.replace(grouping, "")) } else { Cow::Borrowed(cell) };
+            && cell
+                .split(grouping)
+                .skip(1)
+                .all(|group| group.bytes().take_while(u8::is_ascii_digit).count() == 3);
+        let joined: Cow<str> =
+            if is_grouped { Cow::Owned(cell.replace(grouping, "")) } else { Cow::Borrowed(cell) };
         let normalised = self.normalise(&joined)?;
         let number = normalised
             .bytes()
@@ -101,17 +118,24 @@ impl NumberFormat {
         default_unit: f64,
         unit: fn(&str) -> Option<f64>,
     ) -> Result<f64, NumberError> {
-        self.parse_with_unit(cell, unit).map(|(number, unit_size)| number * unit_size.unwrap_or(default_unit))
+        self.parse_with_unit(cell, unit)
+            .map(|(number, unit_size)| number * unit_size.unwrap_or(default_unit))
     }
 
     /// Parses a number, and the size of its unit if it has one.
-    fn parse_with_unit(&self, cell: &str, unit: fn(&str) -> Option<f64>) -> Result<(f64, Option<f64>), NumberError> {
+    fn parse_with_unit(
+        &self,
+        cell: &str,
+        unit: fn(&str) -> Option<f64>,
+    ) -> Result<(f64, Option<f64>), NumberError> {
         let is_unit = |(offset, ch): (usize, char)| {
             let exponent = matches!(ch, 'e' | 'E')
-                && cell[offset + 1..].starts_with(|next: char| next.is_ascii_digit() || next == '-' || next == '+');
+                && cell[offset + 1..]
+                    .starts_with(|next: char| next.is_ascii_digit() || next == '-' || next == '+');
             ch.is_alphabetic() && !exponent
         };
-        let end = cell.char_indices().find(|ch| is_unit(*ch)).map_or(cell.len(), |(offset, _)| offset);
+        let end =
+            cell.char_indices().find(|ch| is_unit(*ch)).map_or(cell.len(), |(offset, _)| offset);
         let unit_size = match &cell[end..] {
             "" => None,
             word => Some(unit(&word.to_lowercase()).ok_or(NumberError::NoNumber)?),
@@ -133,13 +157,23 @@ impl NumberFormat {
     }
 
     /// Parses a duration, a clock time, or a date (as the time since 1970). `default_unit` is the unit of a bare number, and `leading_unit` that of the first number in a time such as `1:30`, both in seconds.
-    pub fn parse_time(&self, cell: &str, default_unit: f64, leading_unit: f64) -> Result<Duration, NumberError> {
+    pub fn parse_time(
+        &self,
+        cell: &str,
+        default_unit: f64,
+        leading_unit: f64,
+    ) -> Result<Duration, NumberError> {
         let cell = &*to_half_width(cell);
         let total_seconds = match (calendar::parse_clock(cell, leading_unit), Date::read(cell)) {
             (Some(clock), _) => clock,
-            (None, Some(date)) => date.unix_seconds(self.date_order).ok_or(NumberError::AmbiguousDate)?,
+            (None, Some(date)) => {
+                date.unix_seconds(self.date_order).ok_or(NumberError::AmbiguousDate)?
+            }
             (None, None) => self.parse_amount(cell, default_unit, time_unit).or_else(|error| {
-                clock::sum_of_terms(cell, default_unit, &|term| self.parse_with_unit(term, time_unit).ok()).ok_or(error)
+                clock::sum_of_terms(cell, default_unit, &|term| {
+                    self.parse_with_unit(term, time_unit).ok()
+                })
+                .ok_or(error)
             })?,
         };
         Duration::from_secs_f64(total_seconds).ok_or(if total_seconds > 0.0 {
@@ -151,7 +185,10 @@ impl NumberFormat {
 
     /// Returns whether `cell` is written as a time, even if it is too large or an ambiguous date.
     pub fn is_time(&self, cell: &str) -> bool {
-        !matches!(self.parse_time(cell, 1.0, HOUR), Err(NumberError::NoNumber | NumberError::Ambiguous))
+        !matches!(
+            self.parse_time(cell, 1.0, HOUR),
+            Err(NumberError::NoNumber | NumberError::Ambiguous)
+        )
     }
 }
 
@@ -174,7 +211,11 @@ pub(super) fn size_unit(word: &str) -> Option<f64> {
 fn to_half_width(text: &str) -> Cow<'_, str> {
     const FULL_WIDTH: std::ops::RangeInclusive<char> = '！'..='～';
     let to_ascii = |ch: char| {
-        if FULL_WIDTH.contains(&ch) { char::from_u32(u32::from(ch) - 0xfee0).unwrap_or(ch) } else { ch }
+        if FULL_WIDTH.contains(&ch) {
+            char::from_u32(u32::from(ch) - 0xfee0).unwrap_or(ch)
+        } else {
+            ch
+        }
     };
     if text.contains(|ch| FULL_WIDTH.contains(&ch)) {
         Cow::Owned(text.chars().map(to_ascii).collect())
@@ -208,9 +249,8 @@ pub(super) enum NumberError {
 /// Returns the size in seconds of the unit with the lower-case name `word`. Accepts the standard time units and those common in courses.
 pub(super) fn time_unit(word: &str) -> Option<f64> {
     match word.trim_end_matches('.') {
-        "unit" | "units" | "time units" | "tick" | "ticks" | "秒" | "seg" | "segundos" | "secondes" | "sekunden" => {
-            Some(1.0)
-        }
+        "unit" | "units" | "time units" | "tick" | "ticks" | "秒" | "seg" | "segundos"
+        | "secondes" | "sekunden" => Some(1.0),
         "ns" | "nsec" | "nanos" | "nanosecond" | "nanoseconds" => Some(1e-9),
         "micros" | "微秒" => Some(1e-6),
         "millis" | "msecs" | "毫秒" | "milisegundos" | "milissegundos" => Some(1e-3),
@@ -233,7 +273,9 @@ mod tests {
 
     #[test]
     fn clocks_and_dates_are_times() {
-        let seconds = |cell: &str| NumberFormat::ENGLISH.parse_time(cell, 1.0, HOUR).map(|time| time.as_secs_f64());
+        let seconds = |cell: &str| {
+            NumberFormat::ENGLISH.parse_time(cell, 1.0, HOUR).map(|time| time.as_secs_f64())
+        };
         assert_eq!(seconds("01:02:03"), Ok(3_723.0));
         assert_eq!(seconds("2-00:00:01.5"), Ok(172_801.5));
         assert_eq!(seconds("0:30"), Ok(1_800.0));

@@ -55,7 +55,8 @@ impl<'r> Row<'r> {
 
     /// Returns the cell in a numeric `column`, unless it is empty or a placeholder for an unknown value.
     fn numeric_cell(&self, column: &str) -> Option<&'r str> {
-        let is_unknown = |cell: &str| self.survey.is_log && cell.starts_with('-') && cell.parse() == Ok(-1.0);
+        let is_unknown =
+            |cell: &str| self.survey.is_log && cell.starts_with('-') && cell.parse() == Ok(-1.0);
         self.text(column).filter(|cell| !is_placeholder(cell) && !is_unknown(cell))
     }
 
@@ -66,7 +67,9 @@ impl<'r> Row<'r> {
 
     /// Returns whether the row is a log entry for a job, whether or not the job ran.
     pub fn is_logged(&self) -> bool {
-        let has_id = || self.text("id").is_some_and(|id| id.starts_with(|first: char| first.is_ascii_digit()));
+        let has_id = || {
+            self.text("id").is_some_and(|id| id.starts_with(|first: char| first.is_ascii_digit()))
+        };
         let is_timed = || matches!(self.instant("arrival"), Ok(Some(_)));
         let has_length = || matches!(self.length(), Ok(Some(_)));
         if self.survey.is_log {
@@ -91,7 +94,9 @@ impl<'r> Row<'r> {
 
     /// Returns whether the job had not ended when the log was printed.
     pub fn is_unfinished(&self) -> bool {
-        self.numeric_cell("start").is_some() && self.columns.has("end") && self.numeric_cell("end").is_none()
+        self.numeric_cell("start").is_some()
+            && self.columns.has("end")
+            && self.numeric_cell("end").is_none()
             || self.survey.slurm.as_ref().is_some_and(|slurm| slurm.is_unfinished(self.record))
     }
 
@@ -122,7 +127,13 @@ impl<'r> Row<'r> {
         ScenarioError { line, column: index, path: column.to_owned(), message }
     }
 
-    fn number_error(&self, column: &str, cell: &str, cause: NumberError, expected: &str) -> ScenarioError {
+    fn number_error(
+        &self,
+        column: &str,
+        cell: &str,
+        cause: NumberError,
+        expected: &str,
+    ) -> ScenarioError {
         self.error(
             column,
             match cause {
@@ -151,8 +162,14 @@ let as_decimal = cell.replace(',', ".");
     }
 
     /// Parses the time in `column`, using the column's unit for bare numbers. `leading_unit` is the default unit, in seconds, of the first number in a time such as `1:30`.
-    fn parse_duration(&self, column: &str, leading_unit: f64) -> Result<Option<Duration>, ScenarioError> {
-        let (Some(cell), Some((_, unit))) = (self.numeric_cell(column), self.columns.position_of(column)) else {
+    fn parse_duration(
+        &self,
+        column: &str,
+        leading_unit: f64,
+    ) -> Result<Option<Duration>, ScenarioError> {
+        let (Some(cell), Some((_, unit))) =
+            (self.numeric_cell(column), self.columns.position_of(column))
+        else {
             return Ok(None);
         };
         let leading_unit = if unit == 60.0 || unit == HOUR { unit } else { leading_unit };
@@ -184,8 +201,12 @@ let as_decimal = cell.replace(',', ".");
         let cell = self.text(column).unwrap_or_default();
         Ok(Some(Time(match self.survey.epoch {
             // The number counts days. Six decimals are enough to recover the second.
-            Epoch::SpreadsheetDays => ((seconds * DAY + 0.5) as u64).saturating_mul(SECOND).min(LONGEST),
-            Epoch::Overnight if seconds < DAY / 2.0 && calendar::parse_clock(cell, HOUR).is_some() => {
+            Epoch::SpreadsheetDays => {
+                ((seconds * DAY + 0.5) as u64).saturating_mul(SECOND).min(LONGEST)
+            }
+            Epoch::Overnight
+                if seconds < DAY / 2.0 && calendar::parse_clock(cell, HOUR).is_some() =>
+            {
                 time.0 + DAY as u64 * SECOND
             }
             _ => time.0,
@@ -213,7 +234,8 @@ let as_decimal = cell.replace(',', ".");
         match self.instant("due")? {
             Some(due) if due > arrival => Ok(Some(due.since(arrival))),
             Some(_) => {
-                let error = self.error("due", "this deadline is not after the arrival of its task".to_owned());
+                let error = self
+                    .error("due", "this deadline is not after the arrival of its task".to_owned());
                 Err(ScenarioError { path: "deadline".to_owned(), ..error })
             }
             None => self.time("deadline"),
@@ -228,8 +250,9 @@ let as_decimal = cell.replace(',', ".");
         range: std::ops::RangeInclusive<f64>,
         expected: &str,
     ) -> Result<Option<f64>, ScenarioError> {
-        let parsed =
-            parsed.and_then(|number| if range.contains(&number) { Ok(number) } else { Err(NumberError::NoNumber) });
+        let parsed = parsed.and_then(|number| {
+            if range.contains(&number) { Ok(number) } else { Err(NumberError::NoNumber) }
+        });
         parsed.map(Some).map_err(|cause| self.number_error(column, cell, cause, expected))
     }
 
@@ -239,7 +262,9 @@ let as_decimal = cell.replace(',', ".");
         range: std::ops::RangeInclusive<f64>,
         expected: &str,
     ) -> Result<Option<f64>, ScenarioError> {
-        let (Some(cell), Some((_, unit))) = (self.numeric_cell(column), self.columns.position_of(column)) else {
+        let (Some(cell), Some((_, unit))) =
+            (self.numeric_cell(column), self.columns.position_of(column))
+        else {
             return Ok(None);
         };
         self.check_range(
@@ -262,22 +287,30 @@ let as_decimal = cell.replace(',', ".");
     fn count(&self, column: &str, key: &str) -> Result<Option<f64>, ScenarioError> {
         let Some(cell) = self.resource(column, key) else { return Ok(None) };
         // Slurm counts whole processors, so `1.024` is 1024 as formatted by a spreadsheet.
-        let format = if self.survey.slurm.is_some() && cell.ends_with(|last: char| last.is_ascii_digit()) {
-            NumberFormat {
-                comma: SeparatorRole::Thousands,
-                point: SeparatorRole::Thousands,
-                ..self.survey.number_format
-            }
-        } else {
-            self.survey.number_format
-        };
-        self.check_range((column, cell), format.parse_count(cell), 0.0..=AMOUNT_MAX, EXPECTED_AMOUNT)
+        let format =
+            if self.survey.slurm.is_some() && cell.ends_with(|last: char| last.is_ascii_digit()) {
+                NumberFormat {
+                    comma: SeparatorRole::Thousands,
+                    point: SeparatorRole::Thousands,
+                    ..self.survey.number_format
+                }
+            } else {
+                self.survey.number_format
+            };
+        self.check_range(
+            (column, cell),
+            format.parse_count(cell),
+            0.0..=AMOUNT_MAX,
+            EXPECTED_AMOUNT,
+        )
     }
 
     /// Returns the task's number of processors, or else its number of nodes.
     fn cpu(&self) -> Result<Option<f64>, ScenarioError> {
         match self.count("cpu", "cpu")? {
-            None if !self.columns.has("cpu") => Ok(self.count("nodes", "node")?.filter(|nodes| *nodes > 0.0)),
+            None if !self.columns.has("cpu") => {
+                Ok(self.count("nodes", "node")?.filter(|nodes| *nodes > 0.0))
+            }
             cpu => Ok(cpu),
         }
     }
@@ -323,7 +356,8 @@ let as_decimal = cell.replace(',', ".");
             &["lowest", "最低"],
         ];
         let word = self.text("priority").map(str::to_lowercase);
-        let rank = word.and_then(|word| WORDS.iter().position(|words| words.contains(&word.as_str())));
+        let rank =
+            word.and_then(|word| WORDS.iter().position(|words| words.contains(&word.as_str())));
         rank.map_or_else(|| self.integer("priority"), |rank| Ok(Some(rank as i32)))
     }
 
@@ -331,9 +365,12 @@ let as_decimal = cell.replace(',', ".");
     fn integer(&self, column: &str) -> Result<Option<i32>, ScenarioError> {
         const EXPECTED: &str = "a whole number";
         match self.number_in_range(column, f64::from(i32::MIN)..=f64::from(i32::MAX), EXPECTED)? {
-            Some(number) if number.fract() != 0.0 => {
-                Err(self.number_error(column, self.text(column).unwrap_or_default(), NumberError::NoNumber, EXPECTED))
-            }
+            Some(number) if number.fract() != 0.0 => Err(self.number_error(
+                column,
+                self.text(column).unwrap_or_default(),
+                NumberError::NoNumber,
+                EXPECTED,
+            )),
             number => Ok(number.map(|number| number as i32)),
         }
     }
@@ -359,9 +396,15 @@ let as_decimal = cell.replace(',', ".");
     pub fn task(&self, work: Option<Duration>) -> Result<TaskSpec, ScenarioError> {
         let width = self.columns.width;
         if self.record.iter().skip(width).any(|cell| !cell.is_empty()) {
-            let advice = "put a cell with a comma in it in quotes, or semicolons between the columns";
-            let message = format!("{} columns where the header has {width}: {advice}", self.record.len());
-            return Err(ScenarioError { column: width as u32 + 1, path: String::new(), ..self.error("", message) });
+            let advice =
+                "put a cell with a comma in it in quotes, or semicolons between the columns";
+            let message =
+                format!("{} columns where the header has {width}: {advice}", self.record.len());
+            return Err(ScenarioError {
+                column: width as u32 + 1,
+                path: String::new(),
+                ..self.error("", message)
+            });
         }
         let arrival = match self.instant("arrival")? {
             None if self.columns.has("arrival") && !self.columns.has("phase") => {
@@ -383,7 +426,9 @@ let as_decimal = cell.replace(',', ".");
             disk: self.amount("disk")?,
             deadline: self.deadline(arrival)?,
             estimate: self.positive_duration("estimate")?,
-            weight: weight.map_err(|_| self.error("weight", "a whole number from 1 up was expected".to_owned()))?,
+            weight: weight.map_err(|_| {
+                self.error("weight", "a whole number from 1 up was expected".to_owned())
+            })?,
             period: self.positive_duration("period")?,
             io: self.io()?,
             tenant: self.single_line("tenant"),
@@ -401,7 +446,8 @@ fn is_empty(cell: &str) -> bool {
 
 /// Returns whether `cell` is empty, or a word that Slurm prints instead of a number.
 pub(super) fn is_placeholder(cell: &str) -> bool {
-    const WORDS: [&str; 7] = ["unknown", "unlimited", "partition_limit", "invalid", "infinite", "not_set", "0?"];
+    const WORDS: [&str; 7] =
+        ["unknown", "unlimited", "partition_limit", "invalid", "infinite", "not_set", "0?"];
     // Slurm truncates a cell that is too wide, and appends `+`.
     let stem = cell.strip_suffix('+').filter(|stem| stem.len() > 2);
     let matches_cell = |word: &&str| match stem {

@@ -31,8 +31,15 @@ pub(super) enum Separator {
 }
 
 impl Separator {
-    const ALL: [Self; 7] =
-        [Self::Comma, Self::Semicolon, Self::Tab, Self::Pipe, Self::FixedWidth, Self::Gap, Self::Blank];
+    const ALL: [Self; 7] = [
+        Self::Comma,
+        Self::Semicolon,
+        Self::Tab,
+        Self::Pipe,
+        Self::FixedWidth,
+        Self::Gap,
+        Self::Blank,
+    ];
 
     fn byte(self) -> u8 {
         match self {
@@ -45,10 +52,14 @@ impl Separator {
 
     /// Rewrites `text` with a single delimiter byte between cells, preserving line numbers.
     fn normalise(self, text: &str) -> Cow<'_, str> {
-        let map_lines = |line: fn(&str) -> String| Cow::Owned(text.lines().map(line).collect::<Vec<_>>().join("\n"));
+        let map_lines = |line: fn(&str) -> String| {
+            Cow::Owned(text.lines().map(line).collect::<Vec<_>>().join("\n"))
+        };
         match self {
             // Chinese keyboards produce full-width commas.
-            Self::Comma if text.contains('，') && !text.contains(',') => Cow::Owned(text.replace('，', ",")),
+            Self::Comma if text.contains('，') && !text.contains(',') => {
+                Cow::Owned(text.replace('，', ","))
+            }
             Self::Comma | Self::Semicolon | Self::Tab => Cow::Borrowed(text),
             Self::FixedWidth => Cow::Owned(slurm::fixed_width_to_tabs(text).unwrap_or_default()),
             // If the table has no outer pipes, a leading pipe marks an empty first cell.
@@ -98,13 +109,16 @@ impl<'t> Sheet<'t> {
         if let Some(found) = header(head(text), map) {
             return Self::new(found.0.normalise(text), found);
         }
-        let transposed =
-            transpose(text, map).and_then(|transposed| Some((header(head(&transposed), map)?, transposed)));
+        let transposed = transpose(text, map)
+            .and_then(|transposed| Some((header(head(&transposed), map)?, transposed)));
         let (found, transposed) = transposed.ok_or_else(|| no_header_error(head(text), map))?;
         Self::new(Cow::Owned(found.0.normalise(&transposed).into_owned()), found)
     }
 
-    fn new(text: Cow<'t, str>, (separator, header_index, header, columns): HeaderMatch) -> Result<Self, TableError> {
+    fn new(
+        text: Cow<'t, str>,
+        (separator, header_index, header, columns): HeaderMatch,
+    ) -> Result<Self, TableError> {
         if !columns.has("arrival")
             && !columns.is_mapped("arrival")
             && let Some(hint) = did_you_mean("arrival", &header)
@@ -112,14 +126,18 @@ impl<'t> Sheet<'t> {
             return Err(missing_column("arrival", &header, &hint));
         }
         let text = match separator {
-            Separator::Gap | Separator::Blank => Cow::Owned(blanks::attach_spare_units(&text, columns.width)),
+            Separator::Gap | Separator::Blank => {
+                Cow::Owned(blanks::attach_spare_units(&text, columns.width))
+            }
             _ => text,
         };
         Ok(Self { text, separator, header_index, header, columns })
     }
 
     /// Returns the rows above the header and the rows below it.
-    pub fn rows(&self) -> (Vec<StringRecord>, impl Iterator<Item = Result<StringRecord, csv::Error>>) {
+    pub fn rows(
+        &self,
+    ) -> (Vec<StringRecord>, impl Iterator<Item = Result<StringRecord, csv::Error>>) {
         let mut rows = self.separator.reader(&self.text).into_records();
         let above = rows.by_ref().take(self.header_index).filter_map(Result::ok).collect();
         rows.next();
@@ -128,21 +146,34 @@ impl<'t> Sheet<'t> {
 }
 
 /// Splits any table into rows, each with its line number. Uses the separator for which `rank` scores the first rows highest. Returns `None` if the best score is 0.
-pub fn records(text: &str, rank: impl Fn(&[(usize, Vec<String>)]) -> usize) -> Option<Vec<(usize, Vec<String>)>> {
+pub fn records(
+    text: &str,
+    rank: impl Fn(&[(usize, Vec<String>)]) -> usize,
+) -> Option<Vec<(usize, Vec<String>)>> {
     // A quote that is never closed would take all rows below into its cell.
-    let text = if text.matches('"').count() % 2 == 1 { Cow::Owned(text.replace('"', "")) } else { Cow::Borrowed(text) };
+    let text = if text.matches('"').count() % 2 == 1 {
+        Cow::Owned(text.replace('"', ""))
+    } else {
+        Cow::Borrowed(text)
+    };
     let rows = |separator: Separator, text: &str| -> Vec<_> {
         let normalised = separator.normalise(text);
         let mut line = 1;
         let mut counted = 0;
         let numbered = |row: StringRecord| {
             let from = row.position().map_or(counted, |position| position.byte() as usize);
-            let start = normalised.len() - normalised[from..].trim_start_matches(['\r', '\n']).len();
+            let start =
+                normalised.len() - normalised[from..].trim_start_matches(['\r', '\n']).len();
             line += normalised[counted..start].matches('\n').count();
             counted = start;
             (!is_rule(&row)).then(|| (line, row.iter().map(str::to_owned).collect()))
         };
-        separator.reader(&normalised).into_records().filter_map(Result::ok).filter_map(numbered).collect()
+        separator
+            .reader(&normalised)
+            .into_records()
+            .filter_map(Result::ok)
+            .filter_map(numbered)
+            .collect()
     };
     let ranked = [Separator::Pipe, Separator::Comma, Separator::Semicolon, Separator::Tab]
         .map(|separator| (rank(&rows(separator, head(&text))), separator));
@@ -152,29 +183,42 @@ pub fn records(text: &str, rank: impl Fn(&[(usize, Vec<String>)]) -> usize) -> O
 
 /// Returns the number of recognised task columns in `text`, or 0 if it has no task header.
 pub fn known_column_count(text: &str, map: &ColumnMap) -> usize {
-    let count = |sheet: Sheet| (0..sheet.header.len()).filter(|index| sheet.columns.reads_column(*index)).count();
+    let count = |sheet: Sheet| {
+        (0..sheet.header.len()).filter(|index| sheet.columns.reads_column(*index)).count()
+    };
     Sheet::find(head(text), map).map_or(0, count)
 }
 
 /// Returns whether `text` has a header with an arrival and a length. Space-separated cells could be prose, so they count only if `with_blanks` is set.
 pub(crate) fn is_table(text: &str, with_blanks: bool) -> bool {
-    let is_header = |columns: &Columns, commented: bool| !commented && columns.has("arrival") && columns.has_length();
+    let is_header = |columns: &Columns, commented: bool| {
+        !commented && columns.has("arrival") && columns.has_length()
+    };
     let found = find_header(head(text), &ColumnMap::default(), is_header);
-    found.is_some_and(|(separator, ..)| with_blanks || !matches!(separator, Separator::Gap | Separator::Blank))
+    found.is_some_and(|(separator, ..)| {
+        with_blanks || !matches!(separator, Separator::Gap | Separator::Blank)
+    })
 }
 
 /// Returns whether `text` has rows of equal width with numbers, under any header or none. The table importer gives the best errors for such a text. Space-separated words could be prose, so they count only if one names a column or rows of numbers follow.
 pub(crate) fn resembles_table(text: &str) -> bool {
     let head = head(text);
-    let is_yaml = |line: &str| line.contains(": ") || line.ends_with(':') || line.starts_with(['{', '[']);
-    let lines = head.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#'));
-    let lines_with_digits = lines.clone().filter(|line| line.contains(|ch: char| ch.is_ascii_digit())).count();
+    let is_yaml =
+        |line: &str| line.contains(": ") || line.ends_with(':') || line.starts_with(['{', '[']);
+    let lines =
+        head.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#'));
+    let lines_with_digits =
+        lines.clone().filter(|line| line.contains(|ch: char| ch.is_ascii_digit())).count();
     if lines.clone().any(is_yaml) || 3 * lines_with_digits < lines.count() {
         return false;
     }
     let numbers = |row: &StringRecord| row.iter().filter(|cell| is_number(cell)).count();
     let map = ColumnMap::default();
-    if find_header(head, &map, |columns, commented| !commented && columns.has_length() && columns.width > 1).is_some() {
+    if find_header(head, &map, |columns, commented| {
+        !commented && columns.has_length() && columns.width > 1
+    })
+    .is_some()
+    {
         return true;
     }
     let Some((separator, rows)) = cells(head) else { return false };
@@ -208,7 +252,9 @@ fn header(head: &str, map: &ColumnMap) -> Option<HeaderMatch> {
         .or_else(|| find_header(head, map, is_complete))
         // Without an arrival column, all tasks arrive together.
         .or_else(|| {
-            find_header(head, map, |columns, commented| !commented && columns.has("length") && !columns.is_transposed)
+            find_header(head, map, |columns, commented| {
+                !commented && columns.has("length") && !columns.is_transposed
+            })
         })
 }
 
@@ -226,12 +272,19 @@ pub(super) fn likely_header(head: &str) -> Option<(StringRecord, StringRecord)> 
 }
 
 /// Finds the first row accepted by `is_header`, which receives the row's columns and whether it is a comment.
-fn find_header(head: &str, map: &ColumnMap, is_header: impl Fn(&Columns, bool) -> bool) -> Option<HeaderMatch> {
+fn find_header(
+    head: &str,
+    map: &ColumnMap,
+    is_header: impl Fn(&Columns, bool) -> bool,
+) -> Option<HeaderMatch> {
     Separator::ALL.into_iter().find_map(|separator| {
         let normalised = separator.normalise(head);
         let rows = separator.reader(&normalised).into_records().filter_map(Result::ok).enumerate();
-        let mut candidates = rows.map(|(index, row)| (separator, index, Columns::from_header(&row, map), row));
-        let found = candidates.find(|(.., columns, row)| !columns.is_incomplete && is_header(columns, is_comment(row)));
+        let mut candidates =
+            rows.map(|(index, row)| (separator, index, Columns::from_header(&row, map), row));
+        let found = candidates.find(|(.., columns, row)| {
+            !columns.is_incomplete && is_header(columns, is_comment(row))
+        });
         found.map(|(separator, index, columns, row)| (separator, index, row, columns))
     })
 }
@@ -249,18 +302,28 @@ pub(super) fn is_comment(row: &StringRecord) -> bool {
 
 /// Transposes a small table that has one task per column, as in textbooks (`Arrival Time | 0 | 1 | 2`).
 fn transpose(text: &str, map: &ColumnMap) -> Option<String> {
-    Separator::ALL.into_iter().filter(|_| text.len() < HEAD_LINES_MAX * 1_000).find_map(|separator| {
-        let mut normalised = separator.normalise(text);
-        if separator == Separator::Blank {
-            normalised = Cow::Owned(blanks::attach_spare_units(&normalised, 0));
-        }
-        let rows: Vec<_> = separator.reader(&normalised).into_records().filter_map(Result::ok).collect();
-        let rows: Vec<_> = rows.iter().filter(|row| row.len() > 1 && !is_rule(row)).collect();
-        let columns = Columns::from_header(&rows.iter().filter_map(|row| row.get(0)).collect(), map);
-        let width = rows.iter().map(|row| row.len()).max().filter(|_| columns.has("length") && rows.len() > 1)?;
-        let column = |index: usize| rows.iter().map(|row| row.get(index).unwrap_or("")).collect::<Vec<_>>().join("\t");
-        Some((0..width).map(column).collect::<Vec<_>>().join("\n"))
-    })
+    Separator::ALL.into_iter().filter(|_| text.len() < HEAD_LINES_MAX * 1_000).find_map(
+        |separator| {
+            let mut normalised = separator.normalise(text);
+            if separator == Separator::Blank {
+                normalised = Cow::Owned(blanks::attach_spare_units(&normalised, 0));
+            }
+            let rows: Vec<_> =
+                separator.reader(&normalised).into_records().filter_map(Result::ok).collect();
+            let rows: Vec<_> = rows.iter().filter(|row| row.len() > 1 && !is_rule(row)).collect();
+            let columns =
+                Columns::from_header(&rows.iter().filter_map(|row| row.get(0)).collect(), map);
+            let width = rows
+                .iter()
+                .map(|row| row.len())
+                .max()
+                .filter(|_| columns.has("length") && rows.len() > 1)?;
+            let column = |index: usize| {
+                rows.iter().map(|row| row.get(index).unwrap_or("")).collect::<Vec<_>>().join("\t")
+            };
+            Some((0..width).map(column).collect::<Vec<_>>().join("\n"))
+        },
+    )
 }
 
 /// Returns the first separator that yields rows of several cells, with those rows.
@@ -271,10 +334,13 @@ fn cells(head: &str) -> Option<(Separator, Vec<StringRecord>)> {
         let normalised = separator.normalise(if separator == Blank { &attached } else { head });
         let rows = separator.reader(&normalised).into_records().filter_map(Result::ok);
         let is_filled = |row: &StringRecord| row.iter().filter(|cell| !cell.is_empty()).count() > 1;
-        let mut rows: Vec<_> = rows.filter(|row| !is_comment(row) && !is_rule(row) && is_filled(row)).collect();
+        let mut rows: Vec<_> =
+            rows.filter(|row| !is_comment(row) && !is_rule(row) && is_filled(row)).collect();
         // A title or row count is narrower than the table. A lone `#` is a heading only in a row of full width.
         let width = rows.last().map_or(0, StringRecord::len);
-        let is_above = |row: &&StringRecord| if &row[0] == "#" { row.len() != width } else { row.len() < width };
+        let is_above = |row: &&StringRecord| {
+            if &row[0] == "#" { row.len() != width } else { row.len() < width }
+        };
         let above = rows.iter().take_while(is_above).count();
         if rows.len() - above > 1 && rows[above..].iter().all(|row| row.len() == width) {
             rows.drain(..above);
@@ -282,14 +348,20 @@ fn cells(head: &str) -> Option<(Separator, Vec<StringRecord>)> {
         rows
     };
     let separators = [FixedWidth, Semicolon, Tab, Pipe, Comma, Gap, Blank];
-    separators.into_iter().map(|separator| (separator, rows(separator))).find(|(_, rows)| !rows.is_empty())
+    separators
+        .into_iter()
+        .map(|separator| (separator, rows(separator)))
+        .find(|(_, rows)| !rows.is_empty())
 }
 
 /// Builds the error for a text in which no row has a length heading.
 fn no_header_error(head: &str, map: &ColumnMap) -> TableError {
     use Separator::{Blank, Comma, FixedWidth, Gap, Pipe, Semicolon, Tab};
     if let Some((header, _)) = likely_header(head).filter(|_| !map.is_empty()) {
-        let unknown = map.entries().filter_map(|(_, heading)| heading).find(|heading| find(heading, &header).is_none());
+        let unknown = map
+            .entries()
+            .filter_map(|(_, heading)| heading)
+            .find(|heading| find(heading, &header).is_none());
         let lower: Vec<_> = header.iter().map(str::to_ascii_lowercase).collect();
         let names: Vec<_> = lower.iter().map(String::as_str).collect();
         return match unknown {
@@ -310,9 +382,14 @@ fn no_header_error(head: &str, map: &ColumnMap) -> TableError {
     };
     let first = &rows[0];
     if !first.iter().any(is_number) {
-        const SACCT: &str = "; sacct prints it with --format=JobID,Submit,Elapsed,AllocCPUS,Timelimit";
+        const SACCT: &str =
+            "; sacct prints it with --format=JobID,Submit,Elapsed,AllocCPUS,Timelimit";
         let sacct_hint = || first.iter().any(|cell| cell == "AllocCPUS").then(|| SACCT.to_owned());
-        return missing_column("length", first, &did_you_mean("length", first).or_else(sacct_hint).unwrap_or_default());
+        return missing_column(
+            "length",
+            first,
+            &did_you_mean("length", first).or_else(sacct_hint).unwrap_or_default(),
+        );
     }
     let delimiter = match separator {
         Comma => ",",
@@ -323,8 +400,9 @@ fn no_header_error(head: &str, map: &ColumnMap) -> TableError {
     };
     let line = first.position().map_or(1, |position| position.line() as u32);
     let names = guess_columns(&rows).join(delimiter);
-    let message =
-        format!("the header row is missing: put a line that names the columns above this one, such as\n{names}");
+    let message = format!(
+        "the header row is missing: put a line that names the columns above this one, such as\n{names}"
+    );
     ScenarioError { line, column: 1, path: String::new(), message }.into()
 }
 
@@ -335,13 +413,20 @@ fn is_number(cell: &str) -> bool {
 /// Guesses column names for rows that have no header.
 fn guess_columns(rows: &[StringRecord]) -> Vec<&'static str> {
     let width = rows[0].len();
-    let is_text =
-        |index: usize| rows.iter().any(|row| row.get(index).is_some_and(|cell| !cell.is_empty() && !is_number(cell)));
-    let is_numbered = rows.iter().zip(1..).all(|(row, number)| row.get(0) == Some(number.to_string().as_str()));
+    let is_text = |index: usize| {
+        rows.iter()
+            .any(|row| row.get(index).is_some_and(|cell| !cell.is_empty() && !is_number(cell)))
+    };
+    let is_numbered =
+        rows.iter().zip(1..).all(|(row, number)| row.get(0) == Some(number.to_string().as_str()));
     let is_name = is_text(0) || is_numbered && width > 2;
     let numbers = (usize::from(is_name)..width).filter(|index| !is_text(*index)).count();
-    let mut numeric =
-        if numbers == 1 { vec!["length"] } else { vec!["arrival", "length", "priority", "deadline"] }.into_iter();
+    let mut numeric = if numbers == 1 {
+        vec!["length"]
+    } else {
+        vec!["arrival", "length", "priority", "deadline"]
+    }
+    .into_iter();
     let mut texts = ["class", "user"].into_iter();
     let name = |index: usize| match index {
         0 if is_name => "name",
@@ -356,9 +441,14 @@ fn missing_column(column: &'static str, header: &StringRecord, hint: &str) -> Ta
 }
 
 fn missing_error(column: &str, header: &StringRecord, hint: &str) -> ScenarioError {
-    let names: Vec<_> =
-        header.iter().filter(|cell| !cell.is_empty()).take(20).map(switchyard_base::hint::short).collect();
+    let names: Vec<_> = header
+        .iter()
+        .filter(|cell| !cell.is_empty())
+        .take(20)
+        .map(switchyard_base::hint::short)
+        .collect();
     let line = header.position().map_or(1, |position| position.line() as u32);
-    let message = format!("the column {column:?} is missing: the header names {}{hint}", names.join(", "));
+    let message =
+        format!("the column {column:?} is missing: the header names {}{hint}", names.join(", "));
     ScenarioError { line, column: 1, path: String::new(), message }
 }

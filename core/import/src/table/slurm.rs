@@ -62,13 +62,17 @@ impl SlurmTable {
     /// Recognises Slurm output by its header or by step IDs among `ids`, and adjusts `columns` to the most suitable Slurm columns.
     pub fn detect(header: &StringRecord, columns: &mut Columns, ids: &[String]) -> Option<Self> {
         let words: Vec<String> = header.iter().map(|cell| Heading::parse(cell).word).collect();
-        let find = |names: &[&str]| names.iter().find_map(|name| words.iter().position(|word| word == name));
+        let find = |names: &[&str]| {
+            names.iter().find_map(|name| words.iter().position(|word| word == name))
+        };
         let has = |names: &[&str]| find(names).is_some();
         let length = columns.position_of("length").map_or("elapsed", |(index, _)| &words[index]);
         let is_cpu_time = ["cputime", "cputimeraw"].contains(&length);
-        let is_named = has(&SLURM_HEADINGS) || has(&["jobid"]) && has(&["submit", "elapsed", "eligible", "state"]);
+        let is_named = has(&SLURM_HEADINGS)
+            || has(&["jobid"]) && has(&["submit", "elapsed", "eligible", "state"]);
         let has_steps = ids.iter().any(|id| id.ends_with(".batch") || id.ends_with(".extern"));
-        if !(has_steps || is_named && (is_cpu_time || ["elapsed", "elapsedraw"].contains(&length))) {
+        if !(has_steps || is_named && (is_cpu_time || ["elapsed", "elapsedraw"].contains(&length)))
+        {
             return None;
         }
         let mut has_cpu_time = false;
@@ -85,7 +89,8 @@ impl SlurmTable {
         if let Some(index) = find(&["timelimitraw"]).filter(|_| !columns.has("estimate")) {
             columns.set_unless_mapped("estimate", Some((index, 60.0)));
         }
-        let resources = find(&["alloctres", "reqtres"]).filter(|_| !columns.has("cpu") || !columns.has("memory"));
+        let resources = find(&["alloctres", "reqtres"])
+            .filter(|_| !columns.has("cpu") || !columns.has("memory"));
         Some(Self { state: find(&["state"]), resources, has_cpu_time, jobs: BTreeSet::new() })
     }
 
@@ -108,12 +113,17 @@ impl SlurmTable {
         match (step_of(id), id.strip_suffix('+')) {
             // A spreadsheet writes the job 7001 as 7001.0.
             (Some((job, step)), _) if self.jobs.contains(job) || step == "extern" => RowKind::Step,
-            (Some((job, _)), _) if previous_job.strip_suffix(".0") == Some(job) && !id.ends_with(char::is_numeric) => {
+            (Some((job, _)), _)
+                if previous_job.strip_suffix(".0") == Some(job)
+                    && !id.ends_with(char::is_numeric) =>
+            {
                 RowKind::Step
             }
             (Some((_, "0")), _) => RowKind::Job,
             (Some(_), _) => RowKind::LoneStep,
-            (None, Some(stem)) if is_named || previous_job.starts_with(stem) && !previous_job.ends_with('+') => {
+            (None, Some(stem))
+                if is_named || previous_job.starts_with(stem) && !previous_job.ends_with('+') =>
+            {
                 RowKind::Step
             }
             (None, Some(_)) => RowKind::Truncated,
@@ -138,16 +148,21 @@ impl SlurmTable {
 
     /// Returns the value of `key` in a resource list such as `billing=4,cpu=4,mem=16G,node=1`.
     pub fn resource<'r>(&self, row: &'r StringRecord, key: &str) -> Option<&'r str> {
-        let mut pairs = row.get(self.resources?)?.split(',').filter_map(|pair| pair.split_once('='));
-        pairs.find(|(name, amount)| *name == key && !amount.ends_with('+')).map(|(_, amount)| amount)
+        let mut pairs =
+            row.get(self.resources?)?.split(',').filter_map(|pair| pair.split_once('='));
+        pairs
+            .find(|(name, amount)| *name == key && !amount.ends_with('+'))
+            .map(|(_, amount)| amount)
     }
 }
 
 /// Splits a step ID into its job and step parts.
 fn step_of(id: &str) -> Option<(&str, &str)> {
     let (job, step) = id.split_once('.')?;
-    let is_number = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit() || b"_+".contains(&byte));
-    (is_number(job) && (is_number(step) || step.ends_with('+') || NAMED_STEPS.contains(&step))).then_some((job, step))
+    let is_number =
+        |text: &str| text.bytes().all(|byte| byte.is_ascii_digit() || b"_+".contains(&byte));
+    (is_number(job) && (is_number(step) || step.ends_with('+') || NAMED_STEPS.contains(&step)))
+        .then_some((job, step))
 }
 
 /// Sets each task's priority to the 0-based rank of its Slurm priority, which has 32 bits and runs the largest first.
@@ -157,28 +172,37 @@ pub(super) fn rank_priorities(tasks: &mut [TaskSpec], priorities: &[Option<u32>]
     order::sort(&mut sorted_keys);
     sorted_keys.dedup();
     for (task, priority) in tasks.iter_mut().zip(priorities) {
-        let rank = priority.as_ref().map(|priority| sorted_keys.partition_point(|other| *other < key(priority)));
+        let rank = priority
+            .as_ref()
+            .map(|priority| sorted_keys.partition_point(|other| *other < key(priority)));
         task.priority = rank.map(|rank| rank.min(1_000_000) as i32);
     }
 }
 
 /// Converts fixed-width `sacct` output to tab-separated text, using the dashes below the header. Returns `None` for other text. Splitting at spaces would fail, because steps have empty cells, and states and names may contain spaces.
 pub(super) fn fixed_width_to_tabs(text: &str) -> Option<String> {
-    let is_rule = |line: &str| line.contains("- -") && line.bytes().all(|byte| b"- ".contains(&byte));
-    let is_slurm_heading = |word: &str| ["JobID", "Elapsed", "Submit", "AllocCPUS", "NCPUS", "NNodes"].contains(&word);
+    let is_rule =
+        |line: &str| line.contains("- -") && line.bytes().all(|byte| b"- ".contains(&byte));
+    let is_slurm_heading =
+        |word: &str| ["JobID", "Elapsed", "Submit", "AllocCPUS", "NCPUS", "NNodes"].contains(&word);
     let mut pairs = text.lines().zip(text.lines().skip(1)).take(super::sheet::HEAD_LINES_MAX);
-    let (header, rule) =
-        pairs.find(|(header, rule)| is_rule(rule) && header.split_whitespace().any(is_slurm_heading))?;
-    let gaps: Vec<usize> = rule.trim_end().match_indices("- ").map(|(offset, _)| offset + 1).collect();
+    let (header, rule) = pairs
+        .find(|(header, rule)| is_rule(rule) && header.split_whitespace().any(is_slurm_heading))?;
+    let gaps: Vec<usize> =
+        rule.trim_end().match_indices("- ").map(|(offset, _)| offset + 1).collect();
     if header.split_whitespace().count() != gaps.len() + 1 {
         return None;
     }
     let mut output = String::with_capacity(text.len());
     for line in text.lines() {
         // Slurm measures column widths in bytes.
-        let is_aligned = gaps.iter().all(|gap| line.as_bytes().get(*gap).is_none_or(|byte| *byte == b' '));
+        let is_aligned =
+            gaps.iter().all(|gap| line.as_bytes().get(*gap).is_none_or(|byte| *byte == b' '));
         if is_aligned && line != header {
-            output.extend(line.char_indices().map(|(offset, ch)| if gaps.contains(&offset) { '\t' } else { ch }));
+            output.extend(
+                line.char_indices()
+                    .map(|(offset, ch)| if gaps.contains(&offset) { '\t' } else { ch }),
+            );
         } else {
             output += &line.split_whitespace().collect::<Vec<_>>().join("\t");
         }

@@ -12,7 +12,8 @@ use csv::StringRecord;
 /// The columns that hold a point in time.
 const INSTANTS: [&str; 4] = ["arrival", "start", "end", "due"];
 /// The other numeric columns from which the number format is inferred.
-const AMOUNTS: [&str; 8] = ["length", "deadline", "estimate", "period", "cpu", "memory", "io_every", "io_length"];
+const AMOUNTS: [&str; 8] =
+    ["length", "deadline", "estimate", "period", "cpu", "memory", "io_every", "io_length"];
 /// The range of numbers that are read as Unix times in seconds: the years 1979 to 2255.
 pub(crate) const UNIX_TIME_RANGE: std::ops::Range<f64> = 3e8..9e9;
 /// The range of spreadsheet serial dates (days since 1900) for the years 2000 to 2099.
@@ -54,14 +55,19 @@ impl Survey {
     /// Scans the rows of `sheet`, and resolves the columns that the header alone does not determine.
     pub fn from_sheet(sheet: &mut Sheet) -> Self {
         let first_rows: Vec<_> = sheet.rows().1.filter_map(Result::ok).take(50).collect();
-        let units_line =
-            first_rows.first().filter(|row| sheet.columns.take_units(row)).and_then(|row| Some(row.position()?.line()));
-        let ids: Vec<_> =
-            first_rows.iter().filter_map(|row| Some(cell(row, &sheet.columns, "id")?.to_owned())).collect();
+        let units_line = first_rows
+            .first()
+            .filter(|row| sheet.columns.take_units(row))
+            .and_then(|row| Some(row.position()?.line()));
+        let ids: Vec<_> = first_rows
+            .iter()
+            .filter_map(|row| Some(cell(row, &sheet.columns, "id")?.to_owned()))
+            .collect();
         let mut slurm = SlurmTable::detect(&sheet.header, &mut sheet.columns, &ids);
         let is_log = slurm.is_some() || log_formats::recognise(&sheet.header, &mut sheet.columns);
         let needs_instants = slurm.is_some() || !sheet.columns.has("length");
-        let has_only_starts = is_log && sheet.columns.position_of("start") == sheet.columns.position_of("arrival");
+        let has_only_starts =
+            is_log && sheet.columns.position_of("start") == sheet.columns.position_of("arrival");
         // If the table also has a length, the start and end are results of a solved exercise.
         for column in ["start", "end"].into_iter().filter(|_| !needs_instants && !has_only_starts) {
             sheet.columns.set_position(column, None);
@@ -73,7 +79,11 @@ impl Survey {
         let mut seen = Observations::default();
         let is_comma_separated = sheet.separator == Separator::Comma;
         for (index, row) in sheet.rows().1.filter_map(Result::ok).enumerate() {
-            if index > SAMPLE_ROWS && is_comma_separated && slurm.is_none() && seen.is_plain(&sheet.columns) {
+            if index > SAMPLE_ROWS
+                && is_comma_separated
+                && slurm.is_none()
+                && seen.is_plain(&sheet.columns)
+            {
                 break;
             }
             if row != sheet.header && row.position().map(csv::Position::line) != units_line {
@@ -83,25 +93,38 @@ impl Survey {
                 slurm.record_job(id);
             }
         }
-        let number_format = NumberFormat { date_order: seen.order(), ..seen.number_format(sheet.separator) };
+        let number_format =
+            NumberFormat { date_order: seen.order(), ..seen.number_format(sheet.separator) };
         sheet.columns.resolve_total(&sheet.header, &first_rows, number_format);
         let arrival = sheet.columns.position_of("arrival").map(|(index, _)| index);
         let heading = arrival.map(|index| sheet.header[index].to_lowercase()).unwrap_or_default();
-        let mentions_date = ["date", "日期", "fecha", "datum"].iter().any(|word| heading.contains(word));
-        let may_be_serial = arrival.is_some_and(|index| !sheet.columns.has_unit(index)) && seen.are_serial_dates();
-        let has_dates =
-            slurm.is_some() || mentions_date || may_be_serial && seen.has_long_fraction && !seen.has_fractional_seconds;
+        let mentions_date =
+            ["date", "日期", "fecha", "datum"].iter().any(|word| heading.contains(word));
+        let may_be_serial =
+            arrival.is_some_and(|index| !sheet.columns.has_unit(index)) && seen.are_serial_dates();
+        let has_dates = slurm.is_some()
+            || mentions_date
+            || may_be_serial && seen.has_long_fraction && !seen.has_fractional_seconds;
         let epoch = seen.epoch(&sheet.columns, has_dates);
         seen.resolve_columns(&mut sheet.columns, epoch);
-        Self { number_format, epoch, may_be_serial: may_be_serial && epoch == Epoch::Run, is_log, slurm, units_line }
+        Self {
+            number_format,
+            epoch,
+            may_be_serial: may_be_serial && epoch == Epoch::Run,
+            is_log,
+            slurm,
+            units_line,
+        }
     }
 
     /// Returns the indices of the columns that have a heading but are not read.
     pub fn unused_columns(&self, sheet: &Sheet) -> impl Iterator<Item = usize> {
         let is_read = |index| {
-            sheet.columns.reads_column(index) || self.slurm.as_ref().is_some_and(|slurm| slurm.reads_column(index))
+            sheet.columns.reads_column(index)
+                || self.slurm.as_ref().is_some_and(|slurm| slurm.reads_column(index))
         };
-        (0..sheet.header.len()).filter(move |index| !sheet.header[*index].is_empty() && !is_read(*index))
+        (0..sheet.header.len())
+            .filter(move |index| !sheet.header[*index].is_empty() && !is_read(*index))
     }
 }
 
@@ -148,21 +171,30 @@ impl Observations {
         let cell = |column: &str| cell(row, columns, column);
         let format = self.number_format.get_or_insert(NumberFormat::UNCLEAR);
         INSTANTS.into_iter().chain(AMOUNTS).filter_map(cell).for_each(|cell| format.learn(cell));
-        columns.bursts.iter().filter_map(|burst| row.get(burst.index)).for_each(|cell| format.learn(cell));
+        columns
+            .bursts
+            .iter()
+            .filter_map(|burst| row.get(burst.index))
+            .for_each(|cell| format.learn(cell));
         for text in INSTANTS.into_iter().filter_map(cell) {
             if let Some(clock) = calendar::parse_clock(text, HOUR) {
                 self.first_clock.get_or_insert(clock);
                 self.quarters[((clock / (6.0 * HOUR)) as usize).min(4)] = true;
             }
         }
-        for date in INSTANTS.into_iter().chain(["deadline"]).filter_map(cell).filter_map(Date::read) {
-            self.order = self.order.or(Some(date.order()).filter(|order| *order != DateOrder::Unclear));
+        for date in INSTANTS.into_iter().chain(["deadline"]).filter_map(cell).filter_map(Date::read)
+        {
+            self.order =
+                self.order.or(Some(date.order()).filter(|order| *order != DateOrder::Unclear));
             self.day = self.day.or(date.ambiguous_numbers());
             self.has_other_days |= self.day.is_some() && date.ambiguous_numbers() != self.day;
         }
-        self.names_nodes |= cell("nodes").is_some_and(|nodes| NumberFormat::ENGLISH.parse_count(nodes).is_err());
+        self.names_nodes |=
+            cell("nodes").is_some_and(|nodes| NumberFormat::ENGLISH.parse_count(nodes).is_err());
         let Some(arrival) = cell("arrival") else { return };
-        let min_of = |current: Option<f64>, new: Option<f64>| current.into_iter().chain(new).reduce(f64::min);
+        let min_of = |current: Option<f64>, new: Option<f64>| {
+            current.into_iter().chain(new).reduce(f64::min)
+        };
         let number = NumberFormat::ENGLISH.parse_number(arrival).ok();
         let clock = calendar::parse_clock(arrival, HOUR);
         self.number_min = min_of(self.number_min, number);
@@ -170,7 +202,8 @@ impl Observations {
         if let Some(number) = number {
             let seconds = number * DAY;
             self.number_max = self.number_max.max(number);
-            self.has_long_fraction |= arrival.rsplit_once(['.', ',']).is_some_and(|(_, fraction)| fraction.len() >= 6);
+            self.has_long_fraction |=
+                arrival.rsplit_once(['.', ',']).is_some_and(|(_, fraction)| fraction.len() >= 6);
             self.has_fractional_seconds |= (seconds - (seconds + 0.5).floor()).abs() > 0.05;
         }
         self.has_dates |= Date::read(arrival).is_some();
@@ -187,12 +220,15 @@ impl Observations {
 
     /// Returns whether all numeric arrivals are in the range of spreadsheet serial dates.
     fn are_serial_dates(&self) -> bool {
-        self.number_min.is_some_and(|min| SERIAL.contains(&min)) && SERIAL.contains(&self.number_max)
+        self.number_min.is_some_and(|min| SERIAL.contains(&min))
+            && SERIAL.contains(&self.number_max)
     }
 
     /// Returns whether arrivals are small numbers and no column is ambiguous.
     fn is_plain(&self, columns: &Columns) -> bool {
-        !columns.has("nodes") && self.day.is_none() && self.number_min.is_some_and(|min| min < SERIAL.start)
+        !columns.has("nodes")
+            && self.day.is_none()
+            && self.number_min.is_some_and(|min| min < SERIAL.start)
     }
 
     fn number_format(&self, separator: Separator) -> NumberFormat {
@@ -209,19 +245,24 @@ impl Observations {
 
     /// Returns the order of day and month. If all dates are on one day, either order gives the same run.
     fn order(&self) -> DateOrder {
-        self.order.unwrap_or(if self.has_other_days { DateOrder::Unclear } else { DateOrder::DayFirst })
+        self.order.unwrap_or(if self.has_other_days {
+            DateOrder::Unclear
+        } else {
+            DateOrder::DayFirst
+        })
     }
 
     fn epoch(&self, columns: &Columns, has_dates: bool) -> Epoch {
         let unit = columns.position_of("arrival").map_or(1.0, |(_, unit)| unit);
         // If the header has no unit, infer it from the magnitude of the numbers.
         let unix_unit = |min: f64| {
-            UNITS
-                .iter()
-                .find(|(_, seconds)| (unit == 1.0 || unit == *seconds) && UNIX_TIME_RANGE.contains(&(min * seconds)))
+            UNITS.iter().find(|(_, seconds)| {
+                (unit == 1.0 || unit == *seconds) && UNIX_TIME_RANGE.contains(&(min * seconds))
+            })
         };
         let [night, morning, afternoon, _, later] = self.quarters;
-        let is_overnight = self.first_clock >= Some(18.0 * HOUR) && (night || morning) && !afternoon && !later;
+        let is_overnight =
+            self.first_clock >= Some(18.0 * HOUR) && (night || morning) && !afternoon && !later;
         match (self.number_min, self.clock_min) {
             _ if self.has_dates => Epoch::Calendar,
             (Some(min), _) if has_dates && SERIAL.contains(&min) => Epoch::SpreadsheetDays,
@@ -236,7 +277,9 @@ impl Observations {
     fn resolve_columns(&self, columns: &mut Columns, epoch: Epoch) {
         let is_absolute = match epoch {
             Epoch::Run => false,
-            Epoch::Midnight | Epoch::Overnight => self.deadline_is_clock && !self.deadline_is_length,
+            Epoch::Midnight | Epoch::Overnight => {
+                self.deadline_is_clock && !self.deadline_is_length
+            }
             Epoch::Calendar | Epoch::Unix(_) | Epoch::SpreadsheetDays => self.deadline_is_date,
         };
         if is_absolute {
@@ -246,9 +289,14 @@ impl Observations {
         if self.names_nodes {
             columns.set_position("nodes", None);
         }
-        let Some((_, seconds)) = UNITS.iter().find(|(name, _)| epoch == Epoch::Unix(name)) else { return };
+        let Some((_, seconds)) = UNITS.iter().find(|(name, _)| epoch == Epoch::Unix(name)) else {
+            return;
+        };
         for column in INSTANTS {
-            columns.set_position(column, columns.position_of(column).map(|(index, _)| (index, *seconds)));
+            columns.set_position(
+                column,
+                columns.position_of(column).map(|(index, _)| (index, *seconds)),
+            );
         }
     }
 }

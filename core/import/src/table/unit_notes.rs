@@ -6,7 +6,8 @@ use super::units::{split_unit, unit_symbol};
 use switchyard_base::hint::short;
 
 /// The columns of times whose units are compared.
-const TIMES: [&str; 8] = ["arrival", "length", "deadline", "due", "period", "estimate", "io_every", "io_length"];
+const TIMES: [&str; 8] =
+    ["arrival", "length", "deadline", "due", "period", "estimate", "io_every", "io_length"];
 /// The index of `length` in [`TIMES`].
 const LENGTH: usize = 1;
 
@@ -39,7 +40,10 @@ impl UnitNotes {
     pub fn record_times(&mut self, row: &Row, has_bursts: bool) {
         for (units, column) in self.columns.iter_mut().zip(TIMES) {
             let cell = row.text(column).filter(|_| column != "length" || !has_bursts);
-            let Some((cell, (index, column_unit))) = cell.zip(row.columns.position_of(column)) else { continue };
+            let Some((cell, (index, column_unit))) = cell.zip(row.columns.position_of(column))
+            else {
+                continue;
+            };
             let number = row.survey.number_format.parse_number(cell).ok();
             let heading_unit = number.and(row.columns.has_unit(index).then_some(column_unit));
             match heading_unit.or_else(|| split_unit(cell).map(|(_, unit)| unit)) {
@@ -65,7 +69,8 @@ impl UnitNotes {
     pub fn units(&self) -> Vec<f64> {
         let mut units = Vec::new();
         for column in &self.columns {
-            for unit in column.written.iter().copied().chain(column.has_bare_number.then_some(1.0)) {
+            for unit in column.written.iter().copied().chain(column.has_bare_number.then_some(1.0))
+            {
                 insert(&mut units, unit);
             }
         }
@@ -76,18 +81,26 @@ impl UnitNotes {
     pub fn sentences(&self, sheet: &Sheet) -> Vec<String> {
         let mut notes = Vec::new();
         for unit in self.inherited.iter().copied().filter(|unit| *unit != 1.0).map(unit_symbol) {
-            notes.push(format!("bursts without a unit are read in {unit}, like the first CPU burst of their job"));
+            notes.push(format!(
+                "bursts without a unit are read in {unit}, like the first CPU burst of their job"
+            ));
         }
         let length = &self.columns[LENGTH];
         if self.has_bursts && length.has_bare_number && length.has_other_than_seconds() {
             let note = "bursts without a unit are read as seconds, unlike other bursts: write the unit behind each number or heading";
             notes.push(note.to_owned());
         }
-        let heading = |column: &str| sheet.columns.position_of(column).map(|(index, _)| short(&sheet.header[index]));
+        let heading = |column: &str| {
+            sheet.columns.position_of(column).map(|(index, _)| short(&sheet.header[index]))
+        };
         let columns = self.columns.iter().zip(TIMES);
-        let other = columns.clone().find(|(units, _)| units.has_other_than_seconds() && !units.has_bare_number);
+        let other = columns
+            .clone()
+            .find(|(units, _)| units.has_other_than_seconds() && !units.has_bare_number);
         let other = other.and_then(|(_, column)| heading(column));
-        for (_, column) in columns.filter(|(units, _)| units.has_bare_number && units.written.is_empty()) {
+        for (_, column) in
+            columns.filter(|(units, _)| units.has_bare_number && units.written.is_empty())
+        {
             if let (Some(bare), Some(other)) = (heading(column), &other) {
                 notes.push(format!(
                     "the {column} column {bare:?} has no unit and is read as seconds, unlike {other:?}: write its unit behind its \

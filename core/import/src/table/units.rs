@@ -6,7 +6,10 @@ use super::number::time_unit;
 pub fn attach_units(text: &str) -> String {
     let mut attached = String::with_capacity(text.len());
     for piece in text.split_inclusive(char::is_whitespace) {
-        let word = piece.split(|c: char| c.is_whitespace() || "()（）".contains(c)).next().unwrap_or_default();
+        let word = piece
+            .split(|c: char| c.is_whitespace() || "()（）".contains(c))
+            .next()
+            .unwrap_or_default();
         // A single capital letter is more likely a name or a class.
         let unit = if word.len() == 1 { time_unit(word) } else { time_unit(&word.to_lowercase()) };
         if unit.is_some() && attached.trim_end().ends_with(char::is_numeric) {
@@ -26,5 +29,8 @@ pub fn split_unit(time: &str) -> Option<(&str, f64)> {
 
 /// Returns the symbol of the time unit whose size is `seconds`.
 pub fn unit_symbol(seconds: f64) -> &'static str {
-    ["ns", "us", "ms", "min", "h", "d"].into_iter().find(|symbol| time_unit(symbol) == Some(seconds)).unwrap_or("s")
+    ["ns", "us", "ms", "min", "h", "d"]
+        .into_iter()
+        .find(|symbol| time_unit(symbol) == Some(seconds))
+        .unwrap_or("s")
 }

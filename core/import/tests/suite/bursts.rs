@@ -71,7 +71,10 @@ fn numbers_and_general_words_are_no_devices() {
 
 #[test]
 fn numbered_devices_stay_apart() {
-    assert_eq!(bursts("CPU (1),I/O (disk 1),CPU (2),I/O (disk d)\n1,2,3,4"), "1s (disk 1 2s) 3s (disk d 4s)");
+    assert_eq!(
+        bursts("CPU (1),I/O (disk 1),CPU (2),I/O (disk d)\n1,2,3,4"),
+        "1s (disk 1 2s) 3s (disk d 4s)"
+    );
     assert_eq!(bursts("Process,Burst\nP1,1 (IO1 2) 3 (IO2 4)"), "1s (IO1 2s) 3s (IO2 4s)");
 }
 

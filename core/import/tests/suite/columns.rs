@@ -20,8 +20,9 @@ fn tasks(text: &str, map: &ColumnMap) -> String {
         Ok(table) => table.tasks,
         Err(table) => return table.error.to_string(),
     };
-    let formatted =
-        tasks.iter().map(|task| format!("{} {} {}", task.name.as_deref().unwrap_or("?"), task.arrival, task.work));
+    let formatted = tasks.iter().map(|task| {
+        format!("{} {} {}", task.name.as_deref().unwrap_or("?"), task.arrival, task.work)
+    });
     formatted.collect::<Vec<_>>().join(", ")
 }
 
@@ -46,14 +47,19 @@ fn a_mapped_heading_overrides_detection() {
 fn mapping_errors_name_the_missing_column() {
     let message = tasks(ORDERS, &map("work=Kesto,arrival=Sapui"));
     assert!(
-        message.starts_with("line 1, column 1: the column \"Sapui\" is missing: the header names Tilaus, Saapui"),
+        message.starts_with(
+            "line 1, column 1: the column \"Sapui\" is missing: the header names Tilaus, Saapui"
+        ),
         "{message}"
     );
     assert!(message.ends_with("(did you mean \"saapui\"?)"), "{message}");
     assert!(tasks(ORDERS, &map("arrival=Saapui")).contains("\"length\" is missing"));
     assert!(tasks("name,length\na,1\n", &map("cpu=cores")).contains("\"cores\" is missing"));
-    assert!(ColumnMap::default().set("wrok", "x").unwrap_err().ends_with("(did you mean \"work\"?)"));
-    let missing = |text: &str| read_mapped(text, &ColumnMap::default()).unwrap_err().unmatched_column;
+    assert!(
+        ColumnMap::default().set("wrok", "x").unwrap_err().ends_with("(did you mean \"work\"?)")
+    );
+    let missing =
+        |text: &str| read_mapped(text, &ColumnMap::default()).unwrap_err().unmatched_column;
     assert_eq!(
         [ORDERS, "arival,length\n1,2\n", "length\nx1,2\n"].map(missing),
         [Some("length"), Some("arrival"), None]
@@ -80,19 +86,30 @@ fn a_refused_table_is_read_once_its_length_is_chosen() {
 fn a_chooser_begins_with_the_columns_that_are_read() {
     let text = "Sheet 1\npid,burst,Saapui\nP1,5,2\n";
     let mut chooser = ColumnChooser::from_text(text).unwrap();
-    assert_eq!(["name", "length", "arrival"].map(|column| chooser.heading_of(column)), [Some(0), Some(1), None]);
+    assert_eq!(
+        ["name", "length", "arrival"].map(|column| chooser.heading_of(column)),
+        [Some(0), Some(1), None]
+    );
     assert!(!chooser.needs_choice());
     chooser.pick("arrival", Some(2));
     chooser.pick("name", None);
     assert_eq!(tasks(text, chooser.column_map()), "? 2s 5s");
     let misspelt = "name,arival,length\na,1,2\n";
-    assert_eq!(tasks(misspelt, ColumnChooser::from_text(misspelt).unwrap().column_map()), "a 0s 2s");
+    assert_eq!(
+        tasks(misspelt, ColumnChooser::from_text(misspelt).unwrap().column_map()),
+        "a 0s 2s"
+    );
 }
 
 #[test]
 fn there_is_nothing_to_choose_without_an_unknown_heading() {
-    for text in ["pid,burst,waiting time\nP1,5,0\n", "P1 0 8\nP2 1 4\n", "P1 0 8, P2 1 4", "some words\nand more\n", ""]
-    {
+    for text in [
+        "pid,burst,waiting time\nP1,5,0\n",
+        "P1 0 8\nP2 1 4\n",
+        "P1 0 8, P2 1 4",
+        "some words\nand more\n",
+        "",
+    ] {
         assert_eq!(ColumnChooser::from_text(text), None, "{text}");
     }
     assert!(ColumnChooser::of_file("a.txt", b"Tilaus Saapui Kesto\nA 0 2\nB 1 5\n").is_some());

@@ -20,7 +20,9 @@ struct Opened(Imported);
 
 /// Imports the first of `files`, and makes the others available to it.
 fn open(files: &[File]) -> Result<Imported, ScenarioError> {
-    let loader = |path: &str| files[1..].iter().find(|file| file.0 == path).map(|file| file.1.as_bytes().to_vec());
+    let loader = |path: &str| {
+        files[1..].iter().find(|file| file.0 == path).map(|file| file.1.as_bytes().to_vec())
+    };
     open_beside(None, files[0].0, files[0].1.as_bytes(), &loader)
 }
 
@@ -28,7 +30,11 @@ fn open(files: &[File]) -> Result<Imported, ScenarioError> {
 fn read_all(files: &[File]) -> Opened {
     let imported = open(files).unwrap_or_else(|error| panic!("{error}\n{}", files[0].1));
     let scenario = &imported.scenario;
-    assert_eq!(Scenario::parse(&scenario.to_yaml()).as_ref(), Ok(scenario), "it reads back as it was written");
+    assert_eq!(
+        Scenario::parse(&scenario.to_yaml()).as_ref(),
+        Ok(scenario),
+        "it reads back as it was written"
+    );
     Opened(imported)
 }
 
@@ -49,7 +55,10 @@ impl Opened {
     #[track_caller]
     fn service(&self, name: &str) -> &ServiceSpec {
         let services = &self.0.scenario.services;
-        services.iter().find(|service| service.name == name).unwrap_or_else(|| panic!("there is no {name}"))
+        services
+            .iter()
+            .find(|service| service.name == name)
+            .unwrap_or_else(|| panic!("there is no {name}"))
     }
 
     /// Returns the names of the services that the service `name` depends on.
@@ -65,12 +74,20 @@ impl Opened {
 
     #[track_caller]
     fn expect_note(&self, part: &str) {
-        assert!(self.0.ignored.iter().any(|note| note.contains(part)), "{part:?} is not in {:#?}", self.0.ignored);
+        assert!(
+            self.0.ignored.iter().any(|note| note.contains(part)),
+            "{part:?} is not in {:#?}",
+            self.0.ignored
+        );
     }
 
     #[track_caller]
     fn expect_no_note(&self, part: &str) {
-        assert!(!self.0.ignored.iter().any(|note| note.contains(part)), "{part:?} is in {:#?}", self.0.ignored);
+        assert!(
+            !self.0.ignored.iter().any(|note| note.contains(part)),
+            "{part:?} is in {:#?}",
+            self.0.ignored
+        );
     }
 
     /// Runs the scenario with `overrides` applied, and returns the final view.
@@ -85,8 +102,11 @@ impl Opened {
     #[track_caller]
     fn expect_final_containers(&self, expected: &[(&str, u16)]) {
         let view = self.run_to_end(&[]);
-        let found: Vec<_> =
-            view.services.iter().map(|service| (service.name.as_str(), service.ready + service.completed)).collect();
+        let found: Vec<_> = view
+            .services
+            .iter()
+            .map(|service| (service.name.as_str(), service.ready + service.completed))
+            .collect();
         assert_eq!(found, expected, "{:#?}", self.0.ignored);
     }
 }

@@ -6,14 +6,18 @@ use switchyard_import::{ForeignFile, open};
 fn the_advised_tables_are_read() {
     for (kind, rows) in [
         (ForeignFile::Zipkin, "1700000000000000,120000\n1700000002000000,80000"),
-        (ForeignFile::K6Points, "2026-03-01T10:00:00.250000000+01:00,120\n2026-03-01T10:00:02.25+01:00,80"),
+        (
+            ForeignFile::K6Points,
+            "2026-03-01T10:00:00.250000000+01:00,120\n2026-03-01T10:00:02.25+01:00,80",
+        ),
         (ForeignFile::K6Table, "1700000000,120.000000\n1700000002,80.000000"),
         (ForeignFile::AccessLog, "1700000000.125,0.000\n1700000002.125,0.080"),
         (ForeignFile::Haproxy, "1700000000.125,120\n1700000002.125,80"),
     ] {
         let message = kind.to_string();
         let header = message.split('"').nth(1).unwrap();
-        let scenario = open("requests.csv", format!("{header}\n{rows}").as_bytes()).unwrap().scenario;
+        let scenario =
+            open("requests.csv", format!("{header}\n{rows}").as_bytes()).unwrap().scenario;
         let task = &scenario.workload[0].tasks[1];
         assert_eq!(task.arrival.to_string(), "2s", "{kind:?}");
         assert_eq!(task.work.to_string(), "80ms", "{kind:?}");
@@ -41,6 +45,11 @@ fn files_that_quote_another_program_are_accepted() {
 fn a_compressed_file_is_recognised() {
     use std::io::Write as _;
     let mut encoder = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::fast());
-    encoder.write_all(include_str!("../foreign/haproxy-http.txt").repeat(1_000).as_bytes()).unwrap();
-    assert_eq!(open("log.gz", &encoder.finish().unwrap()).unwrap_err().message, ForeignFile::Haproxy.to_string());
+    encoder
+        .write_all(include_str!("../foreign/haproxy-http.txt").repeat(1_000).as_bytes())
+        .unwrap();
+    assert_eq!(
+        open("log.gz", &encoder.finish().unwrap()).unwrap_err().message,
+        ForeignFile::Haproxy.to_string()
+    );
 }

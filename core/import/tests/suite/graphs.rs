@@ -6,7 +6,11 @@ use switchyard_import::{Format, Imported, open, open_as};
 fn format_tasks(imported: &Imported) -> String {
     let tasks = imported.scenario.workload.iter().flat_map(|source| &source.tasks);
     let task = |task: &switchyard_scenario::TaskSpec| {
-        let predecessors = if task.after.is_empty() { String::new() } else { format!("<{}", task.after.join(",")) };
+        let predecessors = if task.after.is_empty() {
+            String::new()
+        } else {
+            format!("<{}", task.after.join(","))
+        };
         format!("{}{predecessors}", task.name.as_deref().unwrap_or("?"))
     };
     tasks.map(task).collect::<Vec<_>>().join("; ")
@@ -14,7 +18,8 @@ fn format_tasks(imported: &Imported) -> String {
 
 #[track_caller]
 fn assert_tasks(text: &str, expected: &str) -> Vec<String> {
-    let imported = open("graph.dot", text.as_bytes()).unwrap_or_else(|error| panic!("{error}\n{text}"));
+    let imported =
+        open("graph.dot", text.as_bytes()).unwrap_or_else(|error| panic!("{error}\n{text}"));
     assert_eq!(format_tasks(&imported), expected, "{text}");
     imported.ignored
 }
@@ -68,9 +73,15 @@ fn a_graph_from_an_unknown_tool_gets_a_note_on_edge_direction() {
     let notes = assert_tasks(text, "a; b<a");
     assert!(notes[0].contains("arrows=depends_on"), "{notes:?}");
     assert!(notes[0].contains("switchyard import dependencies"), "{notes:?}");
-    assert_eq!(format_tasks(&open_as(Format::Dependencies, "g", text.as_bytes()).unwrap()), "a<b; b");
+    assert_eq!(
+        format_tasks(&open_as(Format::Dependencies, "g", text.as_bytes()).unwrap()),
+        "a<b; b"
+    );
     let error = open("g.dot", b"digraph { arrows=up\n a -> b }").unwrap_err();
-    assert_eq!(error.to_string(), "line 1, column 18, arrows: \"up\" where depends_on or runs_before was expected");
+    assert_eq!(
+        error.to_string(),
+        "line 1, column 18, arrows: \"up\" where depends_on or runs_before was expected"
+    );
 }
 
 #[test]

@@ -58,7 +58,8 @@ fn a_log_becomes_one_machine_and_a_class_for_each_queue() {
 
 #[test]
 fn the_time_that_a_job_asked_for_is_its_estimate() {
-    let with_estimate = LOG.replace("1   0 -1 100  8 -1 2048 -1 -1", "1   0 -1 100  8 -1 2048 -1 600");
+    let with_estimate =
+        LOG.replace("1   0 -1 100  8 -1 2048 -1 -1", "1   0 -1 100  8 -1 2048 -1 600");
     let scenario = open("toy.swf", with_estimate.as_bytes()).unwrap().scenario;
     assert_eq!(scenario.policies.predict.key(), "estimate");
     let estimates = scenario.workload.iter().map(|source| source.tasks[0].estimate);
@@ -76,7 +77,10 @@ fn an_imported_scenario_reads_back_as_it_was_written() {
     assert_eq!(other.policies.queue.key(), "sjf");
     assert_eq!(&other.workload, &scenario.workload);
     let error = scenario.with(&[("nodes.0.cpu", "1")]).unwrap_err();
-    assert_eq!(error.to_string(), "workload.0.tasks.0.cpu: no node can ever hold 8: the largest has 1");
+    assert_eq!(
+        error.to_string(),
+        "workload.0.tasks.0.cpu: no node can ever hold 8: the largest has 1"
+    );
 }
 
 #[test]
@@ -107,7 +111,11 @@ fn an_invalid_log_is_rejected_with_its_position() {
         with_line("5 40 -1 7 4 -1 -1 -1 -1 -1 1 4 1 -1 1 -1 -1 -1 -1").as_bytes(),
         "line 11, column 48: more than 18 columns: \"-1\" is extra",
     );
-    assert_error("x.swf", b"; Version: 2.2\n", "there are no jobs in this file: expected lines of 18 numbers");
+    assert_error(
+        "x.swf",
+        b"; Version: 2.2\n",
+        "there are no jobs in this file: expected lines of 18 numbers",
+    );
     // A file truncated at any point must not panic: it is rejected or read without the incomplete job.
     for end in 0..LOG.len() {
         let _ = open("x.swf", &LOG.as_bytes()[..end]);
@@ -126,7 +134,9 @@ fn a_table_can_specify_periodic_io() {
     let table = "arrival,length,io_every,io_length\n0,3,1,500ms\n0,3,0,7\n0,3,2,\n0,3,,\n";
     let scenario = open("tasks.csv", table.as_bytes()).unwrap().scenario;
     let ios: Vec<_> = scenario.workload[0].tasks.iter().map(|task| task.io).collect();
-    let io = |every, length| Some(Io { every: Duration::from_secs(every), length: Duration::from_millis(length) });
+    let io = |every, length| {
+        Some(Io { every: Duration::from_secs(every), length: Duration::from_millis(length) })
+    };
     assert_eq!(ios, [io(1, 500), None, io(2, 0), None]);
 }
 
@@ -135,14 +145,19 @@ fn a_table_becomes_classes_of_tasks() {
     let imported = open("tasks.csv", TABLE.as_bytes()).unwrap();
     let scenario = imported.scenario;
     assert_eq!(imported.ignored, ["the column \"colour\" is not used"]);
-    let classes: Vec<_> = scenario.workload.iter().map(|source| (source.class.as_str(), source.tasks.len())).collect();
+    let classes: Vec<_> = scenario
+        .workload
+        .iter()
+        .map(|source| (source.class.as_str(), source.tasks.len()))
+        .collect();
     assert_eq!(classes, [("web", 2), ("batch", 1)]);
     let third = &scenario.workload[0].tasks[1];
     assert_eq!(third.name.as_deref(), Some("T,3"));
     assert_eq!(third.deadline, Some(Duration::from_secs(60)));
     assert_eq!(third.key.as_deref(), Some("bob"));
     assert_eq!(scenario.workload[1].tasks[0].key.as_deref(), None);
-    let nodes: Vec<_> = scenario.nodes.iter().map(|node| (node.region.as_deref(), node.cpu)).collect();
+    let nodes: Vec<_> =
+        scenario.nodes.iter().map(|node| (node.region.as_deref(), node.cpu)).collect();
     assert_eq!(nodes, [(Some("eu"), 2.0), (Some("us"), 2.0)]);
     let semicolons = open("tasks", TABLE.replace(',', ";").as_bytes()).unwrap().scenario;
     assert_eq!(semicolons.workload[0].tasks.len(), 2);
@@ -160,8 +175,16 @@ fn an_invalid_table_is_rejected_with_its_position() {
         b"arrival,length\n0,-1\n",
         "line 2, column 2, length: \"-1\" where a number of seconds from 0 up, or a time with a unit such as 250ms, was expected",
     );
-    assert_error("t.csv", b"arrival,length\n0,1\n2\n", "line 3, column 1: 1 columns where the header has 2");
-    assert_error("t.csv", b"arrival,length\n,1\n", "line 2, column 1, arrival: nothing where a time was expected");
+    assert_error(
+        "t.csv",
+        b"arrival,length\n0,1\n2\n",
+        "line 3, column 1: 1 columns where the header has 2",
+    );
+    assert_error(
+        "t.csv",
+        b"arrival,length\n,1\n",
+        "line 2, column 1, arrival: nothing where a time was expected",
+    );
     assert_error(
         "t.csv",
         b"arrival,length,cpu\n0,1,NaN\n",
@@ -202,8 +225,13 @@ fn non_text_input_is_rejected_quickly() {
     let mut state = 1_u64;
     let mut garbage = Vec::with_capacity(9_999_999);
     while garbage.len() < 9_999_999 {
-        state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-        garbage.push(if (state >> 33).is_multiple_of(40) { b'\n' } else { b' ' + ((state >> 40) % 95) as u8 });
+        state =
+            state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+        garbage.push(if (state >> 33).is_multiple_of(40) {
+            b'\n'
+        } else {
+            b' ' + ((state >> 40) % 95) as u8
+        });
     }
     for name in ["x.yaml", "x.swf", "x.csv", "x.json", "x"] {
         assert!(open(name, &garbage).is_err(), "{name}");

@@ -7,9 +7,14 @@ use switchyard_import::{Imported, open};
 use switchyard_scenario::{EvictionDelay, Scenario, ServiceKind, Unsatisfied};
 
 fn read(text: &str) -> Imported {
-    let imported = open("k.yaml", text.as_bytes()).unwrap_or_else(|error| panic!("{error}\n{text}"));
+    let imported =
+        open("k.yaml", text.as_bytes()).unwrap_or_else(|error| panic!("{error}\n{text}"));
     let scenario = &imported.scenario;
-    assert_eq!(Scenario::parse(&scenario.to_yaml()).as_ref(), Ok(scenario), "it reads back as it was written");
+    assert_eq!(
+        Scenario::parse(&scenario.to_yaml()).as_ref(),
+        Ok(scenario),
+        "it reads back as it was written"
+    );
     imported
 }
 
@@ -18,7 +23,8 @@ fn final_placement(scenario: &Scenario) -> String {
     let view = run_to_end(scenario);
     let mut lines = String::new();
     for (index, service) in view.services.iter().enumerate() {
-        let containers = view.containers.iter().filter(|container| container.service.index() == index);
+        let containers =
+            view.containers.iter().filter(|container| container.service.index() == index);
         let mut nodes: Vec<_> = containers
             .map(|container| match (container.node, format!("{:?}", container.status).as_str()) {
                 (_, "Completed") => "done".to_owned(),
@@ -105,7 +111,11 @@ fn generated_machines_have_the_required_labels() {
         "made up with what the file asks for: pool=a",
     );
     let zones = "topologySpreadConstraints: [{maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: web}}}], ";
-    assert_placement_and_note(&with_spec(zones), "web: w1 w2\n", "topology.kubernetes.io/zone=zone-1|zone-2|zone-3");
+    assert_placement_and_note(
+        &with_spec(zones),
+        "web: w1 w2\n",
+        "topology.kubernetes.io/zone=zone-1|zone-2|zone-3",
+    );
     assert_placement(&with_spec("nodeName: worker-7, "), "web: worker-7 worker-7\n");
 }
 
@@ -130,7 +140,8 @@ fn anti_affinity_gets_enough_machines() {
     for topology in ["kubernetes.io/hostname", "topology.kubernetes.io/zone"] {
         assert_placement(&deployment("db", 5, &anti_affinity(topology)), "db: w1 w2 w3 w4 w5\n");
     }
-    let ports = deployment("proxy", 4, "").replace("image: x", "image: x, ports: [{containerPort: 80, hostPort: 80}]");
+    let ports = deployment("proxy", 4, "")
+        .replace("image: x", "image: x, ports: [{containerPort: 80, hostPort: 80}]");
     assert_placement(&ports, "proxy: w1 w2 w3 w4\n");
     let affinity = "affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: cache}}}]}}, ";
     assert_placement_and_note(
@@ -138,7 +149,10 @@ fn anti_affinity_gets_enough_machines() {
         "web: w1\n",
         "web has an affinity to pods that are not in the file",
     );
-    assert_placement(&(deployment("cache", 1, "") + &deployment("web", 2, affinity)), "cache: w1\nweb: w1 w1\n");
+    assert_placement(
+        &(deployment("cache", 1, "") + &deployment("web", 2, affinity)),
+        "cache: w1\nweb: w1 w1\n",
+    );
 }
 
 #[test]
@@ -159,7 +173,11 @@ fn unrendered_sources_are_identified_in_the_error() {
         "apiVersion: v1\nkind: Pod\nmetadata:\n  name: {{ app_name }}\n",
         "line 4, column 9: {{ ... }} has yet to be filled in",
     );
-    assert_rejected("Chart.yaml", "apiVersion: v2\nname: web\nversion: 0.1.0\n", "this describes a Helm chart");
+    assert_rejected(
+        "Chart.yaml",
+        "apiVersion: v2\nname: web\nversion: 0.1.0\n",
+        "this describes a Helm chart",
+    );
     assert_rejected(
         "values.yaml",
         "replicaCount: 2\nimage: {repository: nginx}\n",
@@ -169,9 +187,17 @@ fn unrendered_sources_are_identified_in_the_error() {
         "resources: [a.yaml]\nnamePrefix: dev-\n",
         "apiVersion: kustomize.config.k8s.io/v1beta1\nkind: Kustomization\nresources: [a.yaml]\n",
     ] {
-        assert_rejected("kustomization.yaml", text, "this is a kustomization, which names the files of its manifests");
+        assert_rejected(
+            "kustomization.yaml",
+            text,
+            "this is a kustomization, which names the files of its manifests",
+        );
     }
-    assert_rejected("a.yaml", "# to do\n---\n# later\n", "there is nothing in this file but comments");
+    assert_rejected(
+        "a.yaml",
+        "# to do\n---\n# later\n",
+        "there is nothing in this file but comments",
+    );
     assert_rejected(
         "a.yaml",
         "apiVersion: v1\nkind: Secret\n---\napiVersion: v1\nkind: ConfigMap\n",
@@ -220,7 +246,9 @@ fn third_party_kinds_run_like_their_built_in_equivalents() {
         &manifest(
             "argoproj.io/v1alpha1",
             "Rollout",
-            &format!("  replicas: 2\n  strategy: {{canary: {{steps: [{{setWeight: 20}}]}}}}\n  {template}"),
+            &format!(
+                "  replicas: 2\n  strategy: {{canary: {{steps: [{{setWeight: 20}}]}}}}\n  {template}"
+            ),
         ),
         "a: w1 w2\n",
     );
@@ -241,7 +269,10 @@ fn third_party_kinds_run_like_their_built_in_equivalents() {
     let roles = format!(
         "  pytorchReplicaSpecs:\n    Master: {{replicas: 1, {template}}}\n    Worker: {{replicas: 2, {template}}}"
     );
-    assert_placement(&manifest("kubeflow.org/v1", "PyTorchJob", &roles), "a-master: done\na-worker: done done\n");
+    assert_placement(
+        &manifest("kubeflow.org/v1", "PyTorchJob", &roles),
+        "a-master: done\na-worker: done done\n",
+    );
     let jobs = "  replicatedJobs:\n  - {name: work, replicas: 2, template: {spec: {template: {spec: {restartPolicy: Never, containers: [{image: x}]}}}}}";
     assert_placement(&manifest("jobset.x-k8s.io/v1alpha2", "JobSet", jobs), "a-work: done done\n");
     let schedule = "  schedule: '*/5 * * * *'\n  jobTemplate: {spec: {template: {spec: {restartPolicy: OnFailure, containers: [{image: x}]}}}}";
@@ -250,7 +281,10 @@ fn third_party_kinds_run_like_their_built_in_equivalents() {
         "a: done\n",
         "the CronJob a runs once, when the run begins",
     );
-    assert_placement(&manifest("batch/v1", "CronJob", &format!("{schedule}\n  suspend: true")), "a: \n");
+    assert_placement(
+        &manifest("batch/v1", "CronJob", &format!("{schedule}\n  suspend: true")),
+        "a: \n",
+    );
     assert_placement_and_note(
         &(manifest("example.org/v1", "Shop", "  size: 3") + "---\n" + &deployment("web", 1, "")),
         "web: w1\n",
@@ -261,11 +295,21 @@ fn third_party_kinds_run_like_their_built_in_equivalents() {
 #[test]
 fn a_suspended_job_has_no_pods_and_gets_a_note() {
     let manifest = |kind: &str, spec: &str| {
-        format!("apiVersion: kubeflow.org/v1\nkind: {kind}\nmetadata: {{name: a}}\nspec: {{{spec}}}\n")
+        format!(
+            "apiVersion: kubeflow.org/v1\nkind: {kind}\nmetadata: {{name: a}}\nspec: {{{spec}}}\n"
+        )
     };
     let pod = "template: {spec: {restartPolicy: Never, containers: [{image: x}]}}";
-    assert_placement_and_note(&manifest("Job", &format!("suspend: true, {pod}")), "a: \n", "a is suspended");
-    assert_placement_and_note(&manifest("Job", &format!("parallelism: 0, {pod}")), "a: \n", "a has a parallelism of 0");
+    assert_placement_and_note(
+        &manifest("Job", &format!("suspend: true, {pod}")),
+        "a: \n",
+        "a is suspended",
+    );
+    assert_placement_and_note(
+        &manifest("Job", &format!("parallelism: 0, {pod}")),
+        "a: \n",
+        "a has a parallelism of 0",
+    );
     assert_placement_and_note(
         &manifest("CronJob", &format!("suspend: true, jobTemplate: {{spec: {{{pod}}}}}")),
         "a: \n",
@@ -277,7 +321,11 @@ fn a_suspended_job_has_no_pods_and_gets_a_note() {
     let without_policy = pod.replace("restartPolicy: Never, ", "");
     let jobs = format!("replicatedJobs: [{{name: b, template: {{spec: {{{without_policy}}}}}}}]");
     assert_placement(&manifest("JobSet", &jobs), "a-b: done\n");
-    assert_placement_and_note(&manifest("JobSet", &format!("suspend: true, {jobs}")), "a-b: \n", "a-b is suspended");
+    assert_placement_and_note(
+        &manifest("JobSet", &format!("suspend: true, {jobs}")),
+        "a-b: \n",
+        "a-b is suspended",
+    );
     let error = open("k.yaml", manifest("Job", &without_policy).as_bytes()).unwrap_err();
     assert!(error.message.starts_with("\"restartPolicy\" is missing"), "{error}");
 }
@@ -300,11 +348,13 @@ fn null_fields_count_as_absent() {
 #[test]
 fn a_limit_range_supplies_default_requests() {
     let range = "apiVersion: v1\nkind: LimitRange\nmetadata: {name: r}\nspec:\n  limits:\n  - {type: Pod, max: {cpu: '8'}}\n  - {type: Container, default: {cpu: 500m}, defaultRequest: {cpu: 100m}, max: {memory: 1Gi}}\n---\n";
-    let explicit =
-        deployment("said", 1, "").replace("image: x", "image: x, resources: {limits: {cpu: 50m, memory: 64Mi}}");
-    let elsewhere = deployment("far", 1, "").replace("{name: far}", "{name: far, namespace: other}");
+    let explicit = deployment("said", 1, "")
+        .replace("image: x", "image: x, resources: {limits: {cpu: 50m, memory: 64Mi}}");
+    let elsewhere =
+        deployment("far", 1, "").replace("{name: far}", "{name: far, namespace: other}");
     let scenario = read(&(deployment("web", 1, "") + &explicit + &elsewhere + range)).scenario;
-    let amounts = |name| (service(&scenario, name).requests.cpu, service(&scenario, name).requests.memory);
+    let amounts =
+        |name| (service(&scenario, name).requests.cpu, service(&scenario, name).requests.memory);
     assert_eq!(amounts("web"), (Some(0.1), Some(1_024.0)));
     assert_eq!(amounts("said"), (Some(0.05), Some(64.0)));
     assert_eq!(amounts("far"), (None, None));
@@ -343,22 +393,35 @@ fn an_autoscaler_without_behavior_gets_a_note_on_upstreams_rule() {
         (hpa, "", true),
         (hpa, ", behavior: null", true),
         (hpa, ", behavior: {}", false),
-        (hpa, ", behavior: {scaleUp: {policies: [{type: Percent, value: 900, periodSeconds: 60}]}}", false),
+        (
+            hpa,
+            ", behavior: {scaleUp: {policies: [{type: Percent, value: 900, periodSeconds: 60}]}}",
+            false,
+        ),
         (keda, ", advanced: {}", true),
         (keda, ", advanced: {horizontalPodAutoscalerConfig: {behavior: {}}}", false),
     ] {
-        let scaler =
-            format!("apiVersion: {kind}\nmetadata: {{name: h}}\nspec: {{scaleTargetRef: {{name: web}}{extra}}}\n---\n");
+        let scaler = format!(
+            "apiVersion: {kind}\nmetadata: {{name: h}}\nspec: {{scaleTargetRef: {{name: web}}{extra}}}\n---\n"
+        );
         let notes = read(&(scaler + &deployment("web", 1, ""))).ignored;
-        assert_eq!(notes.iter().any(|note| note.contains("at most max(2n, 4)")), is_noted, "{kind}{extra}");
+        assert_eq!(
+            notes.iter().any(|note| note.contains("at most max(2n, 4)")),
+            is_noted,
+            "{kind}{extra}"
+        );
     }
 }
 
 #[test]
 fn generated_machines_have_the_requested_gpus() {
-    let gpu = deployment("cuda", 6, "").replace("image: x", "image: x, resources: {limits: {nvidia.com/gpu: 2}}");
+    let gpu = deployment("cuda", 6, "")
+        .replace("image: x", "image: x, resources: {limits: {nvidia.com/gpu: 2}}");
     let Imported { scenario, ignored } = read(&gpu);
-    assert_eq!(service(&scenario, "cuda").requests.extended, [("nvidia.com/gpu".to_owned(), 2)].into());
+    assert_eq!(
+        service(&scenario, "cuda").requests.extended,
+        [("nvidia.com/gpu".to_owned(), 2)].into()
+    );
     assert!(scenario.nodes[0].extended["nvidia.com/gpu"] >= 4, "{:?}", scenario.nodes);
     assert!(ignored.iter().any(|line| line.contains("nvidia.com/gpu")), "{ignored:?}");
 }
@@ -383,10 +446,16 @@ fn defaults_are_those_of_kubernetes() {
     assert_eq!(["bare", "agent", "db"].map(delay), [EvictionDelay::Never; 3]);
     assert_eq!(service(&scenario, "agent").kind, ServiceKind::Daemon);
     let web = service(&scenario, "web");
-    let spread: Vec<_> =
-        web.spread.iter().map(|spread| (spread.max_skew, spread.topology.as_str(), spread.unsatisfied)).collect();
+    let spread: Vec<_> = web
+        .spread
+        .iter()
+        .map(|spread| (spread.max_skew, spread.topology.as_str(), spread.unsatisfied))
+        .collect();
     let soft = Unsatisfied::ScheduleAnyway;
-    assert_eq!(spread, [(3, "kubernetes.io/hostname", soft), (5, "topology.kubernetes.io/zone", soft)]);
+    assert_eq!(
+        spread,
+        [(3, "kubernetes.io/hostname", soft), (5, "topology.kubernetes.io/zone", soft)]
+    );
     assert_eq!(web.restart.first, Some(Duration::ZERO));
     assert_eq!(web.restart.backoff, Duration::from_secs(10));
     assert_eq!(scenario.policies.detect.as_ref().unwrap().timeout, Duration::from_secs(50));
@@ -413,11 +482,15 @@ fn selectors_respect_namespaces() {
         "a: only\nb: only\n",
     );
     assert_placement(
-        &(manifest("a", "one", "") + &manifest("b", "two", &anti_affinity(", namespaces: [one]")) + &single_node),
+        &(manifest("a", "one", "")
+            + &manifest("b", "two", &anti_affinity(", namespaces: [one]"))
+            + &single_node),
         "a: only\nb: -\n",
     );
     assert_placement(
-        &(manifest("a", "one", "") + &manifest("b", "two", &anti_affinity(", namespaceSelector: {}")) + &single_node),
+        &(manifest("a", "one", "")
+            + &manifest("b", "two", &anti_affinity(", namespaceSelector: {}"))
+            + &single_node),
         "a: only\nb: -\n",
     );
     assert_placement(
@@ -429,10 +502,14 @@ fn selectors_respect_namespaces() {
 /// Returns a List item like those of `kubectl get -o yaml`. `owner` is `"Kind name"` or empty, and `rest` holds the spec and status.
 fn list_item(kind: &str, name: &str, labels: &str, owner: &str, rest: &str) -> String {
     let owner = match owner.split_once(' ') {
-        Some((kind, name)) => format!(", ownerReferences: [{{kind: {kind}, name: {name}, controller: true}}]"),
+        Some((kind, name)) => {
+            format!(", ownerReferences: [{{kind: {kind}, name: {name}, controller: true}}]")
+        }
         None => String::new(),
     };
-    format!("- kind: {kind}\n  metadata: {{name: {name}, namespace: default, labels: {{{labels}}}{owner}}}\n{rest}\n")
+    format!(
+        "- kind: {kind}\n  metadata: {{name: {name}, namespace: default, labels: {{{labels}}}{owner}}}\n{rest}\n"
+    )
 }
 
 fn pod(name: &str, labels: &str, owner: &str, node: &str, phase: &str) -> String {
@@ -457,8 +534,20 @@ fn owners_and_what_they_own_are_one_service() {
         machine("a"),
         machine("b"),
         list_item("Deployment", "web", "", "", &format!("  spec: {{replicas: 2, {template}}}")),
-        list_item("ReplicaSet", "web-1", "", "Deployment web", &format!("  spec: {{replicas: 0, {template}}}")),
-        list_item("ReplicaSet", "web-2", "", "Deployment web", &format!("  spec: {{replicas: 2, {template}}}")),
+        list_item(
+            "ReplicaSet",
+            "web-1",
+            "",
+            "Deployment web",
+            &format!("  spec: {{replicas: 0, {template}}}"),
+        ),
+        list_item(
+            "ReplicaSet",
+            "web-2",
+            "",
+            "Deployment web",
+            &format!("  spec: {{replicas: 2, {template}}}"),
+        ),
         pod("web-2-x", "", "ReplicaSet web-2", "b", "Running"),
         pod("web-2-y", "", "ReplicaSet web-2", "b", "Running"),
         list_item(
@@ -479,13 +568,18 @@ fn owners_and_what_they_own_are_one_service() {
         pod("tool", "", "", "a", "Running"),
     ];
     let Imported { scenario, ignored } = read(&list(&items));
-    let placed: Vec<_> =
-        scenario.services.iter().map(|spec| (spec.name.as_str(), spec.replicas, spec.placed_on.join(" "))).collect();
+    let placed: Vec<_> = scenario
+        .services
+        .iter()
+        .map(|spec| (spec.name.as_str(), spec.replicas, spec.placed_on.join(" ")))
+        .collect();
     let expected = [("web", 2, "b b"), ("backup", 0, ""), ("tool", 1, "a")];
     assert_eq!(placed, expected.map(|(name, replicas, nodes)| (name, replicas, nodes.to_owned())));
     assert_eq!(service(&scenario, "web").requests.cpu, Some(1.0), "as the pods have it");
     assert!(
-        ignored.iter().any(|line| line.contains("pods and jobs that have finished hold no room: 2")),
+        ignored
+            .iter()
+            .any(|line| line.contains("pods and jobs that have finished hold no room: 2")),
         "{ignored:?}"
     );
 }
@@ -517,7 +611,10 @@ fn pods_without_their_controllers_are_grouped_by_owner() {
         ("web", service, 3, "n1 n2"),
         ("db", service, 1, "n2"),
     ];
-    assert_eq!(placed, expected.map(|(name, kind, replicas, nodes)| (name, kind, replicas, nodes.to_owned())));
+    assert_eq!(
+        placed,
+        expected.map(|(name, kind, replicas, nodes)| (name, kind, replicas, nodes.to_owned()))
+    );
     let names: Vec<_> = scenario.nodes.iter().map(|node| node.name.as_deref().unwrap()).collect();
     assert_eq!(names, ["n1", "n2"]);
 }
@@ -560,7 +657,8 @@ fn a_class_that_never_preempts_waits() {
             "apiVersion: scheduling.k8s.io/v1\nkind: PriorityClass\nmetadata: {{name: high}}\nvalue: 1000\npreemptionPolicy: {policy}\n---\n"
         )
     };
-    let large = |text: String| text.replace("image: x", "image: x, resources: {requests: {cpu: '3'}}");
+    let large =
+        |text: String| text.replace("image: x", "image: x, resources: {requests: {cpu: '3'}}");
     let run = |policy: &str| {
         let text = class(policy)
             + &large(deployment("low", 1, ""))
@@ -575,21 +673,30 @@ fn a_class_that_never_preempts_waits() {
 
 #[test]
 fn pod_capacity_and_cordons_are_respected() {
-    let three_nodes = node("a", "") + &node("b", "") + &node("c", "").replace("cpu: '4'", "cpu: '64', pods: '1'");
+    let three_nodes =
+        node("a", "") + &node("b", "") + &node("c", "").replace("cpu: '4'", "cpu: '64', pods: '1'");
     assert_placement(&(deployment("web", 3, "") + &three_nodes), "web: a b c\n");
     let small_node = node("a", "").replace("cpu: '4'", "cpu: '4', pods: '2'");
     assert_placement(&(deployment("web", 3, "") + &small_node), "web: - a a\n");
     let agent = "apiVersion: apps/v1\nkind: DaemonSet\nmetadata: {name: agent}\nspec: {template: {metadata: {labels: {service: monitoring}}, spec: {containers: [{image: x}]}}}\n---\n";
     assert_placement(&(agent.to_owned() + &three_nodes), "agent: a b c\n");
-    let cordoned = three_nodes.replace("metadata: {name: b}\n", "metadata: {name: b}\nspec: {unschedulable: true}\n");
+    let cordoned = three_nodes
+        .replace("metadata: {name: b}\n", "metadata: {name: b}\nspec: {unschedulable: true}\n");
     assert_placement(&(deployment("web", 2, "") + &cordoned), "web: a c\n");
 }
 
 /// An image pinned by its digest can have a name of more than 100 characters.
 #[test]
 fn images_may_have_long_names() {
-    let image = format!("registry.example.org/{}/web:v1@sha256:{}", "team".repeat(20), "0123456789abcdef".repeat(4));
-    assert_placement(&deployment("web", 1, "").replace("image: x", &format!("image: '{image}'")), "web: w1\n");
+    let image = format!(
+        "registry.example.org/{}/web:v1@sha256:{}",
+        "team".repeat(20),
+        "0123456789abcdef".repeat(4)
+    );
+    assert_placement(
+        &deployment("web", 1, "").replace("image: x", &format!("image: '{image}'")),
+        "web: w1\n",
+    );
 }
 
 /// A pod is ready when its readiness probe has passed; a liveness probe delays nothing.
@@ -599,8 +706,10 @@ fn readiness_probes_delay_readiness_and_liveness_probes_do_not() {
         let text = deployment("web", 1, "").replace("image: x", &format!("image: x, {probe}"));
         run_to_end(&read(&text).scenario).services[0].time_to_ready.unwrap()
     };
-    let late = time("readinessProbe: {tcpSocket: {port: 80}, initialDelaySeconds: 180, periodSeconds: 3}");
+    let late =
+        time("readinessProbe: {tcpSocket: {port: 80}, initialDelaySeconds: 180, periodSeconds: 3}");
     assert!((180.0..190.0).contains(&late), "{late}");
-    let soon = time("livenessProbe: {tcpSocket: {port: 80}, initialDelaySeconds: 180, periodSeconds: 60}");
+    let soon =
+        time("livenessProbe: {tcpSocket: {port: 80}, initialDelaySeconds: 180, periodSeconds: 60}");
     assert!(soon < 5.0, "{soon}");
 }

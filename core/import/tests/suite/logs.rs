@@ -13,7 +13,9 @@ fn read(log: &str) -> Imported {
 
 /// Returns the name, arrival, work and processor count of every task.
 fn jobs(imported: &Imported) -> Vec<(&str, u64, u64, f64)> {
-    let job = |task: &'_ TaskSpec| (task.arrival.0 / 1_000_000, task.work.0 / 1_000_000, task.cpu.unwrap_or(0.0));
+    let job = |task: &'_ TaskSpec| {
+        (task.arrival.0 / 1_000_000, task.work.0 / 1_000_000, task.cpu.unwrap_or(0.0))
+    };
     let tasks = imported.scenario.workload.iter().flat_map(|source| &source.tasks);
     let mut jobs: Vec<_> = tasks
         .map(|task| {
@@ -45,7 +47,10 @@ fn machine_size_is_read_from_any_header_spelling() {
         let log = format!("{}\n{JOB}", header.replace("\\n", "\n").replace("\\t", "\t"));
         match open("log.swf", log.as_bytes()) {
             Ok(imported) => assert_eq!(imported.scenario.nodes[0].cpu, processors, "{header}"),
-            Err(error) => assert!(processors == 0.0 && error.to_string().contains("out of range"), "{header}: {error}"),
+            Err(error) => assert!(
+                processors == 0.0 && error.to_string().contains("out of range"),
+                "{header}: {error}"
+            ),
         }
     }
 }
@@ -82,12 +87,17 @@ fn a_job_that_was_swapped_out_is_one_job() {
     assert_eq!(jobs(&imported), [("J1", 0, 300, 8.0)]);
     assert_eq!(
         imported.ignored,
-        ["2 of 3 jobs left out: partial executions (status 2 to 4) of jobs that have a summary line"]
+        [
+            "2 of 3 jobs left out: partial executions (status 2 to 4) of jobs that have a summary line"
+        ]
     );
     let without_summary = with_summary.split_once('\n').unwrap().1;
     let imported = read(&format!("{without_summary}2 7 0 9 1 -1 -1 1 9 -1 4 1 1 -1 1 -1 -1 -1\n"));
     assert_eq!(jobs(&imported), [("J1", 0, 300, 8.0), ("J2", 7, 9, 1.0)]);
-    assert_eq!(imported.ignored, ["1 of 3 jobs added to an earlier partial execution, as the job has no summary line"]);
+    assert_eq!(
+        imported.ignored,
+        ["1 of 3 jobs added to an earlier partial execution, as the job has no summary line"]
+    );
 }
 
 #[test]
@@ -104,37 +114,61 @@ fn a_job_with_unknown_fields_still_runs() {
     assert_eq!(jobs(&imported), [("J1", 2, 1, 1.0), ("J3", 50, 10, 1.0), ("J4", 4, 10, 512.0)]);
     assert_eq!(
         imported.ignored,
-        ["1 of 4 jobs left out: unknown submit time or run time", "2 of 4 jobs had no processor count: 1 is assumed",]
+        [
+            "1 of 4 jobs left out: unknown submit time or run time",
+            "2 of 4 jobs had no processor count: 1 is assumed",
+        ]
     );
-    let first =
-        imported.scenario.workload.iter().flat_map(|source| &source.tasks).find(|task| task.arrival.0 < 3_000_000);
-    assert_eq!(first.map(|task| (task.arrival, task.work)), Some((Time(2_500_000), Duration::from_millis(1_500))));
+    let first = imported
+        .scenario
+        .workload
+        .iter()
+        .flat_map(|source| &source.tasks)
+        .find(|task| task.arrival.0 < 3_000_000);
+    assert_eq!(
+        first.map(|task| (task.arrival, task.work)),
+        Some((Time(2_500_000), Duration::from_millis(1_500)))
+    );
 }
 
 #[test]
 fn a_job_larger_than_the_machine_holds_all_of_it() {
-    let job = |id, processors| format!("{id} 0 -1 10 {processors} -1 -1 -1 -1 -1 1 1 1 -1 1 -1 -1 -1\n");
+    let job =
+        |id, processors| format!("{id} 0 -1 10 {processors} -1 -1 -1 -1 -1 1 1 1 -1 1 -1 -1 -1\n");
     let imported = read(&format!("; MaxProcs: 64\n{}{}{}", job(1, 65), job(2, 4), job(3, 6_400)));
     assert_eq!(imported.scenario.nodes[0].cpu, 64.0);
     assert_eq!(jobs(&imported), [("J1", 0, 10, 64.0), ("J2", 0, 10, 4.0), ("J3", 0, 10, 64.0)]);
-    assert_eq!(imported.ignored, ["the header says 64 processors, and 2 jobs hold up to 6400: they hold all 64"]);
+    assert_eq!(
+        imported.ignored,
+        ["the header says 64 processors, and 2 jobs hold up to 6400: they hold all 64"]
+    );
 }
 
 #[test]
 fn jobs_that_are_submitted_together_keep_their_order() {
-    let job = |id, processors| format!("{id} 7 -1 10 {processors} -1 -1 -1 -1 -1 1 1 1 -1 1 -1 -1 -1\n");
-    let log: String = [16, 1, 4, 1, 128, 16].into_iter().zip(1..).map(|(processors, id)| job(id, processors)).collect();
+    let job =
+        |id, processors| format!("{id} 7 -1 10 {processors} -1 -1 -1 -1 -1 1 1 1 -1 1 -1 -1 -1\n");
+    let log: String = [16, 1, 4, 1, 128, 16]
+        .into_iter()
+        .zip(1..)
+        .map(|(processors, id)| job(id, processors))
+        .collect();
     let imported = read(&log);
     let mut world = World::new(&imported.scenario).unwrap();
     world.run(Time(7_000_000), &mut ());
     let names: Vec<_> = (0..6).map(|task| world.task_name(TaskId(task))).collect();
     assert_eq!(names, ["J1", "J2", "J3", "J4", "J5", "J6"]);
-    assert_eq!(world.view().classes.iter().map(|class| class.name.as_str()).collect::<Vec<_>>().len(), 4);
+    assert_eq!(
+        world.view().classes.iter().map(|class| class.name.as_str()).collect::<Vec<_>>().len(),
+        4
+    );
 }
 
 /// Compresses `text` with gzip, with a file name in the header.
 fn gzip(text: &str) -> Vec<u8> {
-    let mut file = flate2::GzBuilder::new().filename("log.swf").write(Vec::new(), flate2::Compression::default());
+    let mut file = flate2::GzBuilder::new()
+        .filename("log.swf")
+        .write(Vec::new(), flate2::Compression::default());
     std::io::Write::write_all(&mut file, text.as_bytes()).unwrap();
     file.finish().unwrap()
 }

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_import::{Imported, open};
 use switchyard_scenario::{
-    Amounts, Condition, Operator, Portion, RestartPolicy, Scenario, ServiceKind, ServiceSpec, TaintEffect,
-    TolerationOperator, Unsatisfied,
+    Amounts, Condition, Operator, Portion, RestartPolicy, Scenario, ServiceKind, ServiceSpec,
+    TaintEffect, TolerationOperator, Unsatisfied,
 };
 use switchyard_world::view::View;
 use switchyard_world::world::World;
@@ -13,7 +13,11 @@ use switchyard_world::world::World;
 fn read(name: &str, text: &str) -> Imported {
     let imported = open(name, text.as_bytes()).unwrap_or_else(|error| panic!("{error}\n{text}"));
     let scenario = &imported.scenario;
-    assert_eq!(Scenario::parse(&scenario.to_yaml()).as_ref(), Ok(scenario), "it reads back as it was written");
+    assert_eq!(
+        Scenario::parse(&scenario.to_yaml()).as_ref(),
+        Ok(scenario),
+        "it reads back as it was written"
+    );
     imported
 }
 
@@ -32,7 +36,11 @@ pub fn run_to_end(scenario: &Scenario) -> View {
 }
 
 pub fn service<'s>(scenario: &'s Scenario, name: &str) -> &'s ServiceSpec {
-    scenario.services.iter().find(|service| service.name == name).unwrap_or_else(|| panic!("there is no {name}"))
+    scenario
+        .services
+        .iter()
+        .find(|service| service.name == name)
+        .unwrap_or_else(|| panic!("there is no {name}"))
 }
 
 const COMPOSE: &str = "
@@ -84,9 +92,14 @@ fn a_compose_file_becomes_services() {
     let web = service(&scenario, "web");
     assert_eq!(web.image.name.as_str(), "nginx:1.25");
     assert_eq!(web.replicas, 3);
-    let dependencies = [("api".to_owned(), Condition::Healthy), ("migrate".to_owned(), Condition::Completed)];
+    let dependencies =
+        [("api".to_owned(), Condition::Healthy), ("migrate".to_owned(), Condition::Completed)];
     assert_eq!(web.depends_on, dependencies.into());
-    assert_eq!(web.labels, [("tier".to_owned(), "edge".to_owned())].into(), "its own go before those merged in");
+    assert_eq!(
+        web.labels,
+        [("tier".to_owned(), "edge".to_owned())].into(),
+        "its own go before those merged in"
+    );
     assert_eq!(web.limits, Amounts { cpu: Some(0.5), memory: Some(50.0), ..Amounts::default() });
     assert_eq!(web.requests, Amounts { cpu: Some(0.25), memory: Some(20.0), ..Amounts::default() });
     assert_eq!(web.restart.policy, Some(RestartPolicy::OnFailure));
@@ -102,7 +115,8 @@ fn a_compose_file_becomes_services() {
     assert_eq!(constraints[1].operator, Operator::NotIn);
     let api = service(&scenario, "api");
     let health = api.health.as_ref().unwrap();
-    let times = [health.interval, health.timeout, health.start_period].map(|time| time.0 / 1_000_000);
+    let times =
+        [health.interval, health.timeout, health.start_period].map(|time| time.0 / 1_000_000);
     assert_eq!(times, [90, 10, 40]);
     assert_eq!(health.retries, 5);
     assert_eq!(api.image.name.as_str(), "api (built)");
@@ -116,7 +130,12 @@ fn a_compose_file_becomes_services() {
     assert_eq!(service(&scenario, "migrate").kind, ServiceKind::Job);
     assert_eq!(service(&scenario, "debug").replicas, 0);
     assert_eq!(service(&scenario, "migrate").restart.policy, Some(RestartPolicy::Never));
-    for note in ["ports of a service", "networks of a service", "debug belongs to a profile", "extra is not defined"] {
+    for note in [
+        "ports of a service",
+        "networks of a service",
+        "debug belongs to a profile",
+        "extra is not defined",
+    ] {
         assert!(ignored.iter().any(|line| line.contains(note)), "{note}: {ignored:?}");
     }
     assert!(!ignored.iter().any(|line| line.contains("x-defaults")), "{ignored:?}");
@@ -146,14 +165,21 @@ fn a_service_may_extend_another() {
     let web = service(&scenario, "web");
     assert_eq!(web.image.name.as_str(), "y");
     assert_eq!(web.restart.policy, Some(RestartPolicy::Always));
-    let dependencies = [("cache".to_owned(), Condition::Healthy), ("db".to_owned(), Condition::Started)];
+    let dependencies =
+        [("cache".to_owned(), Condition::Healthy), ("db".to_owned(), Condition::Started)];
     assert_eq!(web.depends_on, dependencies.into());
-    assert_eq!(web.labels, [("a", "1"), ("b", "3")].map(|(key, value)| (key.to_owned(), value.to_owned())).into());
+    assert_eq!(
+        web.labels,
+        [("a", "1"), ("b", "3")].map(|(key, value)| (key.to_owned(), value.to_owned())).into()
+    );
     assert_eq!(web.health.as_ref().unwrap().retries, 7);
     assert!(service(&scenario, "cache").health.is_some(), "its image's");
     assert_eq!(service(&scenario, "base").restart.policy, Some(RestartPolicy::Never));
     assert_eq!(service(&scenario, "far").image.name, "thing (common.yml)");
-    for note in ["common.yml, which is not read", "cache has no healthcheck, so that of its image is assumed"] {
+    for note in [
+        "common.yml, which is not read",
+        "cache has no healthcheck, so that of its image is assumed",
+    ] {
         assert!(ignored.iter().any(|line| line.contains(note)), "{note}: {ignored:?}");
     }
 }
@@ -220,7 +246,11 @@ fn an_invalid_compose_file_is_rejected_with_its_position() {
         "services:\n  web: nginx\n",
         "line 2, column 8, services.web: the text \"nginx\" where a map of a service's settings was expected",
     );
-    assert_error("compose.yaml", "services: [a]\n", "line 1, column 11, services: a list where a map was expected");
+    assert_error(
+        "compose.yaml",
+        "services: [a]\n",
+        "line 1, column 11, services: a list where a map was expected",
+    );
 }
 
 const MANIFEST: &str = "
@@ -386,7 +416,11 @@ fn an_invalid_manifest_is_rejected_with_its_position() {
         "line 7, column 118, spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExe....nodeSelectorTerms.0.\
          matchExpressions.0.values: expected at least one value",
     );
-    assert_error("k.yaml", "kind: Pod\nmetadata: {name: a}\n", "line 1, column 1: \"spec\" is missing");
+    assert_error(
+        "k.yaml",
+        "kind: Pod\nmetadata: {name: a}\n",
+        "line 1, column 1: \"spec\" is missing",
+    );
     assert_error(
         "k.yaml",
         "kind: Pod\nmetadata: {}\nspec: {containers: [{image: x}]}\n",
@@ -430,7 +464,10 @@ fn validation_errors_point_to_their_object() {
     );
     assert_error(
         "k.yaml",
-        &format!("kind: Node\nmetadata: {{name: n}}\nstatus: {{allocatable: {{cpu: 0}}}}\n---\n{}", pod("", "")),
+        &format!(
+            "kind: Node\nmetadata: {{name: n}}\nstatus: {{allocatable: {{cpu: 0}}}}\n---\n{}",
+            pod("", "")
+        ),
         "line 1, column 1, Node n.cpu: 0 is out of range: expected 0.001 to 4000000",
     );
     assert_error(
@@ -448,7 +485,10 @@ fn many_edges_and_long_chains_parse_quickly() {
         let row = |number| format!("a{number} -> {{{}}};", right.join(" "));
         format!("digraph {{{}}}", (0..from).map(row).collect::<String>())
     };
-    assert_eq!(open("g.dot", bipartite(300, 300).as_bytes()).unwrap().scenario.workload[0].tasks.len(), 600);
+    assert_eq!(
+        open("g.dot", bipartite(300, 300).as_bytes()).unwrap().scenario.workload[0].tasks.len(),
+        600
+    );
     let error = open("g.dot", bipartite(1_050, 1_000).as_bytes()).unwrap_err().to_string();
     assert!(error.contains("1000000"), "{error}");
     let chain: Vec<_> = (0..20_000).map(|number| format!("n{number}")).collect();
@@ -491,10 +531,14 @@ fn a_missing_selector_selects_nothing() {
         + "kind: PodDisruptionBudget\nmetadata: {name: all, namespace: third}\nspec: {minAvailable: 1, selector: {}}\n---\n"
         + "kind: Node\nmetadata: {name: only}\n";
     let Imported { scenario, ignored } = read("k.yaml", &text);
-    let has_budget: Vec<_> = scenario.services.iter().map(|service| service.budget.is_some()).collect();
+    let has_budget: Vec<_> =
+        scenario.services.iter().map(|service| service.budget.is_some()).collect();
     assert_eq!(has_budget, [true, false, true]);
     assert_eq!(run_to_end(&scenario).services[2].ready, 2, "both on the one node");
-    assert!(ignored.iter().any(|line| line.contains("the budget none selects no pods")), "{ignored:?}");
+    assert!(
+        ignored.iter().any(|line| line.contains("the budget none selects no pods")),
+        "{ignored:?}"
+    );
 }
 
 /// A budget that requires more pods than exist blocks every eviction.
@@ -502,8 +546,9 @@ fn a_missing_selector_selects_nothing() {
 fn a_budget_that_cannot_be_met_blocks_the_drain() {
     let text = "kind: Deployment\nmetadata: {name: d}\nspec: {replicas: 2, template: {metadata: {labels: {a: b}}, spec: {containers: [{image: x}]}}}\n---\nkind: PodDisruptionBudget\nmetadata: {name: p}\nspec: {minAvailable: 5, selector: {matchLabels: {a: b}}}\n";
     let scenario = read("k.yaml", text).scenario;
-    let drained =
-        scenario.with(&[("script", "[{at: 20s, drain: w1}, {at: 20s, drain: w2}, {at: 20s, drain: w3}]")]).unwrap();
+    let drained = scenario
+        .with(&[("script", "[{at: 20s, drain: w1}, {at: 20s, drain: w2}, {at: 20s, drain: w3}]")])
+        .unwrap();
     let view = run_to_end(&drained);
     assert_eq!(view.container_tally.ready, 2);
     assert_eq!(view.container_tally.blocked, 2);
@@ -513,7 +558,10 @@ fn a_budget_that_cannot_be_met_blocks_the_drain() {
 #[test]
 fn a_budget_without_a_rule_lets_no_pod_go() {
     let text = "kind: Pod\nmetadata: {name: a}\nspec: {containers: [{image: x}]}\n---\nkind: PodDisruptionBudget\nmetadata: {name: p}\nspec: {selector: {}}\n";
-    assert_eq!(read("k.yaml", text).scenario.services[0].budget.unwrap().max_unavailable, Some(Portion::Count(0)));
+    assert_eq!(
+        read("k.yaml", text).scenario.services[0].budget.unwrap().max_unavailable,
+        Some(Portion::Count(0))
+    );
 }
 
 #[test]
@@ -523,24 +571,39 @@ fn deeply_nested_and_exponential_files_fail_quickly() {
         chain += &format!("a{level}: &a{level} [*a{}]\n", level - 1);
     }
     let error = open("k.yaml", chain.as_bytes()).unwrap_err().to_string();
-    assert!(error.contains("nested more than 64 deep") || error.contains("more than 512 entries"), "{error}");
+    assert!(
+        error.contains("nested more than 64 deep") || error.contains("more than 512 entries"),
+        "{error}"
+    );
     let nested = format!("kind: Pod\nx: {}{}\n", "[".repeat(5_000), "]".repeat(5_000));
     assert!(open("k.yaml", nested.as_bytes()).is_err());
-    let mut billion_laughs = "services:\n  web: {image: x}\nx-0: &a0 [x, x, x, x, x, x, x, x, x, x]\n".to_owned();
+    let mut billion_laughs =
+        "services:\n  web: {image: x}\nx-0: &a0 [x, x, x, x, x, x, x, x, x, x]\n".to_owned();
     for level in 1..40 {
-        billion_laughs += &format!("x-{level}: &a{level} [{}]\n", vec![format!("*a{}", level - 1); 10].join(", "));
+        billion_laughs += &format!(
+            "x-{level}: &a{level} [{}]\n",
+            vec![format!("*a{}", level - 1); 10].join(", ")
+        );
     }
     let error = open("compose.yaml", billion_laughs.as_bytes()).unwrap_err().to_string();
     assert!(error.contains("more than 6000000 values"), "{error}");
     let mut merges = "services:\n  web: {image: x}\nx-0: &a0 {k: v}\n".to_owned();
     for level in 1..200 {
-        merges += &format!("x-{level}: &a{level}\n  <<: [{}]\n", vec![format!("*a{}", level - 1); 10].join(", "));
+        merges += &format!(
+            "x-{level}: &a{level}\n  <<: [{}]\n",
+            vec![format!("*a{}", level - 1); 10].join(", ")
+        );
     }
-    assert!(open("compose.yaml", merges.as_bytes()).is_ok(), "what says the same again adds nothing");
+    assert!(
+        open("compose.yaml", merges.as_bytes()).is_ok(),
+        "what says the same again adds nothing"
+    );
     let self_referential = "services: &s\n  web: {image: x, labels: *s}\n";
     assert!(open("compose.yaml", self_referential.as_bytes()).is_err());
     let dot = format!("digraph {{ {} a {} }}", "{".repeat(5_000), "}".repeat(5_000));
-    assert!(open("g.dot", dot.as_bytes()).unwrap_err().to_string().contains("nested more than 64 deep"));
+    assert!(
+        open("g.dot", dot.as_bytes()).unwrap_err().to_string().contains("nested more than 64 deep")
+    );
 }
 
 const WORKFLOW: &str = r#"{"name": "w", "schemaVersion": "1.5", "workflow": {
@@ -559,7 +622,8 @@ const WORKFLOW: &str = r#"{"name": "w", "schemaVersion": "1.5", "workflow": {
 fn a_workflow_becomes_a_graph_of_tasks() {
     let scenario = read("w.json", WORKFLOW).scenario;
     let tasks = &scenario.workload[0].tasks;
-    let after: BTreeMap<_, _> = tasks.iter().map(|task| (task.name.clone().unwrap(), task.after.join(" "))).collect();
+    let after: BTreeMap<_, _> =
+        tasks.iter().map(|task| (task.name.clone().unwrap(), task.after.join(" "))).collect();
     let expected = [("a", ""), ("b", "a"), ("c", "a"), ("d", "b c")];
     assert_eq!(after, expected.map(|(name, after)| (name.to_owned(), after.to_owned())).into());
     assert_eq!(tasks[0].work, Duration::from_millis(1_500));
@@ -573,7 +637,11 @@ fn a_workflow_becomes_a_graph_of_tasks() {
     assert_eq!(scenario.workload[0].tasks[0].output, 1.0);
     assert_eq!(run_to_end(&scenario).metrics.makespan, 4.0);
     let named = r#"{"name": "n", "workflow": {"tasks": [{"name": "first", "id": "1", "runtimeInSeconds": 3}, {"name": "second", "id": "2", "runtimeInSeconds": 1, "parents": ["first"]}]}}"#;
-    assert_eq!(read("n.json", named).scenario.workload[0].tasks[1].after, ["1"], "by its name, which is its only");
+    assert_eq!(
+        read("n.json", named).scenario.workload[0].tasks[1].after,
+        ["1"],
+        "by its name, which is its only"
+    );
 }
 
 #[test]
@@ -602,7 +670,11 @@ fn a_bad_workflow_is_refused() {
         "{\"workflow\": {\"specification\": {\"tasks\": []}}}",
         "line 1, column 14, workflow: there are no tasks in this workflow",
     );
-    assert_error("w.json", "{\"workflow\": {}}", "line 1, column 14, workflow: \"jobs\" is missing");
+    assert_error(
+        "w.json",
+        "{\"workflow\": {}}",
+        "line 1, column 14, workflow: \"jobs\" is missing",
+    );
 }
 
 const GRAPH: &str = r#"
@@ -622,12 +694,21 @@ strict digraph "the build" {
 fn a_graph_becomes_tasks() {
     let scenario = read("build.dot", GRAPH).scenario;
     assert_eq!(scenario.title, "the build");
-    let tasks: Vec<_> =
-        scenario.workload.iter().flat_map(|source| source.tasks.iter().map(move |task| (source, task))).collect();
+    let tasks: Vec<_> = scenario
+        .workload
+        .iter()
+        .flat_map(|source| source.tasks.iter().map(move |task| (source, task)))
+        .collect();
     let summaries: Vec<_> = tasks
         .iter()
         .map(|(source, task)| {
-            format!("{} {} {} [{}]", source.class, task.name.as_deref().unwrap(), task.work, task.after.join(", "))
+            format!(
+                "{} {} {} [{}]",
+                source.class,
+                task.name.as_deref().unwrap(),
+                task.work,
+                task.after.join(", ")
+            )
         })
         .collect();
     let expected = [
@@ -646,10 +727,22 @@ fn a_graph_becomes_tasks() {
 
 #[test]
 fn an_invalid_graph_is_rejected_with_its_position() {
-    assert_error("g.dot", "graph { a -- b }", "this graph is undirected: expected digraph, with arrows ->");
-    assert_error("g.dot", "digraph { a -- b }", "line 1, column 13: -- where an arrow -> was expected");
+    assert_error(
+        "g.dot",
+        "graph { a -- b }",
+        "this graph is undirected: expected digraph, with arrows ->",
+    );
+    assert_error(
+        "g.dot",
+        "digraph { a -- b }",
+        "line 1, column 13: -- where an arrow -> was expected",
+    );
     assert_error("g.dot", "digraph {\n a -> }", "line 2, column 7: } where a vertex was expected");
-    assert_error("g.dot", "digraph { a -> b", "the file ends where a vertex, an arrow or } was expected");
+    assert_error(
+        "g.dot",
+        "digraph { a -> b",
+        "the file ends where a vertex, an arrow or } was expected",
+    );
     assert_error(
         "g.dot",
         "digraph { a [work=fast] }",
@@ -661,7 +754,11 @@ fn an_invalid_graph_is_rejected_with_its_position() {
         "line 1, column 19: \"500ms\" is neither a name nor a number: put it in quotes",
     );
     assert_error("g.dot", "digraph { a \"b }", "line 1, column 13: unterminated string");
-    assert_error("g.dot", "digraph { a -> b -> a }", "a.after: tasks wait for each other: a after b after a");
+    assert_error(
+        "g.dot",
+        "digraph { a -> b -> a }",
+        "a.after: tasks wait for each other: a after b after a",
+    );
     assert_error("g.dot", "digraph {}", "there are no vertices in this graph");
     assert_error(
         "g.dot",

@@ -21,12 +21,16 @@ const FILES: [(&str, &str); 7] = [
 ];
 
 fn scenario(name: &str, bytes: &[u8]) -> Scenario {
-    open(name, bytes).unwrap_or_else(|error| panic!("{name}: {error}\n{}", String::from_utf8_lossy(bytes))).scenario
+    open(name, bytes)
+        .unwrap_or_else(|error| panic!("{name}: {error}\n{}", String::from_utf8_lossy(bytes)))
+        .scenario
 }
 
 #[test]
 fn the_encoding_and_the_line_ends_of_a_file_make_no_difference() {
-    let utf16 = |text: &str, unit: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(unit).collect::<Vec<u8>>();
+    let utf16 = |text: &str, unit: fn(u16) -> [u8; 2]| {
+        text.encode_utf16().flat_map(unit).collect::<Vec<u8>>()
+    };
     for (name, text) in FILES {
         let expected = scenario(name, text.as_bytes());
         let with_bom = format!("\u{feff}{text}");
@@ -45,7 +49,12 @@ fn the_encoding_and_the_line_ends_of_a_file_make_no_difference() {
             format!("```\n{text}```\n").into_bytes(),
         ];
         for bytes in variants {
-            assert_eq!(scenario(name, &bytes), expected, "{name}: {:?}", String::from_utf8_lossy(&bytes));
+            assert_eq!(
+                scenario(name, &bytes),
+                expected,
+                "{name}: {:?}",
+                String::from_utf8_lossy(&bytes)
+            );
         }
     }
 }
@@ -66,10 +75,16 @@ fn yaml_is_read_as_people_write_it() {
         plain.replace("title: Two", "title:\u{a0}Two"),
         format!("```yaml\n{plain}```"),
         // The closing bracket in the column of its key.
-        plain.replace("- {name: x, work: 2s, cpu: 2}", "- {\n        name: x,\n        work: 2s, cpu: 2\n      }"),
+        plain.replace(
+            "- {name: x, work: 2s, cpu: 2}",
+            "- {\n        name: x,\n        work: 2s, cpu: 2\n      }",
+        ),
     ];
     for text in spellings {
-        assert_eq!(Scenario::parse(&text).map_err(|error| format!("{error}\n{text}")), Ok(expected.clone()));
+        assert_eq!(
+            Scenario::parse(&text).map_err(|error| format!("{error}\n{text}")),
+            Ok(expected.clone())
+        );
     }
     let bracket = "version: 1\nnodes: [\n  {name: A}\n]\n";
     assert_eq!(Scenario::parse(bracket).unwrap().nodes.len(), 1);
@@ -81,8 +96,9 @@ fn yaml_is_read_as_people_write_it() {
 #[test]
 fn yes_no_booleans_and_numeric_names_are_accepted() {
     let run = |flag: &str| {
-        let text =
-            format!("version: 1\nuntil: 9\nnodes: [{{name: 1}}]\ncontrol: {{raft: {{nodes: 3, pre_vote: {flag}}}}}\n");
+        let text = format!(
+            "version: 1\nuntil: 9\nnodes: [{{name: 1}}]\ncontrol: {{raft: {{nodes: 3, pre_vote: {flag}}}}}\n"
+        );
         Scenario::parse(&text).map_err(|error| format!("{error}\n{text}"))
     };
     assert_eq!(run("Yes"), run("true"));
@@ -114,6 +130,7 @@ fn names_may_be_long() {
     let long = "a".repeat(3_000);
     let table = scenario("a.csv", format!("name,arrival,length\n{long},0,5\n").as_bytes());
     assert_eq!(table.workload[0].tasks[0].name.as_deref(), Some(long.as_str()));
-    let compose = scenario("compose.yaml", format!("services:\n  {long}:\n    image: redis\n").as_bytes());
+    let compose =
+        scenario("compose.yaml", format!("services:\n  {long}:\n    image: redis\n").as_bytes());
     assert_eq!(compose.services[0].name, long);
 }

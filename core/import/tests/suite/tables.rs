@@ -79,7 +79,10 @@ All times in ms,,,,\n";
     );
     let (tasks, notes) = read("Process,Burst Time\nP1,24\nP2,3\nTotal,27\n");
     assert_eq!(tasks, ["P1 0s 24s", "P2 0s 3s"]);
-    assert_eq!(notes, ["no column says when tasks arrive: all do at 0 s", "line 4 is not a task: \"Total 27\""]);
+    assert_eq!(
+        notes,
+        ["no column says when tasks arrive: all do at 0 s", "line 4 is not a task: \"Total 27\""]
+    );
 }
 
 #[track_caller]
@@ -127,7 +130,10 @@ fn a_cell_that_can_be_read_in_two_ways_is_refused() {
 
 #[test]
 fn rows_that_arrive_together_keep_their_order_whatever_their_class() {
-    let scenario = open("t.csv", b"name,arrival,length,class\np,0,5,x\nq,0,3,x\nr,0,2,y\ns,0,1,x\n").unwrap().scenario;
+    let scenario =
+        open("t.csv", b"name,arrival,length,class\np,0,5,x\nq,0,3,x\nr,0,2,y\ns,0,1,x\n")
+            .unwrap()
+            .scenario;
     let mut world = World::new(&scenario).unwrap();
     let mut trace = Trace::new(1_000);
     world.run(Time::NEVER, &mut trace);
@@ -175,7 +181,11 @@ fn a_table_is_known_by_its_header_whatever_its_file_is_called() {
         "Process AT BT\nP1 0 5\n",
         "| pid | arrival | burst |\n|-|-|-|\n| 1 | 0 | 5 |\n",
     ] {
-        assert_eq!(open("notes.txt", text.as_bytes()).unwrap().scenario.workload[0].tasks.len(), 1, "{text}");
+        assert_eq!(
+            open("notes.txt", text.as_bytes()).unwrap().scenario.workload[0].tasks.len(),
+            1,
+            "{text}"
+        );
     }
     let scenario = b"# each task has an arrival, length\nversion: 1\nnodes: [{}]\n";
     assert!(open("notes.txt", scenario).is_ok());

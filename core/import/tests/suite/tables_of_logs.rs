@@ -8,7 +8,8 @@ use switchyard_trace::trace::{EventKind, Trace};
 use switchyard_world::world::World;
 
 fn imported(text: &str) -> Imported {
-    let imported = open("jobs.txt", text.as_bytes()).unwrap_or_else(|error| panic!("{error}\n{text}"));
+    let imported =
+        open("jobs.txt", text.as_bytes()).unwrap_or_else(|error| panic!("{error}\n{text}"));
     assert_eq!(Scenario::parse(&imported.scenario.to_yaml()).as_ref(), Ok(&imported.scenario));
     imported
 }
@@ -41,7 +42,11 @@ fn times(scenario: &Scenario) -> (Vec<f64>, Vec<f64>) {
     let mut trace = Trace::new(1_000);
     world.run(Time::NEVER, &mut trace);
     let times_of = |predicate: fn(&EventKind) -> bool| {
-        trace.iter().filter(|event| predicate(&event.kind)).map(|event| event.at.as_secs_f64()).collect()
+        trace
+            .iter()
+            .filter(|event| predicate(&event.kind))
+            .map(|event| event.at.as_secs_f64())
+            .collect()
     };
     (
         times_of(|kind| matches!(kind, EventKind::TaskArrived { .. })),
@@ -61,7 +66,11 @@ fn slurm_steps_are_not_imported_as_jobs() {
     ];
     assert_tasks(&format!("JobID|Elapsed|NCPUS|\n{rows}"), jobs, &notes);
     // A step has no user, so its row begins with `|`.
-    assert_tasks("User|JobID|Elapsed\nann|5|00:01:00\n|5.batch|00:01:00\n", "5 0s 60s", &["includes its steps: 1"]);
+    assert_tasks(
+        "User|JobID|Elapsed\nann|5|00:01:00\n|5.batch|00:01:00\n",
+        "5 0s 60s",
+        &["includes its steps: 1"],
+    );
     assert_tasks(
         "JobName|Elapsed|NCPUS\nfit|00:01:00|1\nbatch|00:01:00|1\n",
         "fit 0s 60s x1",
@@ -80,10 +89,15 @@ JobID             User              Submit    Elapsed      State  Timelimit  All
 12345679           bob 2026-03-01T10:00:30 1-00:00:00    TIMEOUT 1-00:00:00         1K 
 12345679.ba+           2026-03-01T10:01:00 1-00:00:00  CANCELLED                    64 
 ";
-    let tasks = assert_tasks(text, "12345678_10 0s 120s x4, 12345679 30s 86400s x1024", &["includes its steps: 2"]);
+    let tasks = assert_tasks(
+        text,
+        "12345678_10 0s 120s x4, 12345679 30s 86400s x1024",
+        &["includes its steps: 2"],
+    );
     assert_eq!(tasks[0].estimate, None);
     assert_eq!(tasks[1].estimate, Some(Duration::from_secs(86_400)));
-    let by_default = "JobID  AllocCPUS      State\n----- ---------- ----------\n7              4  COMPLETED\n";
+    let by_default =
+        "JobID  AllocCPUS      State\n----- ---------- ----------\n7              4  COMPLETED\n";
     assert_rejected(by_default, "sacct prints it with --format=");
 }
 
@@ -96,7 +110,8 @@ fn jobs_that_never_started_are_left_out() {
 4|2026-03-01T10:00:10|2026-03-01T10:00:10|2026-03-01T10:00:30|INVALID|1|00:00:00|CANCELLED by 0
 5|2026-03-01T10:00:20|2026-03-01T10:00:20|2026-03-01T10:00:20|00:00:00|1|10:00|FAILED
 ";
-    let notes = ["2 of 5 jobs left out: never started", "1 of 5 jobs had not ended", "nodes.0.cpu = 2"];
+    let notes =
+        ["2 of 5 jobs left out: never started", "1 of 5 jobs had not ended", "nodes.0.cpu = 2"];
     assert_tasks(text, "2 0s 300s x2, 4 10s 20s x1, 5 20s 0s x1", &notes);
     assert_rejected("JobID|Elapsed|State\n1|00:00:00|PENDING\n", "no job of this file can be run");
 }
@@ -113,33 +128,67 @@ fn resources_are_read_as_slurm_means_them() {
     assert_eq!(memory(assert_tasks(listed, "1 0s 9s x6", &[])), [Some(2_048.0)]);
     let oversized = "JobID|Elapsed|NNodes|ReqMem\n1|00:00:09|64|256Gn\n";
     assert_eq!(
-        memory(assert_tasks(oversized, "1 0s 9s x64", &["memory is left out", "as many as \"NNodes\" says"])),
+        memory(assert_tasks(
+            oversized,
+            "1 0s 9s x64",
+            &["memory is left out", "as many as \"NNodes\" says"]
+        )),
         [None]
     );
-    assert_tasks("JobID|CPUTime|Elapsed|ReqCPUS|AllocCPUS\n1|00:00:40|00:00:10|3|4\n", "1 0s 10s x4", &[]);
-    assert_tasks("JobID|CPUTime|NCPUS\n1|00:00:40|4\n", "1 0s 10s x4", &["divided by its processors"]);
+    assert_tasks(
+        "JobID|CPUTime|Elapsed|ReqCPUS|AllocCPUS\n1|00:00:40|00:00:10|3|4\n",
+        "1 0s 10s x4",
+        &[],
+    );
+    assert_tasks(
+        "JobID|CPUTime|NCPUS\n1|00:00:40|4\n",
+        "1 0s 10s x4",
+        &["divided by its processors"],
+    );
     let text = "JobID|ElapsedRaw|TimelimitRaw|Priority\n1|5|2|17\n2|5|2|4294901759\n";
     let tasks = assert_tasks(text, "1 0s 5s, 2 0s 5s", &["largest priority"]);
     assert_eq!(tasks[0].priority, Some(1));
     assert_eq!(tasks[1].priority, Some(0));
     assert_eq!(tasks[0].estimate, Some(Duration::from_secs(120)));
-    assert_tasks("job,runtime,Number of Processors\na,5,3\nb,5,500m\n", "a 0s 5s x3, b 0s 5s x0.5", &[]);
+    assert_tasks(
+        "job,runtime,Number of Processors\na,5,3\nb,5,500m\n",
+        "a 0s 5s x3, b 0s 5s x0.5",
+        &[],
+    );
     assert_tasks("JobID;Elapsed;NCPUS\n1;00:00:09;1.024\n", "1 0s 9s x1024", &[]);
     assert_tasks("job,walltime,ncpus\n\"a\nb\",0:00:09,2\n", "a b 0s 9s x2", &[]);
-    assert_tasks("job,runtime,nodes\na,5,n[01-04]\n", "a 0s 5s", &["the column \"nodes\" is not used"]);
+    assert_tasks(
+        "job,runtime,nodes\na,5,n[01-04]\n",
+        "a 0s 5s",
+        &["the column \"nodes\" is not used"],
+    );
 }
 
 #[test]
 fn a_length_is_the_time_from_start_to_end() {
-    let notes = ["from \"started_at\" to \"finished_at\"", "1 of 3 jobs left out: unknown submit time or run time"];
-    assert_tasks("job,queued_at,started_at,finished_at\na,0,2,7\nb,1,7,8\nc,2,8,\n", "a 0s 5s, b 1s 1s", &notes);
-    assert_tasks("task,start,end\na,23:50,0:10\nb,0:20,0:21\n", "a 0s 1200s, b 1800s 60s", &["pass midnight"]);
+    let notes = [
+        "from \"started_at\" to \"finished_at\"",
+        "1 of 3 jobs left out: unknown submit time or run time",
+    ];
+    assert_tasks(
+        "job,queued_at,started_at,finished_at\na,0,2,7\nb,1,7,8\nc,2,8,\n",
+        "a 0s 5s, b 1s 1s",
+        &notes,
+    );
+    assert_tasks(
+        "task,start,end\na,23:50,0:10\nb,0:20,0:21\n",
+        "a 0s 1200s, b 1800s 60s",
+        &["pass midnight"],
+    );
     assert_tasks(
         "task,arrival,burst,start,finish\na,0,3,1,9\n",
         "a 0s 3s",
         &["\"finish\" is not used: the run computes it"],
     );
-    assert_rejected("task,start,end\na,5,3\n", "line 2, column 3, end: this end is before its start");
+    assert_rejected(
+        "task,start,end\na,5,3\n",
+        "line 2, column 3, end: this end is before its start",
+    );
 }
 
 #[test]
@@ -164,7 +213,11 @@ fn arrivals_count_from_the_first_in_every_calendar() {
         let text = format!("job,Time of Arrival,duration\na,{first},5\nb,{second},5\n");
         assert_tasks(&text, "a 0s 5s, b 60s 5s", &["they count from the first one"]);
     }
-    assert_tasks("JobID,Submit,Elapsed\n1,46000.5,0:00:05\n2,46000.50069,0:00:05\n", "1 0s 5s, 2 60s 5s", &["dates"]);
+    assert_tasks(
+        "JobID,Submit,Elapsed\n1,46000.5,0:00:05\n2,46000.50069,0:00:05\n",
+        "1 0s 5s, 2 60s 5s",
+        &["dates"],
+    );
     assert_tasks("job,arrival,length\na,86400,5\nb,0:00:30,5\n", "a 86400s 5s, b 30s 5s", &[]);
     assert_rejected(
         "job,arrival,length\na,3/1/2026,5\nb,3/2/2026,5\n",
@@ -174,14 +227,25 @@ fn arrivals_count_from_the_first_in_every_calendar() {
 
 #[test]
 fn time_units_can_be_given_in_several_ways() {
-    assert_tasks("job,arrival,burst\na,8:00,1:30\n", "a 0s 5400s", &["\"8:00\" is read as hours and minutes"]);
-    assert_tasks("job,arrival,burst\na,8:00,90\n", "a 0s 90s", &["the numbers of \"burst\" are seconds"]);
+    assert_tasks(
+        "job,arrival,burst\na,8:00,1:30\n",
+        "a 0s 5400s",
+        &["\"8:00\" is read as hours and minutes"],
+    );
+    assert_tasks(
+        "job,arrival,burst\na,8:00,90\n",
+        "a 0s 90s",
+        &["the numbers of \"burst\" are seconds"],
+    );
     assert_tasks("作业,提交时间,运行时间（分钟）\na,8:00,90\n", "a 0s 5400s", &[]);
     assert_tasks("job,arrival,burst\na,0,1:30\n", "a 0s 90s", &[]);
     assert_tasks("job,burst (mm:ss)\na,1:30\n", "a 0s 90s", &[]);
     assert_tasks("job,arrival,burst\n,s,ms\na,1,250\n", "a 1s 250ms", &[]);
     assert_tasks("job,burst (ns)\na,3000000000000\n", "a 0s 3000s", &[]);
-    assert_rejected("job,burst\na,3000000000000\n", "\"3000000000000\" is too large: a time is at most 9000000000 s");
+    assert_rejected(
+        "job,burst\na,3000000000000\n",
+        "\"3000000000000\" is too large: a time is at most 9000000000 s",
+    );
 }
 
 #[test]
@@ -195,10 +259,21 @@ fn an_absolute_deadline_counts_from_the_start() {
         "Job,Arrival,Burst,Deadline\na,2026-03-01 10:00:04,1,2026-03-01 10:00:10\n",
         "Job,Arrival,Burst,Deadline\na,10:00:04,1,10:00:10\n",
     ] {
-        assert_eq!(table::read(text).unwrap().tasks[0].deadline, Some(Duration::from_secs(6)), "{text}");
+        assert_eq!(
+            table::read(text).unwrap().tasks[0].deadline,
+            Some(Duration::from_secs(6)),
+            "{text}"
+        );
     }
-    assert_tasks("Job,Arrival,Burst,Deadline\na,4,1,10\n", "a 4s 1s", &["a deadline counts from the arrival"]);
-    assert_rejected("Job,Arrival,Burst,Absolute Deadline\na,4,1,3\n", "column 4, deadline: this deadline is not after");
+    assert_tasks(
+        "Job,Arrival,Burst,Deadline\na,4,1,10\n",
+        "a 4s 1s",
+        &["a deadline counts from the arrival"],
+    );
+    assert_rejected(
+        "Job,Arrival,Burst,Absolute Deadline\na,4,1,3\n",
+        "column 4, deadline: this deadline is not after",
+    );
 }
 
 #[test]
@@ -211,9 +286,11 @@ fn backfilling_plans_with_time_limits() {
 
 #[test]
 fn periodic_tasks_recur_for_a_hyperperiod() {
-    for text in
-        ["Task,WCET,Period\na,1,4\nb,2,6\n", "Task  C  T\na  1  4\nb  2  6\n", "Task,AT,BT,Period\na,0,1,4\nb,0,2,6\n"]
-    {
+    for text in [
+        "Task,WCET,Period\na,1,4\nb,2,6\n",
+        "Task  C  T\na  1  4\nb  2  6\n",
+        "Task,AT,BT,Period\na,0,1,4\nb,0,2,6\n",
+    ] {
         let scenario = imported(text).scenario;
         assert_eq!(times(&scenario).0, [0.0, 0.0, 4.0, 6.0, 8.0, 12.0, 12.0], "{text}");
         assert_eq!(scenario.classes(), ["a", "b"]);
@@ -222,13 +299,21 @@ fn periodic_tasks_recur_for_a_hyperperiod() {
     let phased = imported("Task,Phase,Period,Execution Time,Deadline\na,1,4,1,3\n").scenario;
     assert_eq!(times(&phased).0, vec![1.0, 5.0, 9.0]);
     assert_eq!(phased.workload[1].deadline, Some(Duration::from_secs(3)));
-    assert_tasks("Task,WCET,Period\na,0.1,1.000003\nb,0.1,1.000033\n", "a 0s 100ms, b 0s 100ms", &["too long to run"]);
+    assert_tasks(
+        "Task,WCET,Period\na,0.1,1.000003\nb,0.1,1.000033\n",
+        "a 0s 100ms, b 0s 100ms",
+        &["too long to run"],
+    );
     assert_tasks("Task,Arrival,WCET,Period\na,2,1,4\n", "a 2s 1s", &["each row runs once"]);
 }
 
 #[test]
 fn a_missing_header_is_reported_in_a_text_file() {
-    for text in ["A 0 5\nB 2 3\n", "A,0,5\n", "7|2026-03-01T10:00:00|00:30:00\n8|2026-03-01T10:05:00|00:10:00\n"] {
+    for text in [
+        "A 0 5\nB 2 3\n",
+        "A,0,5\n",
+        "7|2026-03-01T10:00:00|00:30:00\n8|2026-03-01T10:05:00|00:10:00\n",
+    ] {
         assert_rejected(text, "the header row is missing");
     }
 }
@@ -237,10 +322,15 @@ fn a_missing_header_is_reported_in_a_text_file() {
 fn an_arrow_to_itself_is_left_out_and_a_cycle_names_its_task() {
     let text = "digraph { a -> b; b -> b }";
     assert_eq!(
-        assert_tasks(text, "a 0s 1s, b 0s 1s", &["self-loops are left out: 1, the first at \"b\""])[1].after,
+        assert_tasks(text, "a 0s 1s, b 0s 1s", &["self-loops are left out: 1, the first at \"b\""])
+            [1]
+        .after,
         ["a"]
     );
-    assert_rejected("digraph { a -> b -> a }", "a.after: tasks wait for each other: a after b after a");
+    assert_rejected(
+        "digraph { a -> b -> a }",
+        "a.after: tasks wait for each other: a after b after a",
+    );
 }
 
 /// Returns whether any import note for `text` contains `phrase`.
@@ -254,7 +344,8 @@ fn a_nextflow_task_works_for_its_realtime() {
     let written = "1\ta/1\talign\t2024-05-01 10:00:00.000\t2m 30s\t1m 5s\t2 GB\t1h\n2\ta/2\tsort\t2024-05-01 10:00:07.000\t-\t-\t-\t-\n";
     let raw = "1\ta/1\talign\t1714557600000\t150000\t65000\t2147483648\t3600000\n2\ta/2\tsort\t-\t-\t-\t-\t-\n";
     for rows in [written, raw] {
-        let task = &assert_tasks(&[head, rows].concat(), "align 0s 65s", &["1 of 2 jobs left out"])[0];
+        let task =
+            &assert_tasks(&[head, rows].concat(), "align 0s 65s", &["1 of 2 jobs left out"])[0];
         assert_eq!(task.memory, Some(2_048.0));
         assert_eq!(task.estimate, Some(Duration::from_secs(3_600)));
     }
@@ -273,12 +364,24 @@ fn the_logs_of_parallel_and_batsim_are_read() {
 
 #[test]
 fn bare_numbers_beside_another_unit_are_seconds_with_a_note() {
-    assert_tasks("job,AT,Burst (ms)\na,2,9\n", "a 2s 9ms", &["the arrival column \"AT\" has no unit"]);
-    assert_tasks("job,arrival,burst\na,2ms,9\n", "a 2ms 9s", &["the length column \"burst\" has no unit"]);
+    assert_tasks(
+        "job,AT,Burst (ms)\na,2,9\n",
+        "a 2s 9ms",
+        &["the arrival column \"AT\" has no unit"],
+    );
+    assert_tasks(
+        "job,arrival,burst\na,2ms,9\n",
+        "a 2ms 9s",
+        &["the length column \"burst\" has no unit"],
+    );
     assert_tasks("job,C (ms),T\na,2,9\n", "a 0s 2ms", &["the period column \"T\" has no unit"]);
-    for text in
-        ["AT,BT (ms)\n0,9\n", "AT (s),BT (ms)\n2,9\n", "AT,BT\ns,ms\n2,9\n", "AT,BT (s)\n2,9\n", "AT,BT\n2,9s\n"]
-    {
+    for text in [
+        "AT,BT (ms)\n0,9\n",
+        "AT (s),BT (ms)\n2,9\n",
+        "AT,BT\ns,ms\n2,9\n",
+        "AT,BT (s)\n2,9\n",
+        "AT,BT\n2,9s\n",
+    ] {
         assert!(!is_noted(text, "has no unit"), "{text}");
     }
 }
@@ -286,9 +389,21 @@ fn bare_numbers_beside_another_unit_are_seconds_with_a_note() {
 #[test]
 fn serial_dates_are_read_or_noted() {
     let note = "write (date) behind";
-    assert_tasks("job,submit,runtime\na,45352.375,60\nb,45352.5,60\n", "a 45352.375s 60s, b 45352.5s 60s", &[note]);
-    assert_tasks("job,submit (date),runtime\na,45352.375,60\nb,45352.5,60\n", "a 0s 60s, b 10800s 60s", &["are dates"]);
-    assert_tasks("job,submit,runtime\na,45352.375,60\nb,45352.385417,60\n", "a 0s 60s, b 900s 60s", &["are dates"]);
+    assert_tasks(
+        "job,submit,runtime\na,45352.375,60\nb,45352.5,60\n",
+        "a 45352.375s 60s, b 45352.5s 60s",
+        &[note],
+    );
+    assert_tasks(
+        "job,submit (date),runtime\na,45352.375,60\nb,45352.5,60\n",
+        "a 0s 60s, b 10800s 60s",
+        &["are dates"],
+    );
+    assert_tasks(
+        "job,submit,runtime\na,45352.375,60\nb,45352.385417,60\n",
+        "a 0s 60s, b 900s 60s",
+        &["are dates"],
+    );
     assert_tasks("job,submit,runtime\na,45352.385411,60\n", "a 45352.385411s 60s", &[note]);
     assert!(!is_noted("submit (s),runtime\n45352.375,60\n", note));
     assert!(!is_noted("submit,runtime\n45352,1\n99000,1\n", note));
@@ -296,8 +411,14 @@ fn serial_dates_are_read_or_noted() {
 
 #[test]
 fn many_unused_columns_share_the_last_note() {
-    let notes = imported("JobID|Account|Cluster|Comment|Group|QOS|WorkDir|Elapsed\n1|a|c||g|q|/|00:01:00\n").ignored;
-    assert_eq!(notes.last().unwrap(), "6 columns are not used: Account, Cluster, Comment, Group, QOS, ...");
+    let notes = imported(
+        "JobID|Account|Cluster|Comment|Group|QOS|WorkDir|Elapsed\n1|a|c||g|q|/|00:01:00\n",
+    )
+    .ignored;
+    assert_eq!(
+        notes.last().unwrap(),
+        "6 columns are not used: Account, Cluster, Comment, Group, QOS, ..."
+    );
     assert_eq!(notes.iter().filter(|note| note.contains("not used")).count(), 1);
 }
 
@@ -312,7 +433,9 @@ fn an_overloaded_periodic_set_gets_a_note() {
 #[test]
 fn jobs_released_as_the_run_ends_are_not_unfinished() {
     let unfinished = |text: &str| {
-        let mut world = World::new(&imported(text).scenario.changed(&[("policies.queue", "edf")]).unwrap()).unwrap();
+        let mut world =
+            World::new(&imported(text).scenario.changed(&[("policies.queue", "edf")]).unwrap())
+                .unwrap();
         world.run(Time::NEVER, &mut Trace::new(100));
         world.progress().unfinished.map(|unfinished| unfinished.tasks)
     };
@@ -323,21 +446,29 @@ fn jobs_released_as_the_run_ends_are_not_unfinished() {
 #[test]
 fn a_title_or_a_count_above_bare_rows_does_not_hide_the_table() {
     for above in ["# three processes\n3\n", "3 2\n", "Exercise 4\n"] {
-        assert_rejected(&format!("{above}A 0 5 2\nB 2 3 1\nC 4 1 3\n"), "the header row is missing");
+        assert_rejected(
+            &format!("{above}A 0 5 2\nB 2 3 1\nC 4 1 3\n"),
+            "the header row is missing",
+        );
     }
 }
 
 #[test]
 fn unix_times_in_swf_count_from_the_first() {
     let job = |submit: u64| format!("1 {submit} 0 100 4 -1 -1 4 100 -1 1 1 1 1 1 1 -1 -1\n");
-    assert_tasks(&(job(1_500_000_020) + &job(1_500_000_000)), "J1 20s 100s x4, J1 0s 100s x4", &["Unix times"]);
+    assert_tasks(
+        &(job(1_500_000_020) + &job(1_500_000_000)),
+        "J1 20s 100s x4, J1 0s 100s x4",
+        &["Unix times"],
+    );
     assert_tasks(&job(20), "J1 20s 100s x4", &[]);
 }
 
 #[test]
 fn a_quantum_in_seconds_beside_milliseconds_is_noted() {
-    let notes =
-        |table: &str, queue: &str| imported(table).scenario.changed(&[("policies.queue", queue)]).unwrap().notes();
+    let notes = |table: &str, queue: &str| {
+        imported(table).scenario.changed(&[("policies.queue", queue)]).unwrap().notes()
+    };
     let short = "job,burst (ms)\na,5\nb,1500\n";
     let note = notes(short, "{round_robin: {quantum: 2}}")[0].to_string();
     assert!(note.starts_with("policies.queue.round_robin.quantum: 2s is longer than every task"));

@@ -47,6 +47,8 @@ fn jmeter_writes_milliseconds() {
 fn the_unit_of_a_named_heading_is_used_or_reported() {
     assert_eq!(times(&with_work("arrival,latency\n0,120", "latency (ms)")), ["0s 120ms"]);
     assert_eq!(times(&with_work("arrival,Cost (s),Cost (ms)\n0,1,120", "cost (ms)")), ["0s 120ms"]);
-    assert!(with_work("arrival,latency (s)\n0,120", "latency (ms)").notes[0].contains("is read in ms"));
+    assert!(
+        with_work("arrival,latency (s)\n0,120", "latency (ms)").notes[0].contains("is read in ms")
+    );
     assert!(with_work("arrival,latency\n0,120", "latency (mss)").notes[0].contains("is no unit"));
 }

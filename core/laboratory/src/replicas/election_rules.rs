@@ -20,10 +20,13 @@ impl Reaction {
         if self.refused_vote && self.restarted_election_timer && self.before.role != Role::Leader {
             return Some(Guarantee::ElectionTimer);
         }
-        let AnyMessage::Raft(Message::RequestVoteReply { term, granted: true, pre_vote: true }) = *message else {
+        let AnyMessage::Raft(Message::RequestVoteReply { term, granted: true, pre_vote: true }) =
+            *message
+        else {
             return None;
         };
-        (self.after.term > self.before.term && self.after.term != term).then_some(Guarantee::PreVoteTerm)
+        (self.after.term > self.before.term && self.after.term != term)
+            .then_some(Guarantee::PreVoteTerm)
     }
 }
 
@@ -39,7 +42,12 @@ mod tests {
 
     fn from_term_1_to_2(role: Role, refused_vote: bool) -> Reaction {
         let before = Status { role, term: Term(1), ..Status::default() };
-        Reaction { before, after: Status { term: Term(2), ..before }, refused_vote, restarted_election_timer: true }
+        Reaction {
+            before,
+            after: Status { term: Term(2), ..before },
+            refused_vote,
+            restarted_election_timer: true,
+        }
     }
 
     #[test]
@@ -50,13 +58,18 @@ mod tests {
             last_log_term: Term(0),
             campaign: Campaign::Election,
         });
-        assert_eq!(from_term_1_to_2(Role::Follower, true).violation(&request), Some(Guarantee::ElectionTimer));
+        assert_eq!(
+            from_term_1_to_2(Role::Follower, true).violation(&request),
+            Some(Guarantee::ElectionTimer)
+        );
         assert_eq!(from_term_1_to_2(Role::Leader, true).violation(&request), None);
     }
 
     #[test]
     fn a_pre_vote_may_start_only_the_term_that_it_names() {
-        let grant = |term| AnyMessage::Raft(Message::RequestVoteReply { term, granted: true, pre_vote: true });
+        let grant = |term| {
+            AnyMessage::Raft(Message::RequestVoteReply { term, granted: true, pre_vote: true })
+        };
         let reaction = from_term_1_to_2(Role::PreCandidate, false);
         assert_eq!(reaction.violation(&grant(Term(1))), Some(Guarantee::PreVoteTerm));
         assert_eq!(reaction.violation(&grant(Term(2))), None);

@@ -32,10 +32,12 @@ pub struct EtcdTrace {
 pub(crate) fn etcd_trace(mut replicas: Replicas, steps: &[Step]) -> EtcdTrace {
     let mut warning = None;
     let voters = replicas.membership.voters;
-    let mut tracer = Tracer { voters, nodes: vec![Node::default(); voters.len()], ..Tracer::default() };
+    let mut tracer =
+        Tracer { voters, nodes: vec![Node::default(); voters.len()], ..Tracer::default() };
     voters.iter().for_each(|id| tracer.emit(id, Action::Local("InitState")));
     for (number, step) in (1..).zip(steps) {
-        let duplicated = if let Step::Duplicate(message) = step { replicas.index_of(message) } else { None };
+        let duplicated =
+            if let Step::Duplicate(message) = step { replicas.index_of(message) } else { None };
         let original = duplicated.map(|index| replicas.network[index].serial);
         replicas.take_step(step);
         let events = replicas.events.replace(Vec::new()).unwrap_or_default();
@@ -52,8 +54,13 @@ pub(crate) fn etcd_trace(mut replicas: Replicas, steps: &[Step]) -> EtcdTrace {
     while tracer.lines.len() < LINES_MIN {
         tracer.emit(ReplicaId(0), Action::Local("Ready"));
     }
-    let text =
-        tracer.lines.iter().flatten().enumerate().map(|(position, line)| line.to_json(position, voters)).collect();
+    let text = tracer
+        .lines
+        .iter()
+        .flatten()
+        .enumerate()
+        .map(|(position, line)| line.to_json(position, voters))
+        .collect();
     EtcdTrace { text, warning }
 }
 
@@ -96,12 +103,15 @@ impl Tracer {
         for event in events {
             match *event {
                 Event::Arrived(serial) => {
-                    is_received = self.by_serial[serial].is_some_and(|index| self.receive(index, response));
+                    is_received =
+                        self.by_serial[serial].is_some_and(|index| self.receive(index, response));
                 }
                 Event::Sent(from, to, ref message) => {
                     let message = translate(from, to, message)
                         .filter(|_| self.voters.contains(from) && self.voters.contains(to))
-                        .filter(|message| is_received || matches!(message.kind, Kind::Vote | Kind::Append));
+                        .filter(|message| {
+                            is_received || matches!(message.kind, Kind::Vote | Kind::Append)
+                        });
                     let index = message.map(|message| self.send(message));
                     self.by_serial.push(index);
                 }
@@ -139,7 +149,12 @@ impl Tracer {
             // etcd answers a late append with its commit index.
             message.index = message.index.max(node.state.commit);
         }
-        self.sent.push(Sent { message, sender_log: node.log.clone(), group: self.lines.len(), has_arrived: false });
+        self.sent.push(Sent {
+            message,
+            sender_log: node.log.clone(),
+            group: self.lines.len(),
+            has_arrived: false,
+        });
         self.emit(message.from, Action::Send(message));
         self.emit(message.from, Action::Local("Ready"));
         self.sent.len() - 1
@@ -154,7 +169,9 @@ impl Tracer {
         match message.kind {
             // The specification cannot send a response twice, and the second copy would change nothing.
             Kind::VoteResponse | Kind::AppendResponse if sent.has_arrived => return false,
-            Kind::Vote if response.is_some_and(|response| node.is_sticky(&message, &response)) => return false,
+            Kind::Vote if response.is_some_and(|response| node.is_sticky(&message, &response)) => {
+                return false;
+            }
             Kind::Append if response.is_some_and(|response| !response.reject) => {
                 node.accept(&mut message, &sent.sender_log)
             }
@@ -183,7 +200,11 @@ impl Tracer {
         let state = State { role, term: after.term, vote, ..before };
         let is_new_term = after.term != before.term;
         if role == Role::Follower && (is_new_term || before.role != role) {
-            self.change(id, "BecomeFollower", State { vote: vote.filter(|_| !is_new_term), ..state });
+            self.change(
+                id,
+                "BecomeFollower",
+                State { vote: vote.filter(|_| !is_new_term), ..state },
+            );
         } else if is_new_term {
             self.change(id, "BecomeCandidate", State { role: Role::Candidate, ..state });
             self.send_to_itself(Message::new(Kind::VoteResponse, id, id, after.term));
@@ -195,7 +216,8 @@ impl Tracer {
         while role == Role::Leader && self.nodes[id.index()].state.last < after.last {
             self.replicate(id);
         }
-        self.nodes[id.index()].state = State { last: after.last, commit: after.commit.max(before.commit), ..state };
+        self.nodes[id.index()].state =
+            State { last: after.last, commit: after.commit.max(before.commit), ..state };
         if role == Role::Leader && after.commit > before.commit {
             self.emit(id, Action::Local("Commit"));
         }
@@ -206,7 +228,8 @@ impl Tracer {
         let Node { state, log, .. } = &mut self.nodes[id.index()];
         log.push(state.term);
         state.last = state.last.next();
-        let response = Message { index: state.last, ..Message::new(Kind::AppendResponse, id, id, state.term) };
+        let response =
+            Message { index: state.last, ..Message::new(Kind::AppendResponse, id, id, state.term) };
         self.send_to_itself(response);
     }
 

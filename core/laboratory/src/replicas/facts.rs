@@ -8,14 +8,16 @@ use switchyard_trace::predicate::{Facts, Gauge, Names, NodeGroup, NodeState, Tas
 impl Replicas {
     pub fn names(&self) -> Names<'static> {
         let control = self.replica_set().iter().map(super::step::replica_name).collect();
-        let check_metric =
-            Box::new(|_: &str| Err("a schedule has no metrics: ask about roles, term of, log of or commit of".into()));
+        let check_metric = Box::new(|_: &str| {
+            Err("a schedule has no metrics: ask about roles, term of, log of or commit of".into())
+        });
         Names { workers: Vec::new(), control, tasks: Vec::new(), figures: Some(check_metric) }
     }
 
     pub fn meets(&self, condition: &Condition) -> bool {
-        condition
-            .holds(self.violation.map(|(guarantee, _)| guarantee), |predicate| predicate.holds(self, self.last_events))
+        condition.holds(self.violation.map(|(guarantee, _)| guarantee), |predicate| {
+            predicate.holds(self, self.last_events)
+        })
     }
 
     fn status(&self, name: &str) -> Option<Status> {
@@ -49,7 +51,9 @@ impl Facts for Replicas {
 
     fn count(&self, group: NodeGroup, state: Option<NodeState>) -> u64 {
         let nodes = self.nodes.iter().filter(|_| group == NodeGroup::Control);
-        nodes.filter(|node| state.is_none_or(|state| is_in_state(node.replica.status(), state))).count() as u64
+        nodes
+            .filter(|node| state.is_none_or(|state| is_in_state(node.replica.status(), state)))
+            .count() as u64
     }
 
     fn node(&self, name: &str, state: NodeState) -> Option<bool> {

@@ -64,7 +64,9 @@ impl LeaseClock {
     /// Lets time pass until `timer` can fire. Returns the timers of the leases that are over by then.
     pub fn wait_for(&mut self, timer: TimerId) -> Vec<TimerId> {
         for lease in &mut self.leases {
-            if let Some(&(_, remaining)) = lease.remaining_after.iter().find(|(other, _)| *other == timer) {
+            if let Some(&(_, remaining)) =
+                lease.remaining_after.iter().find(|(other, _)| *other == timer)
+            {
                 lease.remaining = remaining;
                 lease.remaining_after.retain(|(_, after)| *after < remaining);
             }

@@ -8,8 +8,8 @@ use std::sync::Arc;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::{
-    Alarm, AnyReplica, AnyStorage, AnyTimer, Boot, Effect, Index, Named as _, Outbox, Protocol as _, Request,
-    RequestId, Response, Role, Status, raft,
+    Alarm, AnyReplica, AnyStorage, AnyTimer, Boot, Effect, Index, Named as _, Outbox,
+    Protocol as _, Request, RequestId, Response, Role, Status, raft,
 };
 use switchyard_trace::predicate::EventCategory;
 
@@ -52,9 +52,11 @@ impl Replicas {
         if let Some(clock) = &mut self.lease_clock {
             clock.cancel(|(owner, _)| owner == id);
         }
-        let storage = self.nodes.get(id.index()).map(|node| node.storage.clone()).unwrap_or_default();
+        let storage =
+            self.nodes.get(id.index()).map(|node| node.storage.clone()).unwrap_or_default();
         let mut out = Outbox::without_notes();
-        let boot = Boot { id, params: self.params, membership: self.membership, storage: storage.clone() };
+        let boot =
+            Boot { id, params: self.params, membership: self.membership, storage: storage.clone() };
         let mut replica = Replica::start(boot, &mut out);
         if let Some(mistake) = self.mistake {
             replica.break_rule(mistake);
@@ -91,7 +93,8 @@ impl Replicas {
     fn apply_outbox(&mut self, id: ReplicaId, before: Status, out: Outbox<Replica>) -> Reaction {
         self.observe(id, before);
         let after = self.nodes[id.index()].replica.status();
-        let mut reaction = Reaction { before, after, refused_vote: false, restarted_election_timer: false };
+        let mut reaction =
+            Reaction { before, after, refused_vote: false, restarted_election_timer: false };
         let mut snapshot = None;
         for effect in out.into_effects() {
             let node = Arc::make_mut(&mut self.nodes[id.index()]);
@@ -117,8 +120,12 @@ impl Replicas {
                 Effect::TakeSnapshot { index } => {
                     snapshot = Some(Request::Snapshot { index, state: node.register, bytes: 1 })
                 }
-                Effect::Respond(Response::ReadAt { id: request, .. }) => self.answer_read(id, request, true),
-                Effect::Respond(Response::NotLeader { id: request, .. } | Response::Refused { id: request, .. }) => {
+                Effect::Respond(Response::ReadAt { id: request, .. }) => {
+                    self.answer_read(id, request, true)
+                }
+                Effect::Respond(
+                    Response::NotLeader { id: request, .. } | Response::Refused { id: request, .. },
+                ) => {
                     self.answer_read(id, request, false);
                 }
                 Effect::Respond(_) | Effect::Lead { .. } | Effect::Note(_) => {}
@@ -150,7 +157,9 @@ impl Replicas {
     fn apply(&mut self, id: ReplicaId, register: Register) {
         let node = Arc::make_mut(&mut self.nodes[id.index()]);
         node.register = register;
-        if let Some(position) = node.pending_writes.iter().position(|value| *value == register.value) {
+        if let Some(position) =
+            node.pending_writes.iter().position(|value| *value == register.value)
+        {
             node.pending_writes.remove(position);
             self.read_floor = self.read_floor.max(register.index);
             self.record_event(Event::WriteAnswered(register.value));
@@ -159,7 +168,10 @@ impl Replicas {
 
     fn answer_read(&mut self, id: ReplicaId, request: RequestId, served: bool) {
         let node = Arc::make_mut(&mut self.nodes[id.index()]);
-        let Some(position) = node.pending_reads.iter().position(|(waiting, _)| *waiting == request) else { return };
+        let Some(position) = node.pending_reads.iter().position(|(waiting, _)| *waiting == request)
+        else {
+            return;
+        };
         let (_, floor) = node.pending_reads.remove(position);
         let Register { value, index } = node.register;
         self.record_event(Event::ReadAnswered(request, served.then_some(value)));
@@ -194,7 +206,12 @@ impl Replicas {
             self.last_events = self.last_events.and(category.into());
         }
         if let Some(events) = &mut self.events {
-            events.push(Event::Changed(id, before, after, self.nodes[id.index()].replica.view().voted_for));
+            events.push(Event::Changed(
+                id,
+                before,
+                after,
+                self.nodes[id.index()].replica.view().voted_for,
+            ));
         }
     }
 

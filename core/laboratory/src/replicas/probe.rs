@@ -16,8 +16,11 @@ impl Replicas {
         let leaders = || self.replica_set().iter().filter(|id| status(id).role == Role::Leader);
         let latest = leaders().max_by_key(|id| status(id).term)?;
         leaders().filter(|id| *id != latest).find_map(|earlier| {
-            let mut steps =
-                vec![Step::Write(latest), Step::Talk(self.replica_set().without(earlier)), Step::Read(earlier)];
+            let mut steps = vec![
+                Step::Write(latest),
+                Step::Talk(self.replica_set().without(earlier)),
+                Step::Read(earlier),
+            ];
             let mut replicas = self.clone();
             steps.retain(|step| replicas.take_step(step));
             matches!(replicas.violation, Some((Guarantee::Linearizability, _))).then_some(steps)

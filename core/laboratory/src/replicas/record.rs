@@ -7,7 +7,9 @@ use crate::guarantee::Guarantee;
 use crate::protocol_params::{describe_replica, describe_term, join_sentences, violation_causes};
 use std::sync::Arc;
 use switchyard_base::ids::ReplicaId;
-use switchyard_consensus::{AnyMessage, ControlPolicy, Index, Payload, Protocol as _, RequestId, Role, Status};
+use switchyard_consensus::{
+    AnyMessage, ControlPolicy, Index, Payload, Protocol as _, RequestId, Role, Status,
+};
 use switchyard_diagram::{Mark, Message, Recording, Scale, Severity, Text, ViolatedProperty, text};
 use switchyard_history::{Action, History, Model, Operation, Outcome, Place, Value};
 
@@ -47,16 +49,21 @@ pub(crate) fn record(mut replicas: Replicas, control: &ControlPolicy, steps: &[S
         recorder.at = at;
         recorder.cause = None;
         if !replicas.take_step(step) {
-            let skipped = text!("Step {at} cannot be taken: {step}.", "第 {at} 步无法执行：{step}。");
+            let skipped =
+                text!("Step {at} cannot be taken: {step}.", "第 {at} 步无法执行：{step}。");
             recorder.recording.facts.push(skipped);
         }
         recorder.record_events(&mut replicas);
         if let Some((guarantee, id)) = replicas.violation {
             recorder.mark(id, guarantee.violation_text(), Severity::Bad);
             // A stale read is left for the history checker to report.
-            let violation =
-                ViolatedProperty { promise: guarantee.key(), at, text: guarantee.headline(Some(&replica_name(id))) };
-            recorder.recording.broken = (guarantee != Guarantee::Linearizability).then_some(violation);
+            let violation = ViolatedProperty {
+                promise: guarantee.key(),
+                at,
+                text: guarantee.headline(Some(&replica_name(id))),
+            };
+            recorder.recording.broken =
+                (guarantee != Guarantee::Linearizability).then_some(violation);
             break;
         }
     }
@@ -64,7 +71,11 @@ pub(crate) fn record(mut replicas: Replicas, control: &ControlPolicy, steps: &[S
 }
 
 /// Describes each step, with the term and the log of every replica that it changes.
-pub(crate) fn storyboard(mut replicas: Replicas, control: &ControlPolicy, steps: &[Step]) -> Vec<Text> {
+pub(crate) fn storyboard(
+    mut replicas: Replicas,
+    control: &ControlPolicy,
+    steps: &[Step],
+) -> Vec<Text> {
     let state = |(id, node): (ReplicaId, &Arc<Node>)| {
         describe_replica(
             control,
@@ -74,16 +85,15 @@ pub(crate) fn storyboard(mut replicas: Replicas, control: &ControlPolicy, steps:
             &format_log(control, node),
         )
     };
-    let states =
-        |replicas: &Replicas| replicas.replica_set().iter().zip(&replicas.nodes).map(state).collect::<Vec<_>>();
+    let states = |replicas: &Replicas| {
+        replicas.replica_set().iter().zip(&replicas.nodes).map(state).collect::<Vec<_>>()
+    };
     let line = |step: &Step| {
         let before = states(&replicas);
         replicas.take_step(step);
-        join_sentences(
-            [step.describe()]
-                .into_iter()
-                .chain(states(&replicas).into_iter().filter(|description| !before.contains(description))),
-        )
+        join_sentences([step.describe()].into_iter().chain(
+            states(&replicas).into_iter().filter(|description| !before.contains(description)),
+        ))
     };
     steps.iter().map(line).collect()
 }
@@ -112,7 +122,13 @@ impl Recorder<'_> {
                     let from = from.index();
                     let to = to.index();
                     let label = message.name().name().to_owned();
-                    self.recording.messages.push(Message { from, to, sent: at, arrived: None, label });
+                    self.recording.messages.push(Message {
+                        from,
+                        to,
+                        sent: at,
+                        arrived: None,
+                        label,
+                    });
                 }
                 Event::Arrived(serial) => {
                     self.recording.messages[serial].arrived = Some(at);
@@ -133,8 +149,11 @@ impl Recorder<'_> {
                     self.answer(|_, operation| operation.action == write, Outcome::Ok(Value::Nil));
                 }
                 Event::ReadAnswered(request, value) => {
-                    let outcome = value.map_or(Outcome::Failed, |value| Outcome::Ok(Value::Int(value.into())));
-                    if let Some((id, value)) = self.answer(|pending, _| pending == request, outcome).zip(value) {
+                    let outcome = value
+                        .map_or(Outcome::Failed, |value| Outcome::Ok(Value::Int(value.into())));
+                    if let Some((id, value)) =
+                        self.answer(|pending, _| pending == request, outcome).zip(value)
+                    {
                         self.mark(id, text!("answers {value}", "答复 {value}"), Severity::Plain);
                     }
                 }
@@ -147,7 +166,9 @@ impl Recorder<'_> {
         match after.role {
             role if (role, after.term) == (before.role, before.term) => {}
             Role::Leader => self.mark(id, text!("leads, {en}", "成为领导者，{zh}"), Severity::Good),
-            Role::Candidate => self.mark(id, text!("campaigns, {en}", "竞选，{zh}"), Severity::Plain),
+            Role::Candidate => {
+                self.mark(id, text!("campaigns, {en}", "竞选，{zh}"), Severity::Plain)
+            }
             Role::Follower if before.role == Role::Leader => {
                 self.mark(id, text!("steps down", "卸任"), Severity::Plain)
             }
@@ -171,13 +192,28 @@ impl Recorder<'_> {
         let location = Place::default();
         let outcome = Outcome::Unknown;
         let called = self.at;
-        let operation = Operation { client, name, key, action, outcome, called, answered: None, place: location };
+        let operation = Operation {
+            client,
+            name,
+            key,
+            action,
+            outcome,
+            called,
+            answered: None,
+            place: location,
+        };
         self.operations.push((id, request, operation));
     }
 
-    fn answer(&mut self, matches: impl Fn(RequestId, &Operation) -> bool, outcome: Outcome) -> Option<ReplicaId> {
-        let (id, _, operation) =
-            self.operations.iter_mut().find(|(_, request, operation)| matches(*request, operation))?;
+    fn answer(
+        &mut self,
+        matches: impl Fn(RequestId, &Operation) -> bool,
+        outcome: Outcome,
+    ) -> Option<ReplicaId> {
+        let (id, _, operation) = self
+            .operations
+            .iter_mut()
+            .find(|(_, request, operation)| matches(*request, operation))?;
         operation.outcome = outcome;
         operation.answered = Some(self.at);
         Some(*id)
@@ -199,10 +235,18 @@ impl Recorder<'_> {
         if let Some((violation, _)) = replicas.violation {
             self.recording.facts.extend(violation_causes(self.control, Some(violation)));
         }
-        let operations: Vec<_> = self.operations.into_iter().map(|(.., operation)| operation).collect();
-        let clients = (1..=operations.len()).map(|number| Value::Text(format!("c{number}"))).collect();
+        let operations: Vec<_> =
+            self.operations.into_iter().map(|(.., operation)| operation).collect();
+        let clients =
+            (1..=operations.len()).map(|number| Value::Text(format!("c{number}"))).collect();
         let has_reads = operations.iter().any(|operation| operation.action == Action::Read);
-        let history = History { model: Model::Register, initial: Value::Int(0), clients, operations, decimals: 0 };
+        let history = History {
+            model: Model::Register,
+            initial: Value::Int(0),
+            clients,
+            operations,
+            decimals: 0,
+        };
         Recording { history: has_reads.then_some(history), ..self.recording }
     }
 }

@@ -89,8 +89,12 @@ impl fmt::Display for Step {
             | Self::Write(node)
             | Self::Read(node)
             | Self::Restart(node) => write!(f, " {}", replica_name(*node)),
-            Self::Timer(node, index) => write!(f, " {} {}", replica_name(*node), u16::from(*index) + 1),
-            Self::Deliver(message) | Self::Exchange(message) | Self::Duplicate(message) => write!(f, " {message}"),
+            Self::Timer(node, index) => {
+                write!(f, " {} {}", replica_name(*node), u16::from(*index) + 1)
+            }
+            Self::Deliver(message) | Self::Exchange(message) | Self::Duplicate(message) => {
+                write!(f, " {message}")
+            }
             Self::Drop(from, to) => write!(f, " {} {}", replica_name(*from), replica_name(*to)),
             Self::Talk(nodes) => write!(f, " {}", join_names(*nodes, " ")),
         }
@@ -107,20 +111,34 @@ impl TryFrom<String> for Step {
     type Error = String;
 
     fn try_from(text: String) -> Result<Self, String> {
-        let parse_index = |word: &str| word.parse::<u8>().ok().and_then(|number| number.checked_sub(1));
-        let number =
-            |word: &str| parse_index(word).ok_or_else(|| format!("{:?}: expected a number from 1", short(word)));
+        let parse_index =
+            |word: &str| word.parse::<u8>().ok().and_then(|number| number.checked_sub(1));
+        let number = |word: &str| {
+            parse_index(word).ok_or_else(|| format!("{:?}: expected a number from 1", short(word)))
+        };
         let node = |word: &str| {
-            let index = word.strip_prefix('n').and_then(parse_index).filter(|index| usize::from(*index) < REPLICAS_MAX);
-            index.map(ReplicaId).ok_or_else(|| format!("{:?}: expected a replica such as n1", short(word)))
+            let index = word
+                .strip_prefix('n')
+                .and_then(parse_index)
+                .filter(|index| usize::from(*index) < REPLICAS_MAX);
+            index
+                .map(ReplicaId)
+                .ok_or_else(|| format!("{:?}: expected a replica such as n1", short(word)))
         };
-        let parse_message = |words: &[&str]| match *words {
-            [kind, from, to, ref rest @ ..] if rest.len() <= 1 => {
-                let ordinal = rest.first().map_or(Ok(0), |word| number(word))?;
-                Ok(MessageRef { kind: kind.to_owned().into(), from: node(from)?, to: node(to)?, ordinal })
-            }
-            _ => Err("expected a message, its sender and its receiver, such as Prepare n1 n2".to_owned()),
-        };
+        let parse_message =
+            |words: &[&str]| match *words {
+                [kind, from, to, ref rest @ ..] if rest.len() <= 1 => {
+                    let ordinal = rest.first().map_or(Ok(0), |word| number(word))?;
+                    Ok(MessageRef {
+                        kind: kind.to_owned().into(),
+                        from: node(from)?,
+                        to: node(to)?,
+                        ordinal,
+                    })
+                }
+                _ => Err("expected a message, its sender and its receiver, such as Prepare n1 n2"
+                    .to_owned()),
+            };
         Ok(match text.split_whitespace().collect::<Vec<_>>()[..] {
             ["campaign", name] => Self::Campaign(node(name)?),
             ["timeout", name] => Self::Timeout(node(name)?),
@@ -133,10 +151,16 @@ impl TryFrom<String> for Step {
             ["exchange", ref rest @ ..] => Self::Exchange(parse_message(rest)?),
             ["duplicate", ref rest @ ..] => Self::Duplicate(parse_message(rest)?),
             ["drop", from, to] => Self::Drop(node(from)?, node(to)?),
-            ["talk", ref rest @ ..] => Self::Talk(rest.iter().map(|word| node(word)).collect::<Result<_, _>>()?),
+            ["talk", ref rest @ ..] => {
+                Self::Talk(rest.iter().map(|word| node(word)).collect::<Result<_, _>>()?)
+            }
             ref words => {
-                let suggestion = words.first().filter(|verb| !VERBS.contains(verb)).map(|verb| hint(verb, &VERBS));
-                let examples = "campaign n1, timer n1 1, deliver Prepare n1 n2, drop n1 n2 or talk n1 n2";
+                let suggestion = words
+                    .first()
+                    .filter(|verb| !VERBS.contains(verb))
+                    .map(|verb| hint(verb, &VERBS));
+                let examples =
+                    "campaign n1, timer n1 1, deliver Prepare n1 n2, drop n1 n2 or talk n1 n2";
                 return Err(format!(
                     "{:?} is no step: expected one such as {examples}{}",
                     short(&text),
@@ -196,7 +220,10 @@ impl Step {
             Self::Drop(from, to) => {
                 let from = replica_name(*from);
                 let to = replica_name(*to);
-                text!("All messages from {from} to {to} are lost.", "{from} 发往 {to} 的消息全部丢失。")
+                text!(
+                    "All messages from {from} to {to} are lost.",
+                    "{from} 发往 {to} 的消息全部丢失。"
+                )
             }
             Self::Talk(nodes) => {
                 let en = join_names(*nodes, ", ");
@@ -209,7 +236,9 @@ impl Step {
     fn describe_at(&self, node: &str) -> Text {
         match self {
             Self::Campaign(_) => text!("{node} campaigns.", "{node} 发起竞选。"),
-            Self::Timeout(_) => text!("{node} stops waiting for a leader.", "{node} 等待领导者超时。"),
+            Self::Timeout(_) => {
+                text!("{node} stops waiting for a leader.", "{node} 等待领导者超时。")
+            }
             Self::Heartbeat(_) => text!("{node} sends a heartbeat.", "{node} 发出心跳。"),
             Self::Write(_) => text!("A client writes to {node}.", "客户端向 {node} 写入。"),
             Self::Read(_) => text!("A client reads from {node}.", "客户端从 {node} 读取。"),

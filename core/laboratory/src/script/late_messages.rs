@@ -28,10 +28,20 @@ pub(crate) fn faults_with_late_messages(scenario: &Scenario, seed: u64) -> Vec<S
         if from == to {
             continue;
         }
-        let impair =
-            |delay| Input::Impair(Impair { from: from.clone(), to: to.clone(), loss: 0.0, duplicate: 0.0, delay });
+        let impair = |delay| {
+            Input::Impair(Impair {
+                from: from.clone(),
+                to: to.clone(),
+                loss: 0.0,
+                duplicate: 0.0,
+                delay,
+            })
+        };
         let at = Time(rng.below(end.0 / 1_000 + 1) * 1_000);
-        steps.push(Step { at, input: impair(Duration(timeout.0.saturating_mul(1 + rng.below(TIMEOUTS_MAX)))) });
+        steps.push(Step {
+            at,
+            input: impair(Duration(timeout.0.saturating_mul(1 + rng.below(TIMEOUTS_MAX)))),
+        });
         steps.push(Step { at: end.min(at + timeout), input: impair(Duration::ZERO) });
     }
     sort_by_key(&mut steps, |step| (step.at.0, 0));

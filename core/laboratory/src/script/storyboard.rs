@@ -12,11 +12,16 @@ use switchyard_world::world::World;
 const ENTRIES_SHOWN: usize = 8;
 
 /// Appends to each line the term and the log of every replica that has changed since the previous line. `lines` must be in time order.
-pub(super) fn storyboard(scenario: &Scenario, lines: impl Iterator<Item = (Time, Text)>) -> Result<Vec<Text>, String> {
+pub(super) fn storyboard(
+    scenario: &Scenario,
+    lines: impl Iterator<Item = (Time, Text)>,
+) -> Result<Vec<Text>, String> {
     let mut world = World::new(scenario).map_err(|problem| problem.to_string())?;
     let mut before = Vec::new();
     let with_states = |(at, line): (Time, Text)| {
-        let Some(control) = scenario.control.as_ref().filter(|_| scenario.is_replicated()) else { return line };
+        let Some(control) = scenario.control.as_ref().filter(|_| scenario.is_replicated()) else {
+            return line;
+        };
         world.run(at, &mut ());
         let state = |node: &ControlView| {
             let log = format_log(control, &node.replica);
@@ -24,7 +29,9 @@ pub(super) fn storyboard(scenario: &Scenario, lines: impl Iterator<Item = (Time,
         };
         let is_up = |node: &&ControlView| world.node(&node.name, NodeState::Up) == Some(true);
         let states: Vec<_> = world.view().control.iter().filter(is_up).map(state).collect();
-        let line = join_sentences([line].into_iter().chain(states.iter().filter(|it| !before.contains(*it)).cloned()));
+        let line = join_sentences(
+            [line].into_iter().chain(states.iter().filter(|it| !before.contains(*it)).cloned()),
+        );
         before = states;
         line
     };
@@ -35,8 +42,14 @@ pub(super) fn storyboard(scenario: &Scenario, lines: impl Iterator<Item = (Time,
 fn format_log(control: &ControlPolicy, replica: &ReplicaView) -> String {
     let shown = &replica.log_terms[replica.log_terms.len().saturating_sub(ENTRIES_SHOWN)..];
     let hidden = replica.last_index.0.saturating_sub(shown.len() as u64);
-    let label = |term: &Term| if term.0 == 0 { "?".to_owned() } else { control.numbering().label(*term) };
-    (hidden > 0).then(|| format!("≤{hidden}")).into_iter().chain(shown.iter().map(label)).collect::<Vec<_>>().join(", ")
+    let label =
+        |term: &Term| if term.0 == 0 { "?".to_owned() } else { control.numbering().label(*term) };
+    (hidden > 0)
+        .then(|| format!("≤{hidden}"))
+        .into_iter()
+        .chain(shown.iter().map(label))
+        .collect::<Vec<_>>()
+        .join(", ")
 }
 
 pub(super) fn with_time(at: Time, Text { en, zh }: &Text) -> Text {
@@ -53,17 +66,24 @@ pub(super) fn describe(step: &Step) -> Text {
         Input::Timeout(node) => text!("{node} times out and campaigns.", "{node} 超时，发起竞选。"),
         Input::Read(node) => text!("A client reads from {node}.", "客户端从 {node} 读取。"),
         Input::Write(value) => text!("A client writes {value}.", "客户端写入 {value}。"),
-        Input::RemoveMember(node) => text!("The leader is asked to remove {node}.", "请求领导者移除 {node}。"),
+        Input::RemoveMember(node) => {
+            text!("The leader is asked to remove {node}.", "请求领导者移除 {node}。")
+        }
         Input::Heal(_) => text!("The network heals.", "网络恢复。"),
         Input::Drift { node, rate } => {
             text!("The clock of {node} runs at {rate}×.", "{node} 的时钟以 {rate} 倍速运行。")
         }
-        Input::Cut(DirectedLink { from, to }) => text!("{to} stops hearing {from}.", "{to} 收不到 {from} 的消息了。"),
+        Input::Cut(DirectedLink { from, to }) => {
+            text!("{to} stops hearing {from}.", "{to} 收不到 {from} 的消息了。")
+        }
         Input::Impair(Impair { from, to, loss: 1.0.., .. }) => {
             text!("Messages from {from} to {to} are lost.", "{from} 发往 {to} 的消息全部丢失。")
         }
         Input::Impair(Impair { from, to, delay, .. }) => {
-            text!("Messages from {from} to {to} are up to {delay} late.", "{from} 发往 {to} 的消息最多延迟 {delay}。")
+            text!(
+                "Messages from {from} to {to} are up to {delay} late.",
+                "{from} 发往 {to} 的消息最多延迟 {delay}。"
+            )
         }
         Input::Slow(Slow { node, factor: Some(factor), .. }) => {
             text!("{node} works at {factor}× its speed.", "{node} 以 {factor} 倍速工作。")

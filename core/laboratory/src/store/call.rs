@@ -36,19 +36,34 @@ pub(super) struct Call {
 impl Sim<'_> {
     /// Sends `command` to the node that `client` believes to be the leader.
     pub fn call(&mut self, client: usize, command: Command) {
-        self.call_at(client, command, ReadTarget::Leader, self.first_node() + self.clients[client].leader);
+        self.call_at(
+            client,
+            command,
+            ReadTarget::Leader,
+            self.first_node() + self.clients[client].leader,
+        );
     }
 
     pub fn call_at(&mut self, client: usize, command: Command, target: ReadTarget, to: usize) {
         self.last_request_id += 1;
-        self.calls.insert(self.last_request_id, Call { client, command, began: self.now, target, to });
-        self.schedule_after(self.store.clients.timeout, client, Event::Timeout(self.last_request_id));
+        self.calls
+            .insert(self.last_request_id, Call { client, command, began: self.now, target, to });
+        self.schedule_after(
+            self.store.clients.timeout,
+            client,
+            Event::Timeout(self.last_request_id),
+        );
         self.send_call(self.last_request_id);
     }
 
     pub fn send_call(&mut self, request_id: u64) {
-        if let Some(Call { client, command, target, to, .. }) = self.calls.get(&request_id).cloned() {
-            self.send(client, to, Packet::ClientRequest { request_id, command, read_target: target });
+        if let Some(Call { client, command, target, to, .. }) = self.calls.get(&request_id).cloned()
+        {
+            self.send(
+                client,
+                to,
+                Packet::ClientRequest { request_id, command, read_target: target },
+            );
         }
     }
 
@@ -61,7 +76,11 @@ impl Sim<'_> {
         let leader = leader.filter(|leader| *leader != contacted);
         self.clients[client].leader = leader.unwrap_or((contacted + 1) % nodes);
         call.to = first + self.clients[client].leader;
-        self.schedule_after(if leader.is_some() { Duration::ZERO } else { BACKOFF }, client, Event::Retry(request_id));
+        self.schedule_after(
+            if leader.is_some() { Duration::ZERO } else { BACKOFF },
+            client,
+            Event::Retry(request_id),
+        );
     }
 
     /// Completes a call. `reply` is `None` if the call timed out.
@@ -69,7 +88,10 @@ impl Sim<'_> {
         let Some(call) = self.calls.remove(&request_id) else { return };
         let client = call.client;
         let contacted = call.to - self.first_node();
-        if reply.is_none() && call.target == ReadTarget::Leader && self.clients[client].leader == contacted {
+        if reply.is_none()
+            && call.target == ReadTarget::Leader
+            && self.clients[client].leader == contacted
+        {
             self.clients[client].leader = (contacted + 1) % self.nodes.len();
         }
         match (&call.command, reply) {

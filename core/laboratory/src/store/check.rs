@@ -34,7 +34,9 @@ impl Store {
         check_distribution("network.latency", &self.network.latency)?;
         self.check_clients()?;
         if let Some(control) = &self.control {
-            self.plan().check().map_err(|(key, message)| format!("control.{}.{key}: {message}", control.key()))?;
+            self.plan()
+                .check()
+                .map_err(|(key, message)| format!("control.{}.{key}: {message}", control.key()))?;
         }
         self.quorum.iter().try_for_each(|quorum| self.check_quorum(quorum))?;
         self.recipe.iter().try_for_each(|recipe| self.check_recipe(recipe))?;
@@ -42,7 +44,8 @@ impl Store {
         let participants = self.lane_names();
         let mut written = BTreeSet::new();
         for (index, step) in self.script.iter().enumerate() {
-            self.check_step(step, &participants, &mut written).map_err(|error| format!("script[{index}]{error}"))?;
+            self.check_step(step, &participants, &mut written)
+                .map_err(|error| format!("script[{index}]{error}"))?;
         }
         require(
             self.reads_identify_writes() || !self.promised().needs_single_key_operations(),
@@ -69,9 +72,15 @@ impl Store {
         check_range("quorum.w", quorum.w, 1..=quorum.n)?;
         check_range("quorum.nodes", quorum.nodes.unwrap_or(quorum.n), quorum.n..=NODES_MAX)?;
         let has_spares = quorum.ring_size() > quorum.n as usize;
-        require(!quorum.sloppy || has_spares, "quorum.sloppy: expected nodes above n, so that some can stand in")?;
+        require(
+            !quorum.sloppy || has_spares,
+            "quorum.sloppy: expected nodes above n, so that some can stand in",
+        )?;
         let is_ordered = quorum.versions == Versions::LastWriterWins;
-        require(!quorum.write_back || is_ordered, "quorum.write_back: expected versions: last_writer_wins")?;
+        require(
+            !quorum.write_back || is_ordered,
+            "quorum.write_back: expected versions: last_writer_wins",
+        )?;
         let clients = &self.lane_names()[..self.clients.count as usize];
         for (client, clock_offset) in &quorum.ahead {
             check_name("quorum.ahead", client, clients, &[])?;
@@ -88,9 +97,15 @@ impl Store {
     }
 
     fn check_recipe(&self, recipe: &Recipe) -> Checked {
-        require(self.quorum.is_none(), "recipe: expected control or one node: recipes need a log, not a quorum")?;
+        require(
+            self.quorum.is_none(),
+            "recipe: expected control or one node: recipes need a log, not a quorum",
+        )?;
         require(self.clients.operations == 0, "clients.operations: expected none with a recipe")?;
-        require(self.consistency == Level::Linearizable, "consistency: expected linearizable with a recipe")?;
+        require(
+            self.consistency == Level::Linearizable,
+            "consistency: expected linearizable with a recipe",
+        )?;
         require(self.promise.is_none(), "promise: expected none with a recipe, which has its own")?;
         check_range("clients.count", self.clients.count, 2..=CLIENTS_MAX)?;
         check_range("recipe.rounds", recipe.rounds, 1..=ROUNDS_MAX)?;
@@ -104,18 +119,35 @@ impl Store {
     }
 
     /// Checks one script step. An error begins with the field's path within the step.
-    fn check_step(&self, step: &Step, participants: &[String], written: &mut BTreeSet<(String, u32)>) -> Checked {
+    fn check_step(
+        &self,
+        step: &Step,
+        participants: &[String],
+        written: &mut BTreeSet<(String, u32)>,
+    ) -> Checked {
         check_range(".at", Duration(step.at.0), Duration::ZERO..=self.until)?;
-        require(step.action_count() == 1, ": expected one operation or one fault, such as write: {x: 1} or crash: n1")?;
+        require(
+            step.action_count() == 1,
+            ": expected one operation or one fault, such as write: {x: 1} or crash: n1",
+        )?;
         let reads_a_log = step.read.is_some() && self.quorum.is_none();
-        require(step.via.is_none() || reads_a_log, ".via: expected only with a read, and without quorum")?;
+        require(
+            step.via.is_none() || reads_a_log,
+            ".via: expected only with a read, and without quorum",
+        )?;
         let has_level = step.consistency.is_some();
-        require(!has_level || reads_a_log, ".consistency: expected only with a read, and without quorum")?;
+        require(
+            !has_level || reads_a_log,
+            ".consistency: expected only with a read, and without quorum",
+        )?;
         let Some(op) = step.op() else {
             require(step.client.is_none(), ".client: expected only with an operation")?;
             return check_fault(step, participants);
         };
-        require(self.recipe.is_none(), ": expected a fault: with a recipe the clients have no other operations")?;
+        require(
+            self.recipe.is_none(),
+            ": expected a fault: with a recipe the clients have no other operations",
+        )?;
         let (clients, nodes) = participants.split_at(self.clients.count as usize);
         check_name(".client", step.client.as_deref().unwrap_or_default(), clients, &[])?;
         step.via.iter().try_for_each(|via| check_name(".via", via, nodes, &[]))?;
@@ -125,12 +157,16 @@ impl Store {
             let is_word = key.chars().all(|ch| ch.is_alphanumeric() || "-_/".contains(ch));
             if !is_word || !(1..=KEY_CHARS_MAX).contains(&key.chars().count()) {
                 let key = short(key);
-                return Err(format!(": expected a key of 1 to {KEY_CHARS_MAX} letters and digits, not {key:?}"));
+                return Err(format!(
+                    ": expected a key of 1 to {KEY_CHARS_MAX} letters and digits, not {key:?}"
+                ));
             }
         }
         for (key, value) in writes {
             if !(1..=VALUE_MAX).contains(&value) || !written.insert((key.clone(), value)) {
-                return Err(format!(": {key} = {value}: expected a value from 1 to {VALUE_MAX} that is written once"));
+                return Err(format!(
+                    ": {key} = {value}: expected a value from 1 to {VALUE_MAX} that is written once"
+                ));
             }
         }
         Ok(())
@@ -138,7 +174,8 @@ impl Store {
 }
 
 fn check_fault(step: &Step, participants: &[String]) -> Checked {
-    let single_targets = [(".crash", &step.crash), (".pause", &step.pause), (".isolate", &step.isolate)];
+    let single_targets =
+        [(".crash", &step.crash), (".pause", &step.pause), (".isolate", &step.isolate)];
     for (path, name) in single_targets {
         name.iter().try_for_each(|name| check_name(path, name, participants, &[LEADER]))?;
     }
@@ -179,11 +216,17 @@ fn check_range<T: PartialOrd + Display>(path: &str, value: T, range: RangeInclus
 }
 
 fn check_name(path: &str, name: &str, names: &[String], keywords: &[&str]) -> Checked {
-    let allowed: Vec<_> = names.iter().map(String::as_str).chain(keywords.iter().copied()).collect();
+    let allowed: Vec<_> =
+        names.iter().map(String::as_str).chain(keywords.iter().copied()).collect();
     if allowed.contains(&name) {
         Ok(())
     } else {
-        Err(format!("{path}: expected one of {}, not {:?}{}", allowed.join(", "), short(name), hint(name, &allowed)))
+        Err(format!(
+            "{path}: expected one of {}, not {:?}{}",
+            allowed.join(", "),
+            short(name),
+            hint(name, &allowed)
+        ))
     }
 }
 

@@ -40,8 +40,9 @@ impl Sim<'_> {
         }
         if step.heal.is_some() {
             // Mark only the lanes with the most impaired links: an isolated node, or the smaller side of a partition.
-            let impaired =
-                |links: &Vec<Link>| links.iter().filter(|link| link.is_cut || !link.extra_delay.is_zero()).count();
+            let impaired = |links: &Vec<Link>| {
+                links.iter().filter(|link| link.is_cut || !link.extra_delay.is_zero()).count()
+            };
             let counts: Vec<_> = self.links.iter().map(impaired).collect();
             let max_impaired = counts.iter().copied().fold(1, usize::max);
             for lane in (0..counts.len()).filter(|lane| counts[*lane] == max_impaired) {
@@ -53,7 +54,9 @@ impl Sim<'_> {
 
     /// Returns whether no node is down or paused, and no link is cut or slow.
     pub fn is_fault_free(&self) -> bool {
-        self.lanes[self.first_node()..].iter().all(|lane| lane.down_since.or(lane.paused_since).is_none())
+        self.lanes[self.first_node()..]
+            .iter()
+            .all(|lane| lane.down_since.or(lane.paused_since).is_none())
             && self.links.iter().flatten().all(|link| !link.is_cut && link.extra_delay.is_zero())
     }
 
@@ -76,7 +79,8 @@ impl Sim<'_> {
     }
 
     fn for_each_lane(&mut self, name: &Option<String>, fault: fn(&mut Self, usize)) {
-        name.iter().for_each(|name| self.lanes_named(name).into_iter().for_each(|lane| fault(self, lane)));
+        name.iter()
+            .for_each(|name| self.lanes_named(name).into_iter().for_each(|lane| fault(self, lane)));
     }
 
     fn crash(&mut self, lane: usize) {
@@ -105,7 +109,12 @@ impl Sim<'_> {
         self.mark(lane, Severity::Plain, || text!("restarts", "重启"));
         match lane.checked_sub(self.first_node()) {
             None => {
-                self.events.push(self.now.max(Time(self.store.clients.start.0)), DEFAULT_RANK, lane, Event::Start);
+                self.events.push(
+                    self.now.max(Time(self.store.clients.start.0)),
+                    DEFAULT_RANK,
+                    lane,
+                    Event::Start,
+                );
             }
             Some(_) if self.store.quorum.is_some() => self.on_handoff(lane),
             Some(node) if node < self.nodes.len() => self.boot(lane),
@@ -126,7 +135,9 @@ impl Sim<'_> {
         }
         self.end_outage(lane);
         self.mark(lane, Severity::Plain, || text!("wakes", "恢复运行"));
-        std::mem::take(&mut self.lanes[lane].deferred).into_iter().for_each(|event| self.handle(lane, event));
+        std::mem::take(&mut self.lanes[lane].deferred)
+            .into_iter()
+            .for_each(|event| self.handle(lane, event));
         if lane < self.first_node() {
             self.call_script_step(lane);
         }
@@ -137,8 +148,9 @@ impl Sim<'_> {
             .iter()
             .enumerate()
             .flat_map(|(group_index, group)| group.iter().map(move |name| (group_index, name)));
-        let grouped_lanes: Vec<_> =
-            members.filter_map(|(group_index, name)| Some((group_index, self.lane(name)?))).collect();
+        let grouped_lanes: Vec<_> = members
+            .filter_map(|(group_index, name)| Some((group_index, self.lane(name)?)))
+            .collect();
         for &(lane_group, lane) in &grouped_lanes {
             let others: Vec<_> = grouped_lanes
                 .iter()
@@ -146,7 +158,8 @@ impl Sim<'_> {
                 .map(|(_, other)| *other)
                 .collect();
             others.iter().for_each(|other| self.links[lane][*other].is_cut = true);
-            let names: Vec<_> = others.iter().map(|other| self.lane_names[*other].as_str()).collect();
+            let names: Vec<_> =
+                others.iter().map(|other| self.lane_names[*other].as_str()).collect();
             let (en, zh) = (names.join(", "), names.join("、"));
             self.mark(lane, Severity::Fault, || text!("is cut off from {en}", "与 {zh} 断开"));
         }

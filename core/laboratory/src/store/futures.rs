@@ -36,10 +36,16 @@ impl Store {
             let at = Time(end * interval / INTERVALS);
             sim.run_to(at);
             let mut causes: Vec<_> =
-                std::iter::from_fn(|| sentences.next_if(|sentence| sentence.0 < at.0 as i64)).collect();
+                std::iter::from_fn(|| sentences.next_if(|sentence| sentence.0 < at.0 as i64))
+                    .collect();
             // Prefer faults and violations to ordinary events, and later events to earlier ones.
             while causes.len() > CAUSES_MAX {
-                causes.remove(causes.iter().position(|(_, severity, _)| *severity == Severity::Plain).unwrap_or(0));
+                causes.remove(
+                    causes
+                        .iter()
+                        .position(|(_, severity, _)| *severity == Severity::Plain)
+                        .unwrap_or(0),
+                );
             }
             let causes = causes.into_iter().map(|(.., text)| text).collect();
             let mut estimate = Chance { at: at.0 as i64, hits: 0, samples: 0, causes };

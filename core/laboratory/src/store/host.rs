@@ -15,8 +15,8 @@ use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::{
-    Alarm, AnyMessage, AnyReplica, AnyStorage, AnyTimer, Boot, Effect, Index, Membership, Named as _, Outbox, Plan,
-    Protocol, ReplicaSet, Request, Role, Term,
+    Alarm, AnyMessage, AnyReplica, AnyStorage, AnyTimer, Boot, Effect, Index, Membership,
+    Named as _, Outbox, Plan, Protocol, ReplicaSet, Request, Role, Term,
 };
 use switchyard_diagram::{Severity, text};
 
@@ -78,7 +78,9 @@ impl Sim<'_> {
         let first = self.first_node();
         (first..first + self.nodes.len()).for_each(|lane| self.boot(lane));
         if !self.nodes.is_empty() {
-            self.call_handler(first, true, |replica, out| replica.on_request(Request::Campaign, out));
+            self.call_handler(first, true, |replica, out| {
+                replica.on_request(Request::Campaign, out)
+            });
         }
     }
 
@@ -86,13 +88,16 @@ impl Sim<'_> {
         if self.bounds_staleness() {
             self.schedule_after(Duration::ZERO, lane, Event::Tick);
         }
-        let Plan::Replicas { nodes, params, .. } = self.plan else { return self.start_leading(lane) };
+        let Plan::Replicas { nodes, params, .. } = self.plan else {
+            return self.start_leading(lane);
+        };
         let id = self.replica_id(lane);
         let fresh = Node::new(self.store);
         let storage = std::mem::replace(self.node_mut(lane), fresh).storage;
         let membership = Membership::from_voters(ReplicaSet::first(nodes.into()));
         let mut out = Outbox::without_notes();
-        let mut replica = Replica::start(Boot { id, params, membership, storage: storage.clone() }, &mut out);
+        let mut replica =
+            Replica::start(Boot { id, params, membership, storage: storage.clone() }, &mut out);
         if let Some(mistake) = self.store.control.as_ref().and_then(|control| control.mistake()) {
             replica.break_rule(mistake);
         }
@@ -121,13 +126,15 @@ impl Sim<'_> {
     /// Returns the lane of the leader with the highest term.
     pub fn leader(&self) -> Option<usize> {
         let lanes = self.first_node()..self.first_node() + self.nodes.len();
-        let term = |lane: &usize| self.node(*lane).replica.as_ref().map(|replica| replica.status().term);
+        let term =
+            |lane: &usize| self.node(*lane).replica.as_ref().map(|replica| replica.status().term);
         lanes.filter(|lane| self.is_leader(*lane)).max_by_key(term)
     }
 
     /// Returns the leader, if it has applied everything that earlier leaders committed and no running node knows of a later term.
     pub fn current_leader(&self) -> Option<&Node> {
-        let latest = self.nodes.iter().filter_map(|node| Some(node.replica.as_ref()?.status().term)).max();
+        let latest =
+            self.nodes.iter().filter_map(|node| Some(node.replica.as_ref()?.status().term)).max();
         Some(self.node(self.leader()?)).filter(|leader| leader.led_term == latest)
     }
 
@@ -135,24 +142,38 @@ impl Sim<'_> {
     pub fn logs_agree(&self) -> Option<bool> {
         let leader = self.current_leader()?;
         let agrees = |node: &Node| node.machine.etcd.keys() == leader.machine.etcd.keys();
-        let peers = |replica: &Replica| replica.view().peers.iter().all(|peer| agrees(&self.nodes[peer.id.index()]));
+        let peers = |replica: &Replica| {
+            replica.view().peers.iter().all(|peer| agrees(&self.nodes[peer.id.index()]))
+        };
         // Only primary-backup has nodes that are no peers of its leader: the view service and the spares.
-        Some(self.nodes.iter().all(agrees) || self.has_view_service() && leader.replica.as_ref().is_some_and(peers))
+        Some(
+            self.nodes.iter().all(agrees)
+                || self.has_view_service() && leader.replica.as_ref().is_some_and(peers),
+        )
     }
 
     pub fn has_view_service(&self) -> bool {
         self.store.control.as_ref().is_some_and(|control| control.key() == "primary_backup")
     }
 
-    pub fn on_peer_message(&mut self, (from, lane): (usize, usize), message: Message, is_background: bool) {
+    pub fn on_peer_message(
+        &mut self,
+        (from, lane): (usize, usize),
+        message: Message,
+        is_background: bool,
+    ) {
         let from = self.replica_id(from);
-        self.call_handler(lane, is_background, |replica, out| replica.on_message(from, message, out));
+        self.call_handler(lane, is_background, |replica, out| {
+            replica.on_message(from, message, out)
+        });
     }
 
     pub fn on_timer(&mut self, lane: usize, timer: AnyTimer, number: u64) {
         // A timer that expired during a pause may have been reset by a message that was queued before it.
         if self.events.is_current(lane, timer, number) {
-            self.call_handler(lane, timer.alarm() != Alarm::Election, |replica, out| replica.on_timer(timer, out));
+            self.call_handler(lane, timer.alarm() != Alarm::Election, |replica, out| {
+                replica.on_timer(timer, out)
+            });
         }
     }
 
@@ -214,7 +235,11 @@ impl Sim<'_> {
             match effect {
                 Effect::Persist(write) => Replica::write(&mut self.node_mut(lane).storage, write),
                 Effect::Send { to, message } => {
-                    self.send(lane, self.first_node() + to.index(), Packet::Peer { message, is_background });
+                    self.send(
+                        lane,
+                        self.first_node() + to.index(),
+                        Packet::Peer { message, is_background },
+                    );
                 }
                 Effect::Apply { first, entries } => {
                     for (offset, entry) in entries.iter().enumerate() {
@@ -231,7 +256,9 @@ impl Sim<'_> {
                     node.machine = state;
                     node.applied = index;
                 }
-                Effect::TakeSnapshot { index } => snapshot = Some((index, self.node(lane).machine.clone())),
+                Effect::TakeSnapshot { index } => {
+                    snapshot = Some((index, self.node(lane).machine.clone()))
+                }
                 Effect::Respond(response) => self.on_response(lane, response),
                 Effect::Note(_) | Effect::SetTimer { .. } | Effect::CancelTimer(_) => {}
             }

@@ -57,7 +57,14 @@ impl Store {
                 let Shrinker { store, seed, .. } = shrinker;
                 let steps = store.steps();
                 let storyboard = store.storyboard(seed, condition, &label);
-                return Ok(Some(Counterexample { found_at, seed, store, steps_before, steps, storyboard }));
+                return Ok(Some(Counterexample {
+                    found_at,
+                    seed,
+                    store,
+                    steps_before,
+                    steps,
+                    storyboard,
+                }));
             }
             if !progress(tried) {
                 break;
@@ -112,14 +119,21 @@ impl Store {
         let mut rng = Rng::stream(seed, "faults");
         let participants = self.lane_names();
         let mut store = self.clone();
-        let [start, end, until] = [self.clients.start.0, end.0, self.until.0].map(|micros| micros / 1_000);
+        let [start, end, until] =
+            [self.clients.start.0, end.0, self.until.0].map(|micros| micros / 1_000);
         // The longest faults outlast a timeout and a lease: dividing microseconds by 400 gives 2.5 times as long, in milliseconds.
-        let longest =
-            self.recipe.as_ref().map_or(Duration::ZERO, |recipe| recipe.ttl).max(self.clients.timeout).0 / 400;
+        let longest = self
+            .recipe
+            .as_ref()
+            .map_or(Duration::ZERO, |recipe| recipe.ttl)
+            .max(self.clients.timeout)
+            .0
+            / 400;
         for _ in 0..=rng.below(3) {
             let at = start + rng.below(end.saturating_sub(start) + 1);
             let length = 1 + (rng.below(longest + 1) >> (2 * rng.below(2)));
-            let [fault, recovery] = self.fault(&mut rng, &participants, Duration::from_millis(length / 2 + 1));
+            let [fault, recovery] =
+                self.fault(&mut rng, &participants, Duration::from_millis(length / 2 + 1));
             let step = |millis: u64, step| Step { at: Time(millis.min(until) * 1_000), ..step };
             store.script.extend([step(at, fault), step(at + length, recovery)]);
         }
@@ -128,25 +142,56 @@ impl Store {
 
     /// Returns a random fault and the step that ends it.
     fn fault(&self, rng: &mut Rng, participants: &[String], delay: Duration) -> [Step; 2] {
-        let pick = |rng: &mut Rng, names: &[String]| names[rng.below(names.len() as u64) as usize].clone();
+        let pick =
+            |rng: &mut Rng, names: &[String]| names[rng.below(names.len() as u64) as usize].clone();
         let (clients, nodes) = participants.split_at(self.clients.count as usize);
-        let node = if self.control.is_some() && rng.below(3) == 0 { LEADER.to_owned() } else { pick(rng, nodes) };
-        let victim = if self.recipe.is_some() && rng.below(2) == 0 { pick(rng, clients) } else { node.clone() };
+        let node = if self.control.is_some() && rng.below(3) == 0 {
+            LEADER.to_owned()
+        } else {
+            pick(rng, nodes)
+        };
+        let victim = if self.recipe.is_some() && rng.below(2) == 0 {
+            pick(rng, clients)
+        } else {
+            node.clone()
+        };
         let recovery_target = Some(if victim == LEADER { ALL.to_owned() } else { victim.clone() });
         let step = Step::default;
         let heal = Step { heal: Some(All::All), ..Step::default() };
         match rng.below(6) {
-            0 => [Step { crash: Some(victim), ..step() }, Step { restart: recovery_target, ..step() }],
-            1 => [Step { pause: Some(victim), ..step() }, Step { resume: recovery_target, ..step() }],
+            0 => [
+                Step { crash: Some(victim), ..step() },
+                Step { restart: recovery_target, ..step() },
+            ],
+            1 => {
+                [Step { pause: Some(victim), ..step() }, Step { resume: recovery_target, ..step() }]
+            }
             2 => [Step { isolate: Some(victim), ..step() }, heal],
-            3 => [Step { cut: Some(DirectedLink { from: pick(rng, participants), to: node }), ..step() }, heal],
-            4 => [Step { slow: Some(Slow { from: pick(rng, participants), to: node, by: delay }), ..step() }, heal],
+            3 => [
+                Step {
+                    cut: Some(DirectedLink { from: pick(rng, participants), to: node }),
+                    ..step()
+                },
+                heal,
+            ],
+            4 => [
+                Step {
+                    slow: Some(Slow { from: pick(rng, participants), to: node, by: delay }),
+                    ..step()
+                },
+                heal,
+            ],
             _ => {
                 // In half of the partitions the clients can reach both sides. The first and last names go to different sides, so neither side is empty.
-                let participants = if nodes.len() > 1 && rng.below(2) == 0 { nodes } else { participants };
+                let participants =
+                    if nodes.len() > 1 && rng.below(2) == 0 { nodes } else { participants };
                 let mut sides = vec![Vec::new(), Vec::new()];
                 for (index, name) in participants.iter().enumerate() {
-                    let side = if index == 0 { 0 } else { rng.below(2).max((index + 1 == participants.len()).into()) };
+                    let side = if index == 0 {
+                        0
+                    } else {
+                        rng.below(2).max((index + 1 == participants.len()).into())
+                    };
                     sides[side as usize].push(name.clone());
                 }
                 [Step { partition: Some(sides), ..step() }, heal]
@@ -159,18 +204,24 @@ impl Store {
         sim.run_to(self.first_hit_time(seed, condition).unwrap_or(Time::NEVER));
         let sentences = sim.sentences();
         let skipped = sentences.len().saturating_sub(STORYBOARD_MAX);
-        let earlier = (skipped > 0)
-            .then(|| text!("({skipped} earlier events are left out.)", "（略去此前的 {skipped} 个事件。）"));
+        let earlier = (skipped > 0).then(|| {
+            text!("({skipped} earlier events are left out.)", "（略去此前的 {skipped} 个事件。）")
+        });
         let events = sentences.into_iter().skip(skipped).map(|(.., label)| label);
         let violation_text = sim.journal.violations.first().map(|violation| violation.text.clone());
-        let protocol_causes = self.control.iter().flat_map(|control| violation_causes(control, None));
-        let recipe_causes = self
-            .recipe
-            .iter()
-            .filter(|recipe| recipe.releases_any())
-            .map(|_| text!("The rule that is broken on purpose: release_any.", "被故意打破的规则：release_any。"));
+        let protocol_causes =
+            self.control.iter().flat_map(|control| violation_causes(control, None));
+        let recipe_causes = self.recipe.iter().filter(|recipe| recipe.releases_any()).map(|_| {
+            text!(
+                "The rule that is broken on purpose: release_any.",
+                "被故意打破的规则：release_any。"
+            )
+        });
         let verdict = join_sentences(
-            [text!("Result: {en}.", "结果：{zh}。")].into_iter().chain(protocol_causes).chain(recipe_causes),
+            [text!("Result: {en}.", "结果：{zh}。")]
+                .into_iter()
+                .chain(protocol_causes)
+                .chain(recipe_causes),
         );
         earlier.into_iter().chain(events).chain(violation_text).chain([verdict]).collect()
     }

@@ -56,9 +56,20 @@ impl Journal {
     }
 
     /// Records a message that has not arrived yet. Returns its index, or `None` if it is not recorded.
-    pub fn record_message(&mut self, (from, to): (usize, usize), sent: Time, label: &str) -> Option<usize> {
+    pub fn record_message(
+        &mut self,
+        (from, to): (usize, usize),
+        sent: Time,
+        label: &str,
+    ) -> Option<usize> {
         (self.detail == JournalDetail::Diagram && self.messages.len() < DRAWN_MAX).then(|| {
-            self.messages.push(Message { from, to, sent: sent.0 as i64, arrived: None, label: label.to_owned() });
+            self.messages.push(Message {
+                from,
+                to,
+                sent: sent.0 as i64,
+                arrived: None,
+                label: label.to_owned(),
+            });
             self.messages.len() - 1
         })
     }
@@ -66,7 +77,13 @@ impl Journal {
 
 impl Sim<'_> {
     /// Records the invocation of an operation and returns its index in the history.
-    pub fn record_call(&mut self, client: usize, name: &'static str, key: &str, action: Action) -> usize {
+    pub fn record_call(
+        &mut self,
+        client: usize,
+        name: &'static str,
+        key: &str,
+        action: Action,
+    ) -> usize {
         let key = if key.is_empty() { Value::Nil } else { key.into() };
         let called = self.now.0 as i64;
         let outcome = Outcome::Unknown;
@@ -98,11 +115,22 @@ impl Sim<'_> {
 
     pub fn mark(&mut self, lane: usize, severity: Severity, label: impl FnOnce() -> Text) {
         if self.journal.detail == JournalDetail::Diagram && self.journal.marks.len() < DRAWN_MAX {
-            self.journal.marks.push(Mark { lane, at: self.now.0 as i64, text: label(), tone: severity });
+            self.journal.marks.push(Mark {
+                lane,
+                at: self.now.0 as i64,
+                text: label(),
+                tone: severity,
+            });
         }
     }
 
-    pub fn span(&mut self, lane: usize, during: Range<Time>, severity: Severity, label: impl FnOnce() -> Text) {
+    pub fn span(
+        &mut self,
+        lane: usize,
+        during: Range<Time>,
+        severity: Severity,
+        label: impl FnOnce() -> Text,
+    ) {
         if self.journal.detail == JournalDetail::Diagram && self.journal.spans.len() < DRAWN_MAX {
             let from = during.start.0 as i64;
             let to = during.end.0 as i64;
@@ -112,7 +140,11 @@ impl Sim<'_> {
 
     pub fn record_violation(&mut self, property: &'static str, text: Text) {
         if self.journal.violations.iter().all(|violation| violation.promise != property) {
-            self.journal.violations.push(ViolatedProperty { promise: property, at: self.now.0 as i64, text });
+            self.journal.violations.push(ViolatedProperty {
+                promise: property,
+                at: self.now.0 as i64,
+                text,
+            });
         }
     }
 
@@ -125,8 +157,15 @@ impl Sim<'_> {
             None if self.journal.has_transactions => (Model::Transactions, int(0)),
             None | Some(Kind::Configuration) => (Model::Register, int(0)),
         };
-        let clients = self.lane_names[..self.first_node()].iter().map(|name| name.as_str().into()).collect();
-        Some(History { model, initial, clients, operations: self.journal.operations.clone(), decimals: 0 })
+        let clients =
+            self.lane_names[..self.first_node()].iter().map(|name| name.as_str().into()).collect();
+        Some(History {
+            model,
+            initial,
+            clients,
+            operations: self.journal.operations.clone(),
+            decimals: 0,
+        })
     }
 
     /// Returns the calls, replies and marks as sentences in time order, each with its time and severity.
@@ -141,11 +180,21 @@ impl Sim<'_> {
         for entry in entries {
             let name = &self.lane_names[entry.client];
             let call = format_call(entry);
-            calls.push((entry.called, Severity::Plain, text!("{name} calls {call}", "{name} 发起 {call}")));
+            calls.push((
+                entry.called,
+                Severity::Plain,
+                text!("{name} calls {call}", "{name} 发起 {call}"),
+            ));
             let reply_text = match &entry.outcome {
-                Outcome::Ok(Value::Nil) => text!("{name}'s {call} is answered", "{name} 的 {call} 得到应答"),
-                Outcome::Ok(value) => text!("{name}'s {call} returns {value}", "{name} 的 {call} 返回 {value}"),
-                Outcome::Failed | Outcome::Unknown => text!("{name}'s {call} is refused", "{name} 的 {call} 被拒绝"),
+                Outcome::Ok(Value::Nil) => {
+                    text!("{name}'s {call} is answered", "{name} 的 {call} 得到应答")
+                }
+                Outcome::Ok(value) => {
+                    text!("{name}'s {call} returns {value}", "{name} 的 {call} 返回 {value}")
+                }
+                Outcome::Failed | Outcome::Unknown => {
+                    text!("{name}'s {call} is refused", "{name} 的 {call} 被拒绝")
+                }
             };
             answers.extend(entry.answered.map(|at| (at, Severity::Plain, reply_text)));
         }

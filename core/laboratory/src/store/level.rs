@@ -64,7 +64,11 @@ impl Level {
             Self::BoundedStaleness => Consistency::BoundedStaleness,
             Self::Eventual => return None,
         };
-        Some(Question { consistency, bound: Bound { versions: None, behind: Some(staleness.0 as i64) }, work })
+        Some(Question {
+            consistency,
+            bound: Bound { versions: None, behind: Some(staleness.0 as i64) },
+            work,
+        })
     }
 
     /// Returns the next stronger model, if any.
@@ -93,7 +97,9 @@ impl Level {
             Self::MonotonicReads => ("monotonic reads is broken", "违反单调读"),
             Self::MonotonicWrites => ("monotonic writes is broken", "违反单调写"),
             Self::WritesFollowReads => ("writes follow reads is broken", "违反写跟随读"),
-            Self::BoundedStaleness => ("the bound on staleness is broken", "读到的数据陈旧程度超出上限"),
+            Self::BoundedStaleness => {
+                ("the bound on staleness is broken", "读到的数据陈旧程度超出上限")
+            }
             Self::Eventual => ("replicas differ", "副本最终不一致"),
         };
         Text { en: en.to_owned(), zh: zh.to_owned() }

@@ -122,10 +122,17 @@ impl StateMachine {
         let tree = (style == Style::ZooKeeper).then(|| {
             let mut tree = ZooKeeper::default();
             let create = zookeeper::Command::Create(Value::Nil, Mode::default());
-            tree.apply((UNWATCHED, DIRECTORY), create, &mut Vec::new()).expect("an empty tree takes a first node");
+            tree.apply((UNWATCHED, DIRECTORY), create, &mut Vec::new())
+                .expect("an empty tree takes a first node");
             tree
         });
-        Self { etcd: Etcd::default(), tree, sessions: BTreeMap::new(), renewals: 0, closed_timestamp: Time::ZERO }
+        Self {
+            etcd: Etcd::default(),
+            tree,
+            sessions: BTreeMap::new(),
+            renewals: 0,
+            closed_timestamp: Time::ZERO,
+        }
     }
 
     pub fn read(&self, key: &str) -> Reply {
@@ -138,12 +145,16 @@ impl StateMachine {
         match *command {
             Command::Tick => return Reply::default(),
             Command::Unlock(session) => {
-                if let Some(holder) = self.apply(&Command::List(None), woken).items.into_iter().next() {
+                if let Some(holder) =
+                    self.apply(&Command::List(None), woken).items.into_iter().next()
+                {
                     self.apply(&Command::Delete(holder.path), woken);
                 }
                 return self.apply(&Command::CloseSession(session), woken);
             }
-            Command::ExpireSession(session, renewal) if self.sessions.get(&session) != Some(&renewal) => {
+            Command::ExpireSession(session, renewal)
+                if self.sessions.get(&session) != Some(&renewal) =>
+            {
                 return Reply::default();
             }
             Command::RenewSession(session)
@@ -157,7 +168,9 @@ impl StateMachine {
                 self.renewals += 1;
                 self.sessions.insert(session, self.renewals);
             }
-            Command::CloseSession(session) | Command::ExpireSession(session, _) => drop(self.sessions.remove(&session)),
+            Command::CloseSession(session) | Command::ExpireSession(session, _) => {
+                drop(self.sessions.remove(&session))
+            }
             _ => {}
         }
         let (succeeded, items) = match &mut self.tree {
@@ -177,15 +190,19 @@ fn apply_to_etcd(store: &mut Etcd, command: &Command, woken: &mut Vec<usize>) ->
         answer
     };
     let next_revision = store.revision() + 1;
-    let watch =
-        |session: &Session, prefix: &str| etcd::Command::Watch(session.client.into(), prefix.to_owned(), next_revision);
+    let watch = |session: &Session, prefix: &str| {
+        etcd::Command::Watch(session.client.into(), prefix.to_owned(), next_revision)
+    };
     let lease = |session: &Session| session.id() as i64;
-    let all_items = |store: &Etcd| store.keys().iter().map(|(key, entry)| item(key, entry)).collect::<Vec<_>>();
+    let all_items =
+        |store: &Etcd| store.keys().iter().map(|(key, entry)| item(key, entry)).collect::<Vec<_>>();
     match command {
         Command::Data(op) => {
             let answer = run(store, transaction(op));
             let found = op.reads().iter().zip(&answer.found);
-            let items = found.map(|(key, entry)| entry.as_ref().map(|entry| item(key, entry)).unwrap_or_default());
+            let items = found.map(|(key, entry)| {
+                entry.as_ref().map(|entry| item(key, entry)).unwrap_or_default()
+            });
             return (answer.succeeded, items.collect());
         }
         Command::Tick | Command::RenewSession(_) | Command::Unlock(_) => {}
@@ -196,7 +213,14 @@ fn apply_to_etcd(store: &mut Etcd, command: &Command, woken: &mut Vec<usize>) ->
         Command::Create { name, value, owner } => {
             let key = format!("{DIRECTORY}/{name}-");
             let put = Request::Put(key.clone(), int(*value), owner.as_ref().map(lease));
-            run(store, etcd::Command::Transaction(vec![equal(&key, Target::CreateRevision(0))], vec![put], Vec::new()));
+            run(
+                store,
+                etcd::Command::Transaction(
+                    vec![equal(&key, Target::CreateRevision(0))],
+                    vec![put],
+                    Vec::new(),
+                ),
+            );
         }
         Command::List(session) => {
             session.iter().for_each(|session| drop(run(store, watch(session, DIRECTORY))));
@@ -213,7 +237,10 @@ fn apply_to_etcd(store: &mut Etcd, command: &Command, woken: &mut Vec<usize>) ->
             return (store.revision() == next_revision, Vec::new());
         }
         Command::PublishConfig(value) => {
-            run(store, etcd::Command::Single(Request::Put(DIRECTORY.to_owned(), int(*value), None)));
+            run(
+                store,
+                etcd::Command::Single(Request::Put(DIRECTORY.to_owned(), int(*value), None)),
+            );
         }
         Command::FetchConfig(session) => {
             run(store, watch(session, DIRECTORY));
@@ -225,7 +252,8 @@ fn apply_to_etcd(store: &mut Etcd, command: &Command, woken: &mut Vec<usize>) ->
 
 fn transaction(op: &Op) -> etcd::Command {
     let gets = || op.reads().iter().cloned().map(Request::Get);
-    let puts = op.writes().into_iter().map(|(key, value)| Request::Put(key.clone(), int(value), None));
+    let puts =
+        op.writes().into_iter().map(|(key, value)| Request::Put(key.clone(), int(value), None));
     let compares = match op {
         Op::Cas(cas) if cas.from == 0 => vec![equal(&cas.key, Target::CreateRevision(0))],
         Op::Cas(cas) => vec![equal(&cas.key, Target::Value(int(cas.from)))],
@@ -234,34 +262,52 @@ fn transaction(op: &Op) -> etcd::Command {
     etcd::Command::Transaction(compares, gets().chain(puts).collect(), gets().collect())
 }
 
-fn apply_to_tree(tree: &mut ZooKeeper, command: &Command, woken: &mut Vec<usize>) -> (bool, Vec<Item>) {
+fn apply_to_tree(
+    tree: &mut ZooKeeper,
+    command: &Command,
+    woken: &mut Vec<usize>,
+) -> (bool, Vec<Item>) {
     use zookeeper::Command::{Children, Create, Delete, Exists, Get, Set};
     let mut events = Vec::new();
     if let Command::CloseSession(session) | Command::ExpireSession(session, _) = command {
         tree.close(session.id(), &mut events);
     }
-    let mut run = |session: usize, path: &str, command| tree.apply((session, path), command, &mut events).ok();
-    let names = |answer| if let Some(Answer::Children(names)) = answer { names } else { Vec::new() };
+    let mut run = |session: usize, path: &str, command| {
+        tree.apply((session, path), command, &mut events).ok()
+    };
+    let names =
+        |answer| if let Some(Answer::Children(names)) = answer { names } else { Vec::new() };
     let data = |answer| if let Some(Answer::Data(value, _)) = answer { as_u32(&value) } else { 0 };
     let mut succeeded = true;
     let mut items = Vec::new();
     match command {
         Command::Create { name, value, owner } => {
             let prefix = format!("{name}-");
-            if !names(run(UNWATCHED, DIRECTORY, Children)).iter().any(|child| child.starts_with(&prefix)) {
-                let create = Create(int(*value), Mode { ephemeral: owner.is_some(), sequential: true });
+            if !names(run(UNWATCHED, DIRECTORY, Children))
+                .iter()
+                .any(|child| child.starts_with(&prefix))
+            {
+                let create =
+                    Create(int(*value), Mode { ephemeral: owner.is_some(), sequential: true });
                 run(owner.map_or(UNWATCHED, Session::id), &format!("{DIRECTORY}/{prefix}"), create);
             }
         }
         Command::List(session) => {
             for name in names(run(session.map_or(UNWATCHED, Session::id), DIRECTORY, Children)) {
-                let sequence = name.rsplit('-').next().and_then(|digits| digits.parse().ok()).unwrap_or(0);
+                let sequence =
+                    name.rsplit('-').next().and_then(|digits| digits.parse().ok()).unwrap_or(0);
                 let path = format!("{DIRECTORY}/{name}");
-                items.push(Item { value: data(run(UNWATCHED, &path, Get)), path, order: sequence + 1 });
+                items.push(Item {
+                    value: data(run(UNWATCHED, &path, Get)),
+                    path,
+                    order: sequence + 1,
+                });
             }
             items.order_by_key(|item| item.order);
         }
-        Command::Exists(session, path) => succeeded = run(session.id(), path, Exists) == Some(Answer::Exists(true)),
+        Command::Exists(session, path) => {
+            succeeded = run(session.id(), path, Exists) == Some(Answer::Exists(true))
+        }
         Command::Delete(path) => succeeded = run(UNWATCHED, path, Delete(None)).is_some(),
         Command::PublishConfig(value) => drop(run(UNWATCHED, DIRECTORY, Set(int(*value), None))),
         Command::FetchConfig(session) => {
@@ -271,7 +317,9 @@ fn apply_to_tree(tree: &mut ZooKeeper, command: &Command, woken: &mut Vec<usize>
     }
     tree.close(UNWATCHED, &mut events);
     // The low byte of a session ID is the client (see `Session::id`).
-    woken.extend(events.iter().filter(|event| event.session != UNWATCHED).map(|event| event.session & 0xff));
+    woken.extend(
+        events.iter().filter(|event| event.session != UNWATCHED).map(|event| event.session & 0xff),
+    );
     (succeeded, items)
 }
 

@@ -68,8 +68,10 @@ impl From<Recipe> for RawRecipe {
 
 impl From<RawRecipe> for Recipe {
     fn from(raw: RawRecipe) -> Self {
-        let RawRecipe { kind, style, rounds, ttl, hold, permits, fencing, step_down, mistake } = raw;
-        let permits = if mistake == Mistake::ReleaseAny { RELEASE_ANY } else { permits.min(RELEASE_ANY - 1) };
+        let RawRecipe { kind, style, rounds, ttl, hold, permits, fencing, step_down, mistake } =
+            raw;
+        let permits =
+            if mistake == Mistake::ReleaseAny { RELEASE_ANY } else { permits.min(RELEASE_ANY - 1) };
         Self { kind, style, rounds, ttl, hold, permits, fencing, step_down }
     }
 }

@@ -88,7 +88,9 @@ impl Packet {
             Self::Put { op: None, .. } => "Repair",
             Self::Put { home: Some(_), .. } => "HintedPut",
             Self::Put { .. } => "Put",
-            Self::Stored { .. } | Self::HandedOff { .. } | Self::ResourceReply { is_accepted: true, .. } => "Ack",
+            Self::Stored { .. }
+            | Self::HandedOff { .. }
+            | Self::ResourceReply { is_accepted: true, .. } => "Ack",
             Self::Handoff { .. } => "Handoff",
             Self::Peer { message, .. } => message.name().name(),
             Self::ClientRequest { command, .. } => command.label(),
@@ -133,10 +135,21 @@ impl Sim<'_> {
             arrival = arrival.max(link.last_arrival);
             link.last_arrival = arrival;
         }
-        self.events.push(arrival, DEFAULT_RANK, to, Event::Deliver { from, sent: self.now, message_index, packet });
+        self.events.push(
+            arrival,
+            DEFAULT_RANK,
+            to,
+            Event::Deliver { from, sent: self.now, message_index, packet },
+        );
     }
 
-    pub fn on_packet(&mut self, (from, to): (usize, usize), sent: Time, message_index: Option<usize>, packet: Packet) {
+    pub fn on_packet(
+        &mut self,
+        (from, to): (usize, usize),
+        sent: Time,
+        message_index: Option<usize>,
+        packet: Packet,
+    ) {
         let label = packet.label();
         let is_background = packet.is_background();
         let marks_before = self.journal.marks.len();
@@ -153,7 +166,9 @@ impl Sim<'_> {
                 self.send(to, from, Packet::HandedOff { key, versions });
             }
             Packet::HandedOff { key, versions } => self.on_handed_off((from, to), key, &versions),
-            Packet::Peer { message, is_background } => self.on_peer_message((from, to), message, is_background),
+            Packet::Peer { message, is_background } => {
+                self.on_peer_message((from, to), message, is_background)
+            }
             Packet::ClientRequest { request_id, command, read_target } => {
                 self.on_client_request((from, to), request_id, command, read_target)
             }
@@ -161,13 +176,17 @@ impl Sim<'_> {
             Packet::NotLeader { request_id, leader, .. } => self.on_not_leader(request_id, leader),
             Packet::Notify => self.on_notify(to),
             Packet::ResourceWrite { op, token } => self.on_resource_write((from, to), op, token),
-            Packet::ResourceReply { op, is_accepted } => self.on_resource_reply(to, op, Some(is_accepted)),
+            Packet::ResourceReply { op, is_accepted } => {
+                self.on_resource_reply(to, op, Some(is_accepted))
+            }
         }
         // Draw a background message after all if it had a visible effect, as when a heartbeat announces a commit.
         let had_visible_effect = is_background && self.journal.marks.len() > marks_before;
-        if let Some(message_index) =
-            if had_visible_effect { self.journal.record_message((from, to), sent, label) } else { message_index }
-        {
+        if let Some(message_index) = if had_visible_effect {
+            self.journal.record_message((from, to), sent, label)
+        } else {
+            message_index
+        } {
             self.journal.messages[message_index].arrived = Some(self.now.0 as i64);
         }
     }
@@ -178,7 +197,9 @@ impl Sim<'_> {
             let link = &mut self.links[from][to];
             link.is_cut = false;
             link.extra_delay = Duration::ZERO;
-            std::mem::take(&mut link.backlog).into_iter().for_each(|packet| self.send(from, to, packet));
+            std::mem::take(&mut link.backlog)
+                .into_iter()
+                .for_each(|packet| self.send(from, to, packet));
         }
     }
 

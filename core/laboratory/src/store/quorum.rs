@@ -62,7 +62,11 @@ struct Round {
 impl QuorumState {
     pub fn new(store: &Store) -> Self {
         let nodes = store.quorum.as_ref().map_or(0, Quorum::ring_size);
-        Self { data: vec![BTreeMap::new(); nodes], hints: vec![BTreeMap::new(); nodes], ..Self::default() }
+        Self {
+            data: vec![BTreeMap::new(); nodes],
+            hints: vec![BTreeMap::new(); nodes],
+            ..Self::default()
+        }
     }
 }
 
@@ -89,7 +93,8 @@ impl<'a> Sim<'a> {
         self.schedule_after(self.store.clients.timeout, client, Event::Deadline(op));
         match value {
             Some(value) if !self.quorum().write_back => {
-                let clock_offset = self.quorum().ahead.get(&self.lane_names[client]).copied().unwrap_or_default();
+                let clock_offset =
+                    self.quorum().ahead.get(&self.lane_names[client]).copied().unwrap_or_default();
                 self.write(client, op, value, (self.now + clock_offset).0);
             }
             _ => self.begin_phase(client, op),
@@ -100,7 +105,8 @@ impl<'a> Sim<'a> {
         let node = lane - self.first_node();
         let rule = self.quorum().versions;
         let mut versions = self.quorum_state.data[node].get(key).cloned().unwrap_or_default();
-        for home in self.preference_list(key).filter(|_| !self.quorum_state.hints[node].is_empty()) {
+        for home in self.preference_list(key).filter(|_| !self.quorum_state.hints[node].is_empty())
+        {
             if let Some(hinted) = self.quorum_state.hints[node].get(&(home, key.to_owned())) {
                 merge(&mut versions, hinted, rule);
             }
@@ -109,7 +115,12 @@ impl<'a> Sim<'a> {
         self.send(lane, client, Packet::QueryReply { op, versions });
     }
 
-    pub fn on_query_reply(&mut self, (lane, client): (usize, usize), op: usize, versions: Siblings) {
+    pub fn on_query_reply(
+        &mut self,
+        (lane, client): (usize, usize),
+        op: usize,
+        versions: Siblings,
+    ) {
         let quorum = self.quorum();
         let is_open = self.is_open(client, op);
         let round = &mut self.quorum_state.rounds[op];
@@ -140,13 +151,21 @@ impl<'a> Sim<'a> {
 
     pub fn on_stored(&mut self, (lane, client): (usize, usize), op: usize) {
         self.quorum_state.rounds[op].answered.insert(lane);
-        if self.is_open(client, op) && self.quorum_state.rounds[op].answered.len() >= self.quorum().w as usize {
+        if self.is_open(client, op)
+            && self.quorum_state.rounds[op].answered.len() >= self.quorum().w as usize
+        {
             self.end_round(client, op);
         }
     }
 
     /// Stores `versions` at a node, either as a replica or as a hint for `home`.
-    pub fn store_versions(&mut self, lane: usize, home: Option<usize>, key: &str, versions: &[Version]) {
+    pub fn store_versions(
+        &mut self,
+        lane: usize,
+        home: Option<usize>,
+        key: &str,
+        versions: &[Version],
+    ) {
         let node = lane - self.first_node();
         let rule = self.quorum().versions;
         if home.is_some() && self.quorum_state.hints[node].is_empty() {
@@ -161,7 +180,9 @@ impl<'a> Sim<'a> {
             let value = read_value(stored);
             let home = home.map(|home| self.lane_names[home].clone());
             self.mark(lane, Severity::Plain, || match home {
-                Some(home) => text!("keeps {key} = {value} for {home}", "替 {home} 暂存 {key} = {value}"),
+                Some(home) => {
+                    text!("keeps {key} = {value} for {home}", "替 {home} 暂存 {key} = {value}")
+                }
                 None => store_label(key, &value),
             });
         }
@@ -172,9 +193,13 @@ impl<'a> Sim<'a> {
         let round = &self.quorum_state.rounds[op];
         let preferred: Vec<_> = self.preference_list(&round.key).collect();
         let (homes, spares) = preferred.split_at(self.quorum().n as usize);
-        let silent: Vec<_> = homes.iter().copied().filter(|home| !round.answered.contains(home)).collect();
+        let silent: Vec<_> =
+            homes.iter().copied().filter(|home| !round.answered.contains(home)).collect();
         if self.is_open(client, op) {
-            silent.into_iter().zip(spares).for_each(|(home, spare)| self.request(client, op, *spare, Some(home)));
+            silent
+                .into_iter()
+                .zip(spares)
+                .for_each(|(home, spare)| self.request(client, op, *spare, Some(home)));
         }
     }
 
@@ -190,10 +215,17 @@ impl<'a> Sim<'a> {
             self.schedule_after(HANDOFF_INTERVAL, lane, Event::Handoff);
         }
         self.work += hints.len() as u64;
-        hints.into_iter().for_each(|((home, key), versions)| self.send(lane, home, Packet::Handoff { key, versions }));
+        hints.into_iter().for_each(|((home, key), versions)| {
+            self.send(lane, home, Packet::Handoff { key, versions })
+        });
     }
 
-    pub fn on_handed_off(&mut self, (home, lane): (usize, usize), key: String, versions: &[Version]) {
+    pub fn on_handed_off(
+        &mut self,
+        (home, lane): (usize, usize),
+        key: String,
+        versions: &[Version],
+    ) {
         let node = lane - self.first_node();
         let hint = (home, key);
         if self.quorum_state.hints[node].get(&hint).is_some_and(|stored| stored == versions) {
@@ -209,7 +241,8 @@ impl<'a> Sim<'a> {
         let round = &mut self.quorum_state.rounds[op];
         let context = self.quorum_state.contexts.entry((client, round.key.clone())).or_default();
         *context.0.entry(self.lane_names[client].clone()).or_default() += 1;
-        let version = Version { value, stamp: (stamp, op), vector_clock: Arc::new(context.clone()) };
+        let version =
+            Version { value, stamp: (stamp, op), vector_clock: Arc::new(context.clone()) };
         self.journal.write_ranks.insert((round.key.clone(), value), version.stamp);
         self.quorum_state.all_writes.push((round.key.clone(), version.clone()));
         round.newest = vec![version];
@@ -219,18 +252,29 @@ impl<'a> Sim<'a> {
 
     fn begin_phase(&mut self, client: usize, op: usize) {
         self.quorum_state.rounds[op].answered.clear();
-        for lane in self.preference_list(&self.quorum_state.rounds[op].key).take(self.quorum().n as usize) {
+        for lane in
+            self.preference_list(&self.quorum_state.rounds[op].key).take(self.quorum().n as usize)
+        {
             self.request(client, op, lane, None);
         }
         if self.quorum().sloppy {
-            self.schedule_after(Duration(self.store.clients.timeout.0 / 4), client, Event::QuorumTimeout(op));
+            self.schedule_after(
+                Duration(self.store.clients.timeout.0 / 4),
+                client,
+                Event::QuorumTimeout(op),
+            );
         }
     }
 
     fn request(&mut self, client: usize, op: usize, lane: usize, home: Option<usize>) {
         let round = &self.quorum_state.rounds[op];
         let packet = if round.is_storing {
-            Packet::Put { op: Some(op), key: round.key.clone(), versions: round.newest.clone(), home }
+            Packet::Put {
+                op: Some(op),
+                key: round.key.clone(),
+                versions: round.newest.clone(),
+                home,
+            }
         } else {
             Packet::Query { op, key: round.key.clone() }
         };
@@ -249,7 +293,12 @@ impl<'a> Sim<'a> {
                 self.send(
                     client,
                     *lane,
-                    Packet::Put { op: None, key: key.clone(), versions: newest.clone(), home: None },
+                    Packet::Put {
+                        op: None,
+                        key: key.clone(),
+                        versions: newest.clone(),
+                        home: None,
+                    },
                 );
             }
         }

@@ -114,7 +114,9 @@ impl<'a> Sim<'a> {
         match (timer, state.phase) {
             _ if state.session != session => {}
             (ClientTimer::Begin, Phase::Thinking) => self.begin_recipe(client),
-            (ClientTimer::Poll(since), Phase::Waiting(waiting)) if since == waiting => self.poll(client),
+            (ClientTimer::Poll(since), Phase::Waiting(waiting)) if since == waiting => {
+                self.poll(client)
+            }
             (ClientTimer::Begin | ClientTimer::Poll(_), _) => {}
             _ => self.on_lock_timer(client, timer),
         }
@@ -130,12 +132,15 @@ impl<'a> Sim<'a> {
     pub fn on_recipe_reply(&mut self, call: Call, reply: Option<Reply>) {
         let client = call.client;
         match (self.recipe().kind, &call.command, reply) {
-            (Kind::Lock | Kind::Election | Kind::Semaphore, _, reply) => self.on_lock_reply(call, reply),
-            (Kind::Barrier, _, None) | (_, Command::List(_), None) => self.call(client, call.command),
-            (Kind::Barrier, Command::List(_), Some(reply)) => self.at_barrier(client, &reply.items),
-            (Kind::Barrier, _, Some(_)) | (_, Command::Delete(_), Some(Reply { succeeded: false, .. })) => {
-                self.poll(client)
+            (Kind::Lock | Kind::Election | Kind::Semaphore, _, reply) => {
+                self.on_lock_reply(call, reply)
             }
+            (Kind::Barrier, _, None) | (_, Command::List(_), None) => {
+                self.call(client, call.command)
+            }
+            (Kind::Barrier, Command::List(_), Some(reply)) => self.at_barrier(client, &reply.items),
+            (Kind::Barrier, _, Some(_))
+            | (_, Command::Delete(_), Some(Reply { succeeded: false, .. })) => self.poll(client),
             (_, Command::List(_), Some(reply)) => match reply.items.first() {
                 Some(head) => {
                     self.recipe_clients[client].value = head.value;
@@ -206,14 +211,19 @@ impl<'a> Sim<'a> {
         match self.recipe().kind {
             Kind::Lock | Kind::Election | Kind::Semaphore => self.join_wait_queue(client),
             Kind::Barrier => {
-                self.mark(client, Severity::Plain, || text!("arrives at barrier {round}", "到达第 {round} 道屏障"));
+                self.mark(client, Severity::Plain, || {
+                    text!("arrives at barrier {round}", "到达第 {round} 道屏障")
+                });
                 self.journal.barrier_arrivals.insert((round, client));
                 self.call(client, Command::Create { name, value: 0, owner: None });
             }
             Kind::Queue if client < self.clients.len().div_ceil(2) => {
                 self.last_drawn_value += 1;
                 self.open_op(client, "enqueue", "queue", Action::Add(int(self.last_drawn_value)));
-                self.call(client, Command::Create { name, value: self.last_drawn_value, owner: None });
+                self.call(
+                    client,
+                    Command::Create { name, value: self.last_drawn_value, owner: None },
+                );
             }
             Kind::Queue => {
                 self.open_op(client, "dequeue", "queue", Action::Take);
@@ -235,15 +245,19 @@ impl<'a> Sim<'a> {
             return self.wait_for_watch(client);
         }
         self.span(client, since..self.now, Severity::Plain, || text!("waits", "等待"));
-        self.mark(client, Severity::Good, || text!("passes barrier {round}", "通过第 {round} 道屏障"));
+        self.mark(client, Severity::Good, || {
+            text!("passes barrier {round}", "通过第 {round} 道屏障")
+        });
         self.journal.grants += 1;
-        if let Some(late) =
-            (0..self.clients.len()).find(|other| !self.journal.barrier_arrivals.contains(&(round, *other)))
+        if let Some(late) = (0..self.clients.len())
+            .find(|other| !self.journal.barrier_arrivals.contains(&(round, *other)))
         {
             let name = &self.lane_names[client];
             let late = &self.lane_names[late];
-            let message =
-                text!("{name} passes the barrier before {late} arrives.", "{late} 尚未到达，{name} 就通过了屏障。");
+            let message = text!(
+                "{name} passes the barrier before {late} arrives.",
+                "{late} 尚未到达，{name} 就通过了屏障。"
+            );
             self.record_violation("barrier", message);
         }
         self.end_round_and_think(client);
@@ -257,8 +271,14 @@ impl<'a> Sim<'a> {
         let value = reply.items.first().map_or(0, |item| item.value);
         self.close_op(client, Outcome::Ok(int(value)));
         if std::mem::replace(&mut self.recipe_clients[client].value, value) != value {
-            self.mark(client, Severity::Good, || text!("uses version {value}", "改用第 {value} 版配置"));
+            self.mark(client, Severity::Good, || {
+                text!("uses version {value}", "改用第 {value} 版配置")
+            });
         }
-        if value >= self.recipe().rounds { self.end_round_and_think(client) } else { self.wait_for_watch(client) }
+        if value >= self.recipe().rounds {
+            self.end_round_and_think(client)
+        } else {
+            self.wait_for_watch(client)
+        }
     }
 }

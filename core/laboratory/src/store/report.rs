@@ -11,7 +11,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::clock::Duration;
 use switchyard_base::order::Sort as _;
 use switchyard_diagram::{Recording, Scale, Text, ViolatedProperty, text};
-use switchyard_history::{Access, Action, Consistency, Operation, Question, Value, Work, staleness};
+use switchyard_history::{
+    Access, Action, Consistency, Operation, Question, Value, Work, staleness,
+};
 
 impl Sim<'_> {
     pub fn recording(mut self) -> Recording {
@@ -19,7 +21,8 @@ impl Sim<'_> {
         let violation = self.unreported_violation();
         let eventual = self.eventual_question();
         // Background timers may have run long after the last event in the diagram.
-        let arrivals = self.journal.messages.iter().map(|message| message.arrived.unwrap_or(message.sent));
+        let arrivals =
+            self.journal.messages.iter().map(|message| message.arrived.unwrap_or(message.sent));
         let last = arrivals.chain(self.journal.marks.iter().map(|mark| mark.at)).max().unwrap_or(0);
         (0..self.recipe_clients.len()).for_each(|client| self.end_holding(client));
         self.now.0 = last as u64;
@@ -50,7 +53,11 @@ impl Sim<'_> {
     /// Returns the checker query for a store that guarantees only eventual consistency. The check passes if the replicas have converged.
     fn eventual_question(&self) -> Option<Question> {
         let work = if self.converged() == Some(true) { Work::DEFAULT } else { Work(0) };
-        let question = Question { consistency: Consistency::EVENTUAL, bound: staleness::Bound::default(), work };
+        let question = Question {
+            consistency: Consistency::EVENTUAL,
+            bound: staleness::Bound::default(),
+            work,
+        };
         (self.store.promised() == Level::Eventual).then_some(question)
     }
 
@@ -62,7 +69,9 @@ impl Sim<'_> {
         let Some(quorum) = &self.store.quorum else { return self.logs_agree() };
         Some(self.merged_versions().iter().all(|(key, newest)| {
             let stored = |lane: usize| self.quorum_state.data[lane - self.first_node()].get(*key);
-            self.preference_list(key).take(quorum.n as usize).all(|lane| stored(lane) == Some(newest))
+            self.preference_list(key)
+                .take(quorum.n as usize)
+                .all(|lane| stored(lane) == Some(newest))
         }))
     }
 
@@ -75,7 +84,8 @@ impl Sim<'_> {
                 Versions::LastWriterWins => older.stamp > write.stamp,
                 Versions::Vectors => older.vector_clock.covers(&write.vector_clock),
             };
-            let is_older = |other: &Version| entries[other.stamp.1].precedes(&entries[write.stamp.1]);
+            let is_older =
+                |other: &Version| entries[other.stamp.1].precedes(&entries[write.stamp.1]);
             self.quorum_state
                 .all_writes
                 .iter()
@@ -86,20 +96,28 @@ impl Sim<'_> {
 
     /// Returns the acknowledged writes whose log entry was replaced, or lies beyond the end of the last leader's log.
     fn lost_from_log(&self) -> Vec<&Operation> {
-        let end = self.current_leader().filter(|_| self.has_healed()).map_or(u64::MAX, |leader| leader.applied.0);
-        let beyond = self.journal.write_ranks.iter().filter(|(_, (index, _))| *index > end).map(|(write, _)| write);
+        let end = self
+            .current_leader()
+            .filter(|_| self.has_healed())
+            .map_or(u64::MAX, |leader| leader.applied.0);
+        let beyond = self
+            .journal
+            .write_ranks
+            .iter()
+            .filter(|(_, (index, _))| *index > end)
+            .map(|(write, _)| write);
         let dropped: BTreeSet<_> = beyond
             .chain(&self.journal.replaced_writes)
             .map(|(key, value)| (key.as_str().into(), int(*value)))
             .collect();
-        let is_dropped = |key: &Value, value: &Value| dropped.contains(&(key.clone(), value.clone()));
+        let is_dropped =
+            |key: &Value, value: &Value| dropped.contains(&(key.clone(), value.clone()));
         let is_lost = |entry: &&Operation| match &entry.action {
             _ if entry.answer().is_none_or(|answer| *answer == Value::Flag(false)) => false,
             Action::Write(value) | Action::Cas(_, value) => is_dropped(&entry.key, value),
-            _ => entry
-                .accesses()
-                .iter()
-                .any(|access| matches!(access, Access::Write(key, value) if is_dropped(key, value))),
+            _ => entry.accesses().iter().any(
+                |access| matches!(access, Access::Write(key, value) if is_dropped(key, value)),
+            ),
         };
         self.journal.operations.iter().filter(is_lost).collect()
     }
@@ -117,7 +135,8 @@ impl Sim<'_> {
 
     /// Returns the versions of each key after merging the data and hints of all nodes.
     fn merged_versions(&self) -> BTreeMap<&String, Siblings> {
-        let hints = self.quorum_state.hints.iter().flatten().map(|((_, key), versions)| (key, versions));
+        let hints =
+            self.quorum_state.hints.iter().flatten().map(|((_, key), versions)| (key, versions));
         let mut newest = BTreeMap::<_, Siblings>::new();
         for (key, versions) in self.quorum_state.data.iter().flatten().chain(hints) {
             merge(newest.entry(key).or_default(), versions, self.quorum().versions);
@@ -130,7 +149,11 @@ impl Sim<'_> {
     fn unreported_violation(&self) -> Option<ViolatedProperty> {
         let is_reported = self.history_violates_model(self.question(VERDICT_WORK_MAX));
         let guaranteed = self.store.promised();
-        let recorded = self.journal.violations.iter().find(|violation| violation.promise != FENCING || !is_reported);
+        let recorded = self
+            .journal
+            .violations
+            .iter()
+            .find(|violation| violation.promise != FENCING || !is_reported);
         if recorded.is_some()
             || is_reported
             || !self.recipe_clients.is_empty()
@@ -141,13 +164,17 @@ impl Sim<'_> {
         let Text { en, zh } = guaranteed.violation_text();
         let (property, text) = match guaranteed {
             Level::Eventual => ("eventual", divergence_text()),
-            _ => ("session", text!("In the store's own order of writes, {en}.", "按存储自身的写入顺序，{zh}。")),
+            _ => (
+                "session",
+                text!("In the store's own order of writes, {en}.", "按存储自身的写入顺序，{zh}。"),
+            ),
         };
         Some(ViolatedProperty { promise: property, at: self.now.0 as i64, text })
     }
 
     fn facts(&self) -> Vec<Text> {
-        let mut facts = if self.recipe_clients.is_empty() { self.data_facts() } else { self.recipe_facts() };
+        let mut facts =
+            if self.recipe_clients.is_empty() { self.data_facts() } else { self.recipe_facts() };
         let timeouts = self.journal.timeouts;
         let now = Duration(self.now.0);
         if timeouts > 0 {
@@ -162,7 +189,10 @@ impl Sim<'_> {
                 "运行在 {now} 达到长度上限，已被截断。",
             )),
             Some(EndReason::TimeLimit) if self.idle_since.is_none() => {
-                facts.push(text!("The time was over before the clients were done.", "客户端尚未完成，运行时间已到。"));
+                facts.push(text!(
+                    "The time was over before the clients were done.",
+                    "客户端尚未完成，运行时间已到。"
+                ));
             }
             _ => {}
         }
@@ -179,21 +209,32 @@ impl Sim<'_> {
         let mut facts = self.verdict_facts();
         let lost = self.lost_writes().len();
         if lost > 0 || self.store.quorum.is_some() {
-            facts.push(text!("Acknowledged writes that were lost: {lost}.", "已确认却丢失的写入：{lost} 次。"));
+            facts.push(text!(
+                "Acknowledged writes that were lost: {lost}.",
+                "已确认却丢失的写入：{lost} 次。"
+            ));
         }
         if self.store.quorum.is_some() {
             let newest = self.merged_versions();
             let is_known = |key, write: &Version| {
-                newest.get(key).into_iter().flatten().any(|version| version.vector_clock.covers(&write.vector_clock))
+                newest
+                    .get(key)
+                    .into_iter()
+                    .flatten()
+                    .any(|version| version.vector_clock.covers(&write.vector_clock))
             };
             let unseen = self.acknowledged().filter(|(key, write)| !is_known(key, write)).count();
             facts.push(text!(
                 "Acknowledged writes that a concurrent write replaced: {unseen}.",
                 "已确认却被并发写入覆盖的写入：{unseen} 次。",
             ));
-            for (key, siblings) in newest.iter().filter(|(_, versions)| versions.len() > 1).take(3) {
+            for (key, siblings) in newest.iter().filter(|(_, versions)| versions.len() > 1).take(3)
+            {
                 let values = read_value(siblings);
-                facts.push(text!("{key} ends with the siblings {values}.", "{key} 最终保留了并存版本 {values}。"));
+                facts.push(text!(
+                    "{key} ends with the siblings {values}.",
+                    "{key} 最终保留了并存版本 {values}。"
+                ));
             }
         }
         if self.store.promised() == Level::Eventual && self.converged().is_none() {
@@ -216,10 +257,13 @@ impl Sim<'_> {
 
     /// Returns observations about the history beyond whether it meets the guaranteed consistency level.
     fn verdict_facts(&self) -> Vec<Text> {
-        let (Some(history), guaranteed) = (self.history(), self.store.promised()) else { return Vec::new() };
+        let (Some(history), guaranteed) = (self.history(), self.store.promised()) else {
+            return Vec::new();
+        };
         let mut facts = Vec::new();
         let lags = staleness::lags(&history, VERDICT_WORK_MAX).ok().flatten().unwrap_or_default();
-        let stale: Vec<_> = lags.iter().filter(|lag| lag.versions > 0).map(|lag| lag.behind as u64).collect();
+        let stale: Vec<_> =
+            lags.iter().filter(|lag| lag.versions > 0).map(|lag| lag.behind as u64).collect();
         if let Some(behind) = stale.iter().max() {
             let count = stale.len();
             let reads = lags.len();
@@ -230,12 +274,17 @@ impl Sim<'_> {
             ));
         }
         let is_violated = self.holds(Condition::Not(guaranteed));
-        let stronger = guaranteed
-            .stronger()
-            .filter(|level| self.store.reads_identify_writes() || !level.needs_single_key_operations());
-        if let Some(stronger) = stronger.filter(|level| !is_violated && self.holds(Condition::Not(*level))) {
+        let stronger = guaranteed.stronger().filter(|level| {
+            self.store.reads_identify_writes() || !level.needs_single_key_operations()
+        });
+        if let Some(stronger) =
+            stronger.filter(|level| !is_violated && self.holds(Condition::Not(*level)))
+        {
             let Text { en, zh } = stronger.violation_text();
-            facts.push(text!("A stronger model would not hold: {en}.", "更强的一致性模型则不成立：{zh}。"));
+            facts.push(text!(
+                "A stronger model would not hold: {en}.",
+                "更强的一致性模型则不成立：{zh}。"
+            ));
         }
         if !is_violated && self.history_violates_model(self.question(VERDICT_WORK_MAX)) {
             facts.push(text!(
@@ -271,7 +320,10 @@ impl Sim<'_> {
             Kind::Barrier | Kind::Queue => Vec::new(),
             Kind::Configuration => {
                 let watchers = self.recipe_clients.len() - 1;
-                let current = self.recipe_clients[1..].iter().filter(|client| client.value == recipe.rounds).count();
+                let current = self.recipe_clients[1..]
+                    .iter()
+                    .filter(|client| client.value == recipe.rounds)
+                    .count();
                 vec![text!(
                     "Watchers that end with the last version: {current} of {watchers}.",
                     "{watchers} 个监听者中有 {current} 个最终用上了最新版本。",

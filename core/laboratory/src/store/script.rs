@@ -122,18 +122,28 @@ impl Step {
 
     /// Returns the step's operation, or `None` for a fault.
     pub(super) fn op(&self) -> Option<Op> {
-        let write = self.write.iter().flatten().map(|(key, value)| Op::Write(key.clone(), *value)).next();
-        let others = || self.cas.clone().map(Op::Cas).or_else(|| self.transaction.clone().map(Op::Transaction));
+        let write =
+            self.write.iter().flatten().map(|(key, value)| Op::Write(key.clone(), *value)).next();
+        let others = || {
+            self.cas.clone().map(Op::Cas).or_else(|| self.transaction.clone().map(Op::Transaction))
+        };
         self.read.clone().map(Op::Read).or(write).or_else(others)
     }
 
     /// Returns the number of operations and faults in the step. A valid step has exactly one.
     pub(super) fn action_count(&self) -> usize {
-        let named = [&self.read, &self.crash, &self.restart, &self.pause, &self.resume, &self.isolate];
+        let named =
+            [&self.read, &self.crash, &self.restart, &self.pause, &self.resume, &self.isolate];
         let operations = [self.cas.is_some(), self.transaction.is_some()];
-        let links = [self.partition.is_some(), self.cut.is_some(), self.slow.is_some(), self.heal.is_some()];
+        let links = [
+            self.partition.is_some(),
+            self.cut.is_some(),
+            self.slow.is_some(),
+            self.heal.is_some(),
+        ];
         let present = named.map(Option::is_some).into_iter().chain(operations).chain(links);
-        present.filter(|is_present| *is_present).count() + self.write.as_ref().map_or(0, BTreeMap::len)
+        present.filter(|is_present| *is_present).count()
+            + self.write.as_ref().map_or(0, BTreeMap::len)
     }
 }
 
@@ -152,7 +162,9 @@ impl Op {
         match self {
             Self::Read(_) => Vec::new(),
             Self::Write(key, value) | Self::Cas(Cas { key, to: value, .. }) => vec![(key, *value)],
-            Self::Transaction(transaction) => transaction.write.iter().map(|(key, value)| (key, *value)).collect(),
+            Self::Transaction(transaction) => {
+                transaction.write.iter().map(|(key, value)| (key, *value)).collect()
+            }
         }
     }
 }

@@ -10,7 +10,8 @@ use super::sim::{Event, Sim};
 use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_consensus::{
-    self as consensus, Index, Plan, Protocol as _, Reads, Request, RequestId, Response, Settings as _, Stamp,
+    self as consensus, Index, Plan, Protocol as _, Reads, Request, RequestId, Response,
+    Settings as _, Stamp,
 };
 use switchyard_diagram::{Severity, text};
 
@@ -33,22 +34,27 @@ impl Sim<'_> {
         command: Command,
         target: ReadTarget,
     ) {
-        let key = if let Command::Data(Op::Read(key)) = &command { Some(key.clone()) } else { None };
+        let key =
+            if let Command::Data(Op::Read(key)) = &command { Some(key.clone()) } else { None };
         let ready = match target {
             ReadTarget::Replica { revision, closed } => Some((Index::ZERO, revision, closed)),
             ReadTarget::Leader => (self.plan == Plan::None).then_some((Index::ZERO, 0, Time::ZERO)),
         };
         let is_read = key.is_some();
-        self.node_mut(lane)
-            .accepted_calls
-            .insert(request_id, AcceptedCall { client, is_background: command.is_background(), key, ready });
+        self.node_mut(lane).accepted_calls.insert(
+            request_id,
+            AcceptedCall { client, is_background: command.is_background(), key, ready },
+        );
         if !is_read {
             self.propose(lane, request_id, command);
         } else if ready.is_some() {
             self.answer_reads(lane);
         } else {
             let leases = self.plan.params().is_some_and(|params| params.abilities().leases);
-            let read = Request::ReadAs(RequestId(request_id), if leases { Reads::Lease } else { Reads::ReadIndex });
+            let read = Request::ReadAs(
+                RequestId(request_id),
+                if leases { Reads::Lease } else { Reads::ReadIndex },
+            );
             self.call_handler(lane, false, |replica, out| replica.on_request(read, out));
         }
     }
@@ -63,7 +69,8 @@ impl Sim<'_> {
             Response::Refused { id, .. } => (id.0, None),
             Response::Proposed { .. } | Response::Transferring { .. } => return,
         };
-        if let Some(AcceptedCall { client, is_background, .. }) = self.node_mut(lane).accepted_calls.remove(&request_id)
+        if let Some(AcceptedCall { client, is_background, .. }) =
+            self.node_mut(lane).accepted_calls.remove(&request_id)
         {
             self.send(lane, client, Packet::NotLeader { request_id, leader, is_background });
         }
@@ -72,11 +79,16 @@ impl Sim<'_> {
     pub fn answer_reads(&mut self, lane: usize) {
         let node = self.node(lane);
         let is_ready = |(index, revision, closed)| {
-            node.applied >= index && node.machine.etcd.revision() >= revision && node.machine.closed_timestamp >= closed
+            node.applied >= index
+                && node.machine.etcd.revision() >= revision
+                && node.machine.closed_timestamp >= closed
         };
         let ready = node.accepted_calls.iter().filter(|(_, call)| call.ready.is_some_and(is_ready));
-        let replies: Vec<_> =
-            ready.filter_map(|(request_id, call)| Some((*request_id, node.machine.read(call.key.as_ref()?)))).collect();
+        let replies: Vec<_> = ready
+            .filter_map(|(request_id, call)| {
+                Some((*request_id, node.machine.read(call.key.as_ref()?)))
+            })
+            .collect();
         self.work += node.accepted_calls.len() as u64 / 32;
         replies.into_iter().for_each(|(request_id, reply)| self.reply(lane, request_id, reply));
     }
@@ -86,13 +98,20 @@ impl Sim<'_> {
         self.work += 1;
         self.node_mut(lane).applied = index;
         self.compare_with_chosen(lane, index, proposal);
-        let Some(Proposal { request_id, at, command }) = proposal.map(|proposal| &**proposal) else { return };
+        let Some(Proposal { request_id, at, command }) = proposal.map(|proposal| &**proposal)
+        else {
+            return;
+        };
         let machine = Arc::make_mut(&mut self.node_mut(lane).machine);
         let mut woken = Vec::new();
         machine.closed_timestamp = machine.closed_timestamp.max(*at);
         let reply = machine.apply(command, &mut woken);
         // A create scans the directory, like a list.
-        self.work += if matches!(command, Command::Create { .. }) { 16 } else { 2 * reply.items.len() as u64 };
+        self.work += if matches!(command, Command::Create { .. }) {
+            16
+        } else {
+            2 * reply.items.len() as u64
+        };
         match command {
             Command::Data(op) if reply.succeeded => {
                 for (key, value) in op.writes() {
@@ -100,12 +119,16 @@ impl Sim<'_> {
                     self.mark(lane, Severity::Plain, || store_label(key, &int(value)));
                 }
             }
-            Command::OpenSession(session) | Command::RenewSession(session) if self.is_leader(lane) => {
+            Command::OpenSession(session) | Command::RenewSession(session)
+                if self.is_leader(lane) =>
+            {
                 self.watch_lease(lane, *session)
             }
             Command::ExpireSession(session, _) if reply.succeeded && self.is_leader(lane) => {
                 let client = self.lane_names[usize::from(session.client)].clone();
-                self.mark(lane, Severity::Fault, || text!("ends the lease of {client}", "判定 {client} 的租约到期"));
+                self.mark(lane, Severity::Fault, || {
+                    text!("ends the lease of {client}", "判定 {client} 的租约到期")
+                });
             }
             _ => {}
         }
@@ -122,7 +145,8 @@ impl Sim<'_> {
     }
 
     pub fn on_expire(&mut self, lane: usize, session: Session, renewal: u64) {
-        if self.is_leader(lane) && self.node(lane).machine.sessions.get(&session) == Some(&renewal) {
+        if self.is_leader(lane) && self.node(lane).machine.sessions.get(&session) == Some(&renewal)
+        {
             self.propose(lane, 0, Command::ExpireSession(session, renewal));
             self.watch_lease(lane, session);
         }
@@ -137,7 +161,8 @@ impl Sim<'_> {
     }
 
     fn watch_lease(&mut self, lane: usize, session: Session) {
-        if let Some((recipe, renewal)) = self.store.recipe.as_ref().zip(self.node(lane).machine.sessions.get(&session))
+        if let Some((recipe, renewal)) =
+            self.store.recipe.as_ref().zip(self.node(lane).machine.sessions.get(&session))
         {
             self.schedule_after(recipe.ttl, lane, Event::Expire(session, *renewal));
         }
@@ -150,12 +175,16 @@ impl Sim<'_> {
             self.apply(lane, self.node(lane).applied.next(), Some(&command));
             return self.answer_reads(lane);
         }
-        let proposal = consensus::Proposal { id: RequestId(request_id), stamp: Stamp::default(), command };
-        self.call_handler(lane, is_background, |replica, out| replica.on_request(Request::Propose(proposal), out));
+        let proposal =
+            consensus::Proposal { id: RequestId(request_id), stamp: Stamp::default(), command };
+        self.call_handler(lane, is_background, |replica, out| {
+            replica.on_request(Request::Propose(proposal), out)
+        });
     }
 
     fn reply(&mut self, lane: usize, request_id: u64, reply: Reply) {
-        if let Some(AcceptedCall { client, is_background, .. }) = self.node_mut(lane).accepted_calls.remove(&request_id)
+        if let Some(AcceptedCall { client, is_background, .. }) =
+            self.node_mut(lane).accepted_calls.remove(&request_id)
         {
             self.send(lane, client, Packet::Reply { request_id, reply, is_background });
         }
@@ -168,7 +197,9 @@ impl Sim<'_> {
             return;
         }
         if let Some(Command::Data(op)) = chosen.as_ref().map(|chosen| &chosen.command) {
-            self.journal.replaced_writes.extend(op.writes().into_iter().map(|(key, value)| (key.clone(), value)));
+            self.journal
+                .replaced_writes
+                .extend(op.writes().into_iter().map(|(key, value)| (key.clone(), value)));
         }
         let name = &self.lane_names[lane];
         let message = text!(

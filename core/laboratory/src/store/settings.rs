@@ -167,7 +167,15 @@ impl Default for Clients {
     fn default() -> Self {
         let start = Duration::ZERO;
         let timeout = Duration::from_millis(500);
-        Self { count: 3, operations: 0, mix: Mix::default(), keys: ONE_KEY, start, think: THINK, timeout }
+        Self {
+            count: 3,
+            operations: 0,
+            mix: Mix::default(),
+            keys: ONE_KEY,
+            start,
+            think: THINK,
+            timeout,
+        }
     }
 }
 
@@ -180,7 +188,16 @@ impl Default for Mix {
 impl Default for Recipe {
     fn default() -> Self {
         let [ttl, hold] = [600, 100].map(Duration::from_millis);
-        Self { kind: Kind::Lock, style: Style::Etcd, rounds: 1, ttl, hold, permits: 2, fencing: true, step_down: true }
+        Self {
+            kind: Kind::Lock,
+            style: Style::Etcd,
+            rounds: 1,
+            ttl,
+            hold,
+            permits: 2,
+            fencing: true,
+            step_down: true,
+        }
     }
 }
 

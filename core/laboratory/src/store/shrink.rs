@@ -81,7 +81,8 @@ impl Shrinker {
         let original = self.store.clone();
         shrink((0..original.script.len()).collect(), &mut |indices: &[usize]| {
             let script = || indices.iter().map(|index| original.script[*index].clone()).collect();
-            self.cost_spent < BUDGET && self.attempt(&Store { script: script(), ..original.clone() }, self.seed)
+            self.cost_spent < BUDGET
+                && self.attempt(&Store { script: script(), ..original.clone() }, self.seed)
         });
     }
 
@@ -135,7 +136,10 @@ fn close_gaps(store: &Store, seed: u64) -> Store {
             compacted.script[index + 1].at = Time(compacted.script[index].at.0 + gap);
         }
     } else {
-        compacted.script.iter_mut().for_each(|step| step.at = Time(start + 1_000 * rng.below(16 << (seed / 2 % 4))));
+        compacted
+            .script
+            .iter_mut()
+            .for_each(|step| step.at = Time(start + 1_000 * rng.below(16 << (seed / 2 % 4))));
         let names = store.lane_names();
         for client in compacted.script.iter_mut().filter_map(|step| step.client.as_mut()) {
             client.clone_from(&names[rng.below(store.clients.count.into()) as usize]);

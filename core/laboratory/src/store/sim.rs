@@ -139,8 +139,12 @@ impl<'a> Sim<'a> {
         let lane_names: Arc<[String]> = store.lane_names().into();
         let count = lane_names.len();
         let clients = store.clients.count as usize;
-        let sampler = |distribution| Sampler::new(distribution).expect("the store has passed its check");
-        let scripted = store.script.iter().filter_map(|step| step.op()?.writes().iter().map(|write| write.1).max());
+        let sampler =
+            |distribution| Sampler::new(distribution).expect("the store has passed its check");
+        let scripted = store
+            .script
+            .iter()
+            .filter_map(|step| step.op()?.writes().iter().map(|write| write.1).max());
         let fences = store.recipe.as_ref().is_some_and(|recipe| recipe.fencing);
         let mut sim = Self {
             store,
@@ -160,11 +164,19 @@ impl<'a> Sim<'a> {
             last_drawn_value: scripted.max().unwrap_or(0),
             steps_left: store.script.len(),
             quorum_state: QuorumState::new(store),
-            nodes: if store.quorum.is_some() { Vec::new() } else { vec![Node::new(store); store.node_count()] },
+            nodes: if store.quorum.is_some() {
+                Vec::new()
+            } else {
+                vec![Node::new(store); store.node_count()]
+            },
             chosen_entries: BTreeMap::new(),
             calls: BTreeMap::new(),
             last_request_id: 0,
-            recipe_clients: store.recipe.iter().flat_map(|_| (0..clients).map(RecipeClient::new)).collect(),
+            recipe_clients: store
+                .recipe
+                .iter()
+                .flat_map(|_| (0..clients).map(RecipeClient::new))
+                .collect(),
             resource: if fences { Resource::Fenced(0) } else { Resource::Trusting },
             journal,
             idle_since: None,
@@ -172,7 +184,12 @@ impl<'a> Sim<'a> {
         };
         for (index, step) in store.script.iter().enumerate() {
             let client = step.client.as_ref().and_then(|name| sim.lane(name));
-            sim.events.push(step.at, client.map_or(0, call_rank), client.unwrap_or(0), Event::Step(index));
+            sim.events.push(
+                step.at,
+                client.map_or(0, call_rank),
+                client.unwrap_or(0),
+                Event::Step(index),
+            );
         }
         for client in 0..clients {
             sim.schedule_after(store.clients.start, client, Event::Start);
@@ -193,7 +210,8 @@ impl<'a> Sim<'a> {
             self.now = at;
             self.work += 1;
             self.handle(lane, event);
-            let is_idle = self.steps_left == 0 && (0..self.clients.len()).all(|client| self.is_done(client));
+            let is_idle =
+                self.steps_left == 0 && (0..self.clients.len()).all(|client| self.is_done(client));
             self.idle_since = is_idle.then(|| self.idle_since.unwrap_or(self.now));
         }
     }
@@ -201,18 +219,22 @@ impl<'a> Sim<'a> {
     fn end(&self, next: Option<Time>) -> Option<EndReason> {
         let Some(next) = next else { return Some(EndReason::Settled) };
         // The timers of a protocol never stop; quorums run until no message is left.
-        let is_settled = |idle| self.store.quorum.is_none() && self.logs_agree() == Some(true) || next > idle + SETTLE;
+        let is_settled = |idle| {
+            self.store.quorum.is_none() && self.logs_agree() == Some(true) || next > idle + SETTLE
+        };
         if self.idle_since.is_some_and(is_settled) {
             Some(EndReason::Settled)
         } else if next.0 > self.store.until.0 {
             Some(EndReason::TimeLimit)
         } else {
-            (self.work >= WORK_MAX || self.journal.operations.len() >= HISTORY_MAX).then_some(EndReason::CutOff)
+            (self.work >= WORK_MAX || self.journal.operations.len() >= HISTORY_MAX)
+                .then_some(EndReason::CutOff)
         }
     }
 
     pub fn handle(&mut self, lane: usize, event: Event) {
-        let fires_while_paused = matches!(event, Event::Timer(timer, _) if timer.alarm() == Alarm::Expiry);
+        let fires_while_paused =
+            matches!(event, Event::Timer(timer, _) if timer.alarm() == Alarm::Expiry);
         match event {
             Event::Step(index) => {
                 self.steps_left -= 1;

@@ -45,13 +45,22 @@ fn verdict(recording: &Recording) -> Holds {
 
 fn verdict_under(recording: &Recording, consistency: &str) -> Holds {
     let history = recording.history.as_ref().unwrap();
-    let question = Question { consistency: Consistency::named(consistency).unwrap(), ..Question::about(history) };
+    let question = Question {
+        consistency: Consistency::named(consistency).unwrap(),
+        ..Question::about(history)
+    };
     judge(history, &question).unwrap().holds
 }
 
 /// Returns the results of the operations called `name`, in call order, with `?` for an unanswered one.
 fn answers(recording: &Recording, name: &str) -> Vec<String> {
-    let named = recording.history.as_ref().unwrap().operations.iter().filter(|operation| operation.name == name);
+    let named = recording
+        .history
+        .as_ref()
+        .unwrap()
+        .operations
+        .iter()
+        .filter(|operation| operation.name == name);
     named.map(|operation| operation.answer().map_or("?".to_owned(), Value::to_string)).collect()
 }
 

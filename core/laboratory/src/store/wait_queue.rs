@@ -41,12 +41,14 @@ impl Sim<'_> {
         let phase = state.phase;
         match (&call.command, reply) {
             (Command::CloseSession(_) | Command::Unlock(_), reply) => {
-                let answer = |reply: Reply| if reply.succeeded { Value::Nil } else { Value::Flag(false) };
+                let answer =
+                    |reply: Reply| if reply.succeeded { Value::Nil } else { Value::Flag(false) };
                 self.close_op(client, reply.map(answer).map_or(Outcome::Unknown, Outcome::Ok));
                 self.end_round_and_think(client);
             }
             (Command::RenewSession(_), None) => {}
-            (Command::RenewSession(_), Some(_)) if matches!(phase, Phase::Writing | Phase::Leaving) => {}
+            (Command::RenewSession(_), Some(_))
+                if matches!(phase, Phase::Writing | Phase::Leaving) => {}
             // Opening the same session twice could revive it after its end, without its item.
             (Command::OpenSession(_), None) => {
                 self.close_op(client, Outcome::Failed);
@@ -56,7 +58,9 @@ impl Sim<'_> {
             (Command::Exists(..), Some(reply)) if reply.succeeded => self.wait_for_watch(client),
             (Command::Exists(..), Some(_)) => self.poll(client),
             (_, Some(Reply { succeeded: false, .. })) => self.lose_lease(client),
-            (Command::RenewSession(_), Some(_)) => state.lease_expiry = state.lease_expiry.max(call.began + ttl),
+            (Command::RenewSession(_), Some(_)) => {
+                state.lease_expiry = state.lease_expiry.max(call.began + ttl)
+            }
             (Command::OpenSession(_), Some(_)) => {
                 state.lease_expiry = call.began + ttl;
                 let name = state.item_name();
@@ -65,7 +69,10 @@ impl Sim<'_> {
                     client,
                     Event::ClientTimer(ClientTimer::Renew, session),
                 );
-                self.call(client, Command::Create { name, value: session.client.into(), owner: Some(session) });
+                self.call(
+                    client,
+                    Command::Create { name, value: session.client.into(), owner: Some(session) },
+                );
             }
             (Command::List(_), Some(reply)) => self.on_wait_queue(client, &reply.items),
             (_, Some(_)) => self.poll(client),
@@ -78,7 +85,10 @@ impl Sim<'_> {
         let lease_expiry = state.lease_expiry;
         let token = state.value;
         match (timer, state.phase) {
-            (ClientTimer::Renew, Phase::Calling | Phase::Waiting(_) | Phase::Holding | Phase::Writing) => {
+            (
+                ClientTimer::Renew,
+                Phase::Calling | Phase::Waiting(_) | Phase::Holding | Phase::Writing,
+            ) => {
                 self.schedule_after(
                     Duration(self.recipe().ttl.0 / RENEWALS_PER_TTL),
                     client,
@@ -87,7 +97,12 @@ impl Sim<'_> {
                 self.call(client, Command::RenewSession(session));
             }
             (ClientTimer::LeaseExpiry, Phase::Holding) if self.now < lease_expiry => {
-                self.events.push(lease_expiry, DEFAULT_RANK, client, Event::ClientTimer(timer, session));
+                self.events.push(
+                    lease_expiry,
+                    DEFAULT_RANK,
+                    client,
+                    Event::ClientTimer(timer, session),
+                );
             }
             (ClientTimer::LeaseExpiry, Phase::Holding) => self.lose_lease(client),
             (ClientTimer::WorkDone, Phase::Holding) if self.recipe().kind == Kind::Lock => {
@@ -100,7 +115,11 @@ impl Sim<'_> {
                     client,
                     Event::ClientTimer(ClientTimer::WriteTimeout(op), session),
                 );
-                self.send(client, self.lane_names.len() - 1, Packet::ResourceWrite { op, token: token.into() });
+                self.send(
+                    client,
+                    self.lane_names.len() - 1,
+                    Packet::ResourceWrite { op, token: token.into() },
+                );
             }
             (ClientTimer::WorkDone, Phase::Holding) => self.leave(client),
             (ClientTimer::WriteTimeout(op), _) => self.on_resource_reply(client, op, None),
@@ -115,7 +134,9 @@ impl Sim<'_> {
         let newer = self.journal.newest_writer.filter(|(highest, _)| *highest > token);
         if !is_accepted {
             self.journal.refused_writes += 1;
-            self.mark(lane, Severity::Good, || text!("refuses token {token} of {name}", "拒绝 {name} 的令牌 {token}"));
+            self.mark(lane, Severity::Good, || {
+                text!("refuses token {token} of {name}", "拒绝 {name} 的令牌 {token}")
+            });
         } else if let Some((highest, other)) = newer {
             self.mark(lane, Severity::Bad, || {
                 text!("takes the old token {token} of {name}", "接受了 {name} 的旧令牌 {token}")
@@ -128,7 +149,9 @@ impl Sim<'_> {
             self.record_violation(FENCING, message);
         } else {
             self.journal.newest_writer = Some((token, client));
-            self.mark(lane, Severity::Plain, || text!("takes token {token} of {name}", "接受 {name} 的令牌 {token}"));
+            self.mark(lane, Severity::Plain, || {
+                text!("takes token {token} of {name}", "接受 {name} 的令牌 {token}")
+            });
         }
         self.send(lane, client, Packet::ResourceReply { op, is_accepted });
     }
@@ -136,7 +159,8 @@ impl Sim<'_> {
     /// Handles the resource's reply to a write. `is_accepted` is `None` if the write timed out.
     pub fn on_resource_reply(&mut self, client: usize, op: usize, is_accepted: Option<bool>) {
         if self.recipe_clients[client].op == Some(op) {
-            let outcome = |is_accepted| if is_accepted { Outcome::Ok(Value::Nil) } else { Outcome::Failed };
+            let outcome =
+                |is_accepted| if is_accepted { Outcome::Ok(Value::Nil) } else { Outcome::Failed };
             self.close_op(client, is_accepted.map_or(Outcome::Unknown, outcome));
             self.leave(client);
         }
@@ -174,13 +198,17 @@ impl Sim<'_> {
         let item_prefix = format!("/{}-", state.item_name());
         match items.iter().position(|item| item.path.contains(&item_prefix)) {
             None => self.lose_lease(client),
-            Some(position) if position >= self.permits() && self.recipe().kind == Kind::Semaphore => {
+            Some(position)
+                if position >= self.permits() && self.recipe().kind == Kind::Semaphore =>
+            {
                 self.wait_for_watch(client)
             }
             Some(position) if position >= self.permits() => {
                 self.call(client, Command::Exists(state.session, items[position - 1].path.clone()));
             }
-            Some(_) if self.steps_down() && self.now >= state.lease_expiry => self.lose_lease(client),
+            Some(_) if self.steps_down() && self.now >= state.lease_expiry => {
+                self.lose_lease(client)
+            }
             Some(position) => self.hold(client, items[position].order as u32),
         }
     }
@@ -195,16 +223,26 @@ impl Sim<'_> {
         let lease_expiry = state.lease_expiry;
         self.close_op(client, Outcome::Ok(int(token)));
         self.journal.grants += 1;
-        self.schedule_after(self.recipe().hold, client, Event::ClientTimer(ClientTimer::WorkDone, session));
+        self.schedule_after(
+            self.recipe().hold,
+            client,
+            Event::ClientTimer(ClientTimer::WorkDone, session),
+        );
         if self.steps_down() {
-            self.events.push(lease_expiry, DEFAULT_RANK, client, Event::ClientTimer(ClientTimer::LeaseExpiry, session));
+            self.events.push(
+                lease_expiry,
+                DEFAULT_RANK,
+                client,
+                Event::ClientTimer(ClientTimer::LeaseExpiry, session),
+            );
         }
         // A lock's holder does not step down, so it is expected to overlap with the next once its lease is over.
         let ends_with_lease = self.steps_down() || kind == Kind::Lock;
-        let holders = self.recipe_clients.iter().zip(self.lane_names.iter()).filter(|(state, _)| {
-            matches!(state.phase, Phase::Holding | Phase::Writing)
-                && (!ends_with_lease || self.now < state.lease_expiry)
-        });
+        let holders =
+            self.recipe_clients.iter().zip(self.lane_names.iter()).filter(|(state, _)| {
+                matches!(state.phase, Phase::Holding | Phase::Writing)
+                    && (!ends_with_lease || self.now < state.lease_expiry)
+            });
         let names: Vec<_> = holders.map(|(_, name)| name.as_str()).collect();
         let count = names.len();
         let en = names.join(" and ");
@@ -218,12 +256,16 @@ impl Sim<'_> {
         });
         match kind {
             _ if severity == Severity::Good => {}
-            Kind::Election => {
-                self.record_violation(ONE_LEADER, text!("{en} lead at the same time.", "{zh} 同时自认为是领导者。"))
-            }
+            Kind::Election => self.record_violation(
+                ONE_LEADER,
+                text!("{en} lead at the same time.", "{zh} 同时自认为是领导者。"),
+            ),
             Kind::Lock => self.record_violation(
                 MUTUAL_EXCLUSION,
-                text!("{en} hold the lock at the same time, with valid leases.", "{zh} 同时持有锁，且租约均有效。"),
+                text!(
+                    "{en} hold the lock at the same time, with valid leases.",
+                    "{zh} 同时持有锁，且租约均有效。"
+                ),
             ),
             _ => self.record_violation(
                 PERMITS,

@@ -46,14 +46,23 @@ impl Sim<'_> {
 
     /// Returns the end of a random think time, rounded up to a whole millisecond so that a shrunk script has readable times.
     pub fn think_end(&self, client: usize) -> Time {
-        let end = self.now + self.think_sampler.sample(&mut self.rng_for(DrawPurpose::Think, client));
+        let end =
+            self.now + self.think_sampler.sample(&mut self.rng_for(DrawPurpose::Think, client));
         Time((end.0 / 1_000 + 1) * 1_000)
     }
 
     pub fn think(&mut self, client: usize) {
-        if self.undrawn_count > 0 && self.now.0 >= self.store.clients.start.0 && !self.clients[client].is_thinking {
+        if self.undrawn_count > 0
+            && self.now.0 >= self.store.clients.start.0
+            && !self.clients[client].is_thinking
+        {
             self.clients[client].is_thinking = true;
-            self.events.push(self.think_end(client), call_rank(client), client, Event::DrawOperation);
+            self.events.push(
+                self.think_end(client),
+                call_rank(client),
+                client,
+                Event::DrawOperation,
+            );
         }
     }
 
@@ -75,7 +84,8 @@ impl Sim<'_> {
     }
 
     pub fn call_script_step(&mut self, client: usize) {
-        let is_free = self.clients[client].open_operation.is_none() && self.lanes[client].paused_since.is_none();
+        let is_free = self.clients[client].open_operation.is_none()
+            && self.lanes[client].paused_since.is_none();
         if let Some(step) = self.clients[client].backlog.pop_front_if(|_| is_free) {
             self.begin(client, self.store.script[step].clone());
         }
@@ -105,7 +115,10 @@ impl Sim<'_> {
         let Some((index, level)) = state.open_operation else { return };
         let mut read_values = Vec::new();
         for (key, item) in op.reads().iter().zip(&reply.items) {
-            let overlay = state.last_writes.get(key).filter(|_| matches!(level, Level::Causal | Level::Session));
+            let overlay = state
+                .last_writes
+                .get(key)
+                .filter(|_| matches!(level, Level::Causal | Level::Session));
             let value = match overlay.filter(|(_, revision)| *revision >= item.order) {
                 Some((value, _)) => *value,
                 None => {
@@ -124,7 +137,8 @@ impl Sim<'_> {
         }
         let answer = match op {
             _ if matches!(self.journal.operations[index].action, Action::Transaction(_)) => {
-                self.journal.operations[index].action = as_transaction(op, Some((&read_values, reply.succeeded)));
+                self.journal.operations[index].action =
+                    as_transaction(op, Some((&read_values, reply.succeeded)));
                 Value::Nil
             }
             Op::Read(_) => int(read_values.first().copied().unwrap_or(0)),
@@ -169,13 +183,20 @@ impl Sim<'_> {
             _ => ("txn", "", as_transaction(&op, None)),
         };
         let index = self.record_call(client, name, key, action);
-        let level =
-            if step.read.is_some() { step.consistency.unwrap_or(self.store.consistency) } else { Level::Linearizable };
+        let level = if step.read.is_some() {
+            step.consistency.unwrap_or(self.store.consistency)
+        } else {
+            Level::Linearizable
+        };
         self.clients[client].open_operation = Some((index, level));
         if self.store.quorum.is_some() {
             self.begin_quorum_round(client, index, op);
         } else if let Some(target) = self.read_target(client, level) {
-            let via = step.via.as_ref().and_then(|name| self.lane(name)).unwrap_or_else(|| self.any_replica(client));
+            let via = step
+                .via
+                .as_ref()
+                .and_then(|name| self.lane(name))
+                .unwrap_or_else(|| self.any_replica(client));
             step.via = Some(self.lane_names[via].clone());
             self.call_at(client, Command::Data(op), target, via);
         } else {
@@ -203,20 +224,31 @@ impl Sim<'_> {
     fn any_replica(&self, client: usize) -> usize {
         // The last node of primary-backup is the view service, which has no data.
         let replicas = (self.nodes.len() - usize::from(self.has_view_service())).max(1);
-        self.first_node() + self.rng_for(DrawPurpose::Replica, client).below(replicas as u64) as usize
+        self.first_node()
+            + self.rng_for(DrawPurpose::Replica, client).below(replicas as u64) as usize
     }
 }
 
 /// Converts `op` to a transaction, since a history with transactions may contain nothing else. `result` holds the values read and whether the writes took effect.
 fn as_transaction(op: &Op, result: Option<(&[u32], bool)>) -> Action {
-    let value = |index: usize| result.and_then(|(values, _)| values.get(index)).map_or(Value::Nil, |value| int(*value));
-    let reads = op.reads().iter().enumerate().map(|(index, key)| Access::Read(key.as_str().into(), value(index)));
+    let value = |index: usize| {
+        result.and_then(|(values, _)| values.get(index)).map_or(Value::Nil, |value| int(*value))
+    };
+    let reads = op
+        .reads()
+        .iter()
+        .enumerate()
+        .map(|(index, key)| Access::Read(key.as_str().into(), value(index)));
     let writes = op.writes().into_iter().filter(|_| result.is_none_or(|(_, succeeded)| succeeded));
     Action::Transaction(
-        reads.chain(writes.map(|(key, value)| Access::Write(key.as_str().into(), int(value)))).collect(),
+        reads
+            .chain(writes.map(|(key, value)| Access::Write(key.as_str().into(), int(value))))
+            .collect(),
     )
 }
 
 fn key_name(rank: u32) -> String {
-    ["x", "y", "z"].get(rank as usize).map_or_else(|| format!("k{}", rank + 1), |name| (*name).to_owned())
+    ["x", "y", "z"]
+        .get(rank as usize)
+        .map_or_else(|| format!("k{}", rank + 1), |name| (*name).to_owned())
 }

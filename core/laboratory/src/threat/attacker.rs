@@ -88,20 +88,27 @@ impl Sim<'_> {
             Attack::Forge { of: victim, command } => {
                 let client = self.lane(victim);
                 let serial = FORGED_SERIALS + self.events.next_number();
-                self.forge([client, self.leader()], Body::Command(Command { client, serial, action: command.clone() }));
+                self.forge(
+                    [client, self.leader()],
+                    Body::Command(Command { client, serial, action: command.clone() }),
+                );
             }
             Attack::Alter { of: victim, command } => {
                 _ = self.attacker_state.intercepts.insert(self.lane(victim), command.clone())
             }
-            Attack::Heartbeat(name) => self.forge([self.lane(name), self.leader()], Body::Heartbeat),
+            Attack::Heartbeat(name) => {
+                self.forge([self.lane(name), self.leader()], Body::Heartbeat)
+            }
             Attack::Drop { between, lasting: duration } => {
                 self.attacker_state.cuts.push((between.clone(), self.now + duration.0))
             }
             Attack::VoteTwice(name) => _ = self.attacker_state.impersonated.insert(self.lane(name)),
             Attack::Erase { of: victim, entry } => {
                 let lane = self.lane(victim);
-                let description =
-                    text!("erases entry {entry} of the log of {victim}", "删除 {victim} 日志的第 {entry} 条");
+                let description = text!(
+                    "erases entry {entry} of the log of {victim}",
+                    "删除 {victim} 日志的第 {entry} 条"
+                );
                 let outcome = if !self.is_captured(lane) {
                     AttackOutcome::NotCapable
                 } else if self.node_mut(lane).audit_log.erase(*entry as usize) {
@@ -133,15 +140,22 @@ impl Sim<'_> {
             .cuts
             .iter()
             .any(|(between, until)| self.now < *until && self.matches_link(between, ends));
-        let is_intercepted = self.can(Power::Drop, ends) && (is_cut || self.substitute(packet).is_some());
-        if !is_intercepted && !is_handshake && self.attacker_state.intercepts.remove(&packet.from).is_some() {
+        let is_intercepted =
+            self.can(Power::Drop, ends) && (is_cut || self.substitute(packet).is_some());
+        if !is_intercepted
+            && !is_handshake
+            && self.attacker_state.intercepts.remove(&packet.from).is_some()
+        {
             let client = self.name(packet.from);
             let outcome = if self.can(Power::Read, ends) && self.can(Power::Drop, ends) {
                 AttackOutcome::MissingInput
             } else {
                 AttackOutcome::NotCapable
             };
-            self.record_step(text!("alters a command of {client}", "篡改 {client} 的命令"), outcome);
+            self.record_step(
+                text!("alters a command of {client}", "篡改 {client} 的命令"),
+                outcome,
+            );
         }
         self.attacker_state.dropped_count += u32::from(is_intercepted);
         is_intercepted
@@ -164,7 +178,8 @@ impl Sim<'_> {
 
     /// Handles the refusal of an attack. Returns true if the refusal is final, and false if the attacker retries with a handshake.
     pub fn on_attack_refused(&mut self, attack_step: usize, refusal: Refusal) -> bool {
-        let AttackStep { outcome, forgery, .. } = &mut self.attacker_state.attack_steps[attack_step];
+        let AttackStep { outcome, forgery, .. } =
+            &mut self.attacker_state.attack_steps[attack_step];
         let Some((ends, _)) = forgery.clone().filter(|_| refusal == Refusal::NotEncrypted) else {
             *outcome = AttackOutcome::Refused(refusal);
             return true;
@@ -189,10 +204,22 @@ impl Sim<'_> {
         match self.decrypt(packet).filter(|_| self.can(Power::Read, [from, to]))? {
             Body::Command(command) => Some((
                 [from, to],
-                Body::Command(Command { action: self.attacker_state.intercepts.get(&from)?.clone(), ..command }),
+                Body::Command(Command {
+                    action: self.attacker_state.intercepts.get(&from)?.clone(),
+                    ..command
+                }),
             )),
-            Body::Raft(raft::Message::RequestVote { term, .. }) if self.attacker_state.impersonated.contains(&to) => {
-                Some(([to, from], Body::Raft(raft::Message::RequestVoteReply { term, granted: true, pre_vote: false })))
+            Body::Raft(raft::Message::RequestVote { term, .. })
+                if self.attacker_state.impersonated.contains(&to) =>
+            {
+                Some((
+                    [to, from],
+                    Body::Raft(raft::Message::RequestVoteReply {
+                        term,
+                        granted: true,
+                        pre_vote: false,
+                    }),
+                ))
             }
             _ => None,
         }
@@ -211,13 +238,20 @@ impl Sim<'_> {
     fn replay(&mut self, from: usize) {
         let name = self.name(from);
         let Some(packet) = self.attacker_state.recorded.get(&from).cloned() else {
-            self.record_step(text!("replays a message of {name}", "重放 {name} 的消息"), AttackOutcome::MissingInput);
+            self.record_step(
+                text!("replays a message of {name}", "重放 {name} 的消息"),
+                AttackOutcome::MissingInput,
+            );
             return;
         };
         let label = &packet.label;
-        let outcome =
-            if self.can(Power::Replay, [from, packet.to]) { AttackOutcome::Open } else { AttackOutcome::NotCapable };
-        let attack_step = self.record_step(text!("replays {label} of {name}", "重放 {name} 的 {label}"), outcome);
+        let outcome = if self.can(Power::Replay, [from, packet.to]) {
+            AttackOutcome::Open
+        } else {
+            AttackOutcome::NotCapable
+        };
+        let attack_step =
+            self.record_step(text!("replays {label} of {name}", "重放 {name} 的 {label}"), outcome);
         if outcome == AttackOutcome::Open {
             self.inject(Packet { origin: Origin::AttackStep(attack_step), ..packet });
         }
@@ -226,8 +260,13 @@ impl Sim<'_> {
     fn forge(&mut self, ends: [usize; 2], body: Body) {
         let name = self.name(ends[0]);
         let label = body.label();
-        let outcome = if self.can(Power::Forge, ends) { AttackOutcome::Open } else { AttackOutcome::NotCapable };
-        let attack_step = self.record_step(text!("sends {label} as {name}", "冒充 {name} 发送 {label}"), outcome);
+        let outcome = if self.can(Power::Forge, ends) {
+            AttackOutcome::Open
+        } else {
+            AttackOutcome::NotCapable
+        };
+        let attack_step =
+            self.record_step(text!("sends {label} as {name}", "冒充 {name} 发送 {label}"), outcome);
         if outcome == AttackOutcome::Open {
             self.attacker_state.attack_steps[attack_step].forgery = Some((ends, body));
             self.send_forgery(attack_step);
@@ -235,13 +274,17 @@ impl Sim<'_> {
     }
 
     fn send_forgery(&mut self, attack_step: usize) {
-        let Some(([from, to], body)) = self.attacker_state.attack_steps[attack_step].forgery.clone() else { return };
+        let Some(([from, to], body)) =
+            self.attacker_state.attack_steps[attack_step].forgery.clone()
+        else {
+            return;
+        };
         let label = body.label();
         let mut term = self.best_envelope([from, to], body.content());
         let mut sessions = self.endpoints[to].sessions.iter();
-        if let Some(session) =
-            sessions.find(|session| session.peer == from && self.attacker_state.knowledge.can_derive(&session.key))
-        {
+        if let Some(session) = sessions.find(|session| {
+            session.peer == from && self.attacker_state.knowledge.can_derive(&session.key)
+        }) {
             term = encrypt_record(session.key.clone(), from, self.events.next_number(), term);
         }
         self.inject(Packet { from, to, term, label, origin: Origin::AttackStep(attack_step) });
@@ -253,12 +296,15 @@ impl Sim<'_> {
             self.take_key(from);
         }
         let knowledge = &self.attacker_state.knowledge;
-        let credentials = knowledge.terms().iter().filter_map(|term| Credential::from_term(term, from));
-        let best = credentials
-            .max_by_key(|credential| (knowledge.can_derive(&Term::PrivateKey(credential.key())), credential.expiry));
-        let key = best.as_ref().map_or(Key::Identity { lane: from, generation: 0 }, Credential::key);
-        let signature =
-            Some(SignedMessage::signature(key, to, &content)).filter(|signature| knowledge.can_derive(signature));
+        let credentials =
+            knowledge.terms().iter().filter_map(|term| Credential::from_term(term, from));
+        let best = credentials.max_by_key(|credential| {
+            (knowledge.can_derive(&Term::PrivateKey(credential.key())), credential.expiry)
+        });
+        let key =
+            best.as_ref().map_or(Key::Identity { lane: from, generation: 0 }, Credential::key);
+        let signature = Some(SignedMessage::signature(key, to, &content))
+            .filter(|signature| knowledge.can_derive(signature));
         let credential = best.map_or(Term::Nothing, Credential::term);
         SignedMessage { content, credential, signature: signature.unwrap_or(Term::Nothing) }.term()
     }
@@ -269,7 +315,9 @@ impl Sim<'_> {
             self.attacker_state.knowledge.can_derive(&packet.term),
             "the attacker builds its messages from what it knows"
         );
-        self.attacker_state.sent_terms.push((self.attacker_state.seen_terms.len(), packet.term.clone()));
+        self.attacker_state
+            .sent_terms
+            .push((self.attacker_state.seen_terms.len(), packet.term.clone()));
         let label = format!("{} ({})", packet.label, self.name(packet.from));
         self.transmit([self.attacker_lane(), packet.to], Packet { label, ..packet });
     }
@@ -307,14 +355,22 @@ impl Sim<'_> {
 
     fn can(&self, power: Power, ends: [usize; 2]) -> bool {
         let attacker = &self.threat.attacker;
-        let is_neighbour = |lane: usize| attacker.neighbour_of.contains(&self.recording.lanes[lane]);
-        attacker.links.iter().any(|link| link.can.contains(&power) && self.matches_link(&link.between, ends))
-            || ends.into_iter().any(|end| self.is_captured(end) || power == Power::Read && is_neighbour(end))
+        let is_neighbour =
+            |lane: usize| attacker.neighbour_of.contains(&self.recording.lanes[lane]);
+        attacker
+            .links
+            .iter()
+            .any(|link| link.can.contains(&power) && self.matches_link(&link.between, ends))
+            || ends
+                .into_iter()
+                .any(|end| self.is_captured(end) || power == Power::Read && is_neighbour(end))
     }
 
     fn matches_link(&self, [first, second]: &[String; 2], [from, to]: [usize; 2]) -> bool {
-        let matches_name = |name: &String, lane: usize| name == ALL || *name == self.recording.lanes[lane];
-        matches_name(first, from) && matches_name(second, to) || matches_name(first, to) && matches_name(second, from)
+        let matches_name =
+            |name: &String, lane: usize| name == ALL || *name == self.recording.lanes[lane];
+        matches_name(first, from) && matches_name(second, to)
+            || matches_name(first, to) && matches_name(second, from)
     }
 
     fn is_captured(&self, lane: usize) -> bool {

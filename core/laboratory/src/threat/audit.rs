@@ -41,7 +41,8 @@ impl AuditLog {
     /// Returns whether the log passes the audit: every stored hash is correct, and the last equals the auditor's.
     pub fn verify(&self) -> bool {
         let last = self.stored.iter().try_fold(Term::Nothing, |previous, (entry, hash)| {
-            Some(chain_hash(previous, entry)).filter(|computed| hash.as_ref().is_none_or(|hash| hash == computed))
+            Some(chain_hash(previous, entry))
+                .filter(|computed| hash.as_ref().is_none_or(|hash| hash == computed))
         });
         last.is_some_and(|last| self.head.as_ref().is_none_or(|head| *head == last))
     }

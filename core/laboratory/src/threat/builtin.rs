@@ -2,7 +2,12 @@
 
 macro_rules! builtin {
     ($name:literal, $title:literal, $summary:literal) => {
-        ($name, switchyard_base::static_text!("lab/scenarios/threat/", $name, ".yaml"), $title, $summary)
+        (
+            $name,
+            switchyard_base::static_text!("lab/scenarios/threat/", $name, ".yaml"),
+            $title,
+            $summary,
+        )
     };
 }
 

@@ -53,8 +53,9 @@ pub(super) fn encrypt_record(key: Term, from: usize, number: u64, message: Term)
 impl Sim<'_> {
     pub fn send(&mut self, from: usize, to: usize, body: Body, origin: Origin) {
         let mut sessions = self.endpoints[from].sessions.iter();
-        let key =
-            sessions.find(|session| session.peer == to && session.is_confirmed).map(|session| session.key.clone());
+        let key = sessions
+            .find(|session| session.peer == to && session.is_confirmed)
+            .map(|session| session.key.clone());
         if key.is_none() && self.threat.has_defence(Defence::Encryption) {
             return self.hold(from, to, body, origin);
         }
@@ -69,18 +70,20 @@ impl Sim<'_> {
     fn hold(&mut self, from: usize, to: usize, body: Body, origin: Origin) {
         let now = self.now;
         let key = Key::Ephemeral(self.events.next_number());
-        let handshake = self.endpoints[from].pending_handshakes.entry(to).or_insert(PendingHandshake {
-            key,
-            hello_sent: None,
-            held: Vec::new(),
-        });
+        let handshake = self.endpoints[from]
+            .pending_handshakes
+            .entry(to)
+            .or_insert(PendingHandshake { key, hello_sent: None, held: Vec::new() });
         handshake.held.push((now, body, origin));
         if handshake.hello_sent.is_none_or(|sent| now >= sent + HELLO_RETRY) {
             handshake.hello_sent = Some(now);
             let key = handshake.key;
             self.leak(from, Term::PrivateKey(key));
             let term = self.envelope(from, to, Body::Hello.content_with([Term::PublicKey(key)]));
-            self.transmit([from, to], Packet { from, to, term, label: Body::Hello.label(), origin: Origin::Honest });
+            self.transmit(
+                [from, to],
+                Packet { from, to, term, label: Body::Hello.label(), origin: Origin::Honest },
+            );
         }
     }
 
@@ -88,13 +91,19 @@ impl Sim<'_> {
     fn envelope(&mut self, from: usize, to: usize, content: Term) -> Term {
         let has = |defence| self.threat.has_defence(defence);
         let (attaches_credential, signs) = match Body::from_content(&content) {
-            _ if from >= self.threat.clients.len() => (has(Defence::Certificates), has(Defence::Certificates)),
+            _ if from >= self.threat.clients.len() => {
+                (has(Defence::Certificates), has(Defence::Certificates))
+            }
             Some(Body::Command(_)) => (has(Defence::Tokens), has(Defence::Signatures)),
             // A client's `Hello` is not encrypted, and must not show the token.
             _ => (false, false),
         };
         let credential = self.credential(from);
-        let signature = if signs { SignedMessage::signature(credential.key(), to, &content) } else { Term::Nothing };
+        let signature = if signs {
+            SignedMessage::signature(credential.key(), to, &content)
+        } else {
+            Term::Nothing
+        };
         SignedMessage {
             content,
             credential: if attaches_credential { credential.term() } else { Term::Nothing },
@@ -106,9 +115,17 @@ impl Sim<'_> {
     /// Returns a client's current token or a node's current certificate. Both are renewed after two thirds of their lifetime, but a certificate only if rotation is enabled.
     pub fn credential(&self, lane: usize) -> Credential {
         let is_client = lane < self.threat.clients.len();
-        let lifetime = if is_client { self.threat.token_lifetime.0 } else { self.threat.certificate_lifetime.0 };
+        let lifetime = if is_client {
+            self.threat.token_lifetime.0
+        } else {
+            self.threat.certificate_lifetime.0
+        };
         let period = lifetime * 2 / 3;
-        let generation = if is_client || self.threat.has_defence(Defence::Rotation) { self.now / period } else { 0 };
+        let generation = if is_client || self.threat.has_defence(Defence::Rotation) {
+            self.now / period
+        } else {
+            0
+        };
         let subject = if is_client {
             Term::Nonce(Nonce::Token { client: lane, generation })
         } else {
@@ -126,16 +143,25 @@ impl Sim<'_> {
     pub fn refuse(&mut self, lane: usize, origin: Origin, refusal: Refusal) {
         let should_report = match origin {
             Origin::AttackStep(attack_step) => self.on_attack_refused(attack_step, refusal),
-            _ => self.refusals.insert((lane, refusal)) || matches!(refusal, Refusal::Role | Refusal::Quota),
+            _ => {
+                self.refusals.insert((lane, refusal))
+                    || matches!(refusal, Refusal::Role | Refusal::Quota)
+            }
         };
         if should_report {
             let Text { en, zh } = refusal.text();
-            self.mark(lane, Severity::Fault, Text { en: format!("refuses: {en}"), zh: format!("拒绝：{zh}") });
+            self.mark(
+                lane,
+                Severity::Fault,
+                Text { en: format!("refuses: {en}"), zh: format!("拒绝：{zh}") },
+            );
         }
     }
 
     fn receive(&mut self, packet: &Packet) -> Result<(), Refusal> {
-        let message = self.open(packet).and_then(|term| SignedMessage::from_term(&term).ok_or(Refusal::Unreadable))?;
+        let message = self
+            .open(packet)
+            .and_then(|term| SignedMessage::from_term(&term).ok_or(Refusal::Unreadable))?;
         let body = Body::from_content(&message.content).ok_or(Refusal::Unreadable)?;
         if self.threat.has_defence(Defence::Encryption)
             && !body.is_handshake()
@@ -146,7 +172,9 @@ impl Sim<'_> {
         self.authenticate(packet, &message, body)?;
         match (body, message.content.items().get(1)) {
             (Body::Hello, Some(key)) => self.on_hello(packet, key),
-            (Body::Welcome, Some(Term::Encrypted(public_key, key))) => self.on_welcome(packet, public_key, key),
+            (Body::Welcome, Some(Term::Encrypted(public_key, key))) => {
+                self.on_welcome(packet, public_key, key)
+            }
             _ => return self.on_body(packet, body),
         }
         Ok(())
@@ -157,9 +185,15 @@ impl Sim<'_> {
         let mut sessions = self.endpoints[packet.to].sessions.iter_mut();
         let session = sessions.find(|session| session.peer == packet.from && session.key == **key);
         match (session, &plaintext.items()[..]) {
-            (Some(session), &[&Term::Name(from), &Term::Number(number), message]) if from == packet.from => {
+            (Some(session), &[&Term::Name(from), &Term::Number(number), message])
+                if from == packet.from =>
+            {
                 session.is_confirmed = true;
-                session.received.insert(number).then(|| message.clone()).ok_or(Refusal::ReplayedRecord)
+                session
+                    .received
+                    .insert(number)
+                    .then(|| message.clone())
+                    .ok_or(Refusal::ReplayedRecord)
             }
             _ => Err(Refusal::Unreadable),
         }
@@ -195,17 +229,39 @@ impl Sim<'_> {
     }
 
     /// Answers a `Hello` with a new session key. The reply goes to the actual sender, which may be the attacker.
-    fn on_hello(&mut self, &Packet { from: peer, to: lane, origin, .. }: &Packet, public_key: &Term) {
-        let key = Term::Nonce(Nonce::Session { ends: [peer, lane], number: self.events.next_number() });
+    fn on_hello(
+        &mut self,
+        &Packet { from: peer, to: lane, origin, .. }: &Packet,
+        public_key: &Term,
+    ) {
+        let key =
+            Term::Nonce(Nonce::Session { ends: [peer, lane], number: self.events.next_number() });
         self.leak(lane, key.clone());
-        let term =
-            self.envelope(lane, peer, Body::Welcome.content_with([Term::encrypted(public_key.clone(), key.clone())]));
-        self.endpoints[lane].sessions.push(Session { peer, key, is_confirmed: false, received: BTreeSet::new() });
-        let reply_to = if matches!(origin, Origin::AttackStep(_)) { self.attacker_lane() } else { peer };
-        self.transmit([lane, reply_to], Packet { from: lane, to: peer, term, label: Body::Welcome.label(), origin });
+        let term = self.envelope(
+            lane,
+            peer,
+            Body::Welcome.content_with([Term::encrypted(public_key.clone(), key.clone())]),
+        );
+        self.endpoints[lane].sessions.push(Session {
+            peer,
+            key,
+            is_confirmed: false,
+            received: BTreeSet::new(),
+        });
+        let reply_to =
+            if matches!(origin, Origin::AttackStep(_)) { self.attacker_lane() } else { peer };
+        self.transmit(
+            [lane, reply_to],
+            Packet { from: lane, to: peer, term, label: Body::Welcome.label(), origin },
+        );
     }
 
-    fn on_welcome(&mut self, &Packet { from: peer, to: lane, .. }: &Packet, public_key: &Term, key: &Term) {
+    fn on_welcome(
+        &mut self,
+        &Packet { from: peer, to: lane, .. }: &Packet,
+        public_key: &Term,
+        key: &Term,
+    ) {
         let endpoint = &mut self.endpoints[lane];
         let Some(handshake) = endpoint
             .pending_handshakes
@@ -216,11 +272,17 @@ impl Sim<'_> {
         };
         let held = std::mem::take(&mut handshake.held);
         endpoint.pending_handshakes.remove(&peer);
-        endpoint.sessions.push(Session { peer, key: key.clone(), is_confirmed: true, received: BTreeSet::new() });
+        endpoint.sessions.push(Session {
+            peer,
+            key: key.clone(),
+            is_confirmed: true,
+            received: BTreeSet::new(),
+        });
         self.handshake_cost.handshakes += 1;
         for (since, body, origin) in held {
             self.handshake_cost.held_messages += 1;
-            self.handshake_cost.longest_wait = self.handshake_cost.longest_wait.max(self.now - since);
+            self.handshake_cost.longest_wait =
+                self.handshake_cost.longest_wait.max(self.now - since);
             self.send(lane, peer, body, origin);
         }
     }

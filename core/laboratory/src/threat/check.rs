@@ -31,7 +31,11 @@ impl Threat {
             self.certificate_lifetime,
             Duration::from_millis(100)..=*DURATION_RANGE.end(),
         )?;
-        check_range("token_lifetime", self.token_lifetime, Duration::from_millis(100)..=*DURATION_RANGE.end())?;
+        check_range(
+            "token_lifetime",
+            self.token_lifetime,
+            Duration::from_millis(100)..=*DURATION_RANGE.end(),
+        )?;
         check_range("patience", self.patience, DURATION_RANGE)?;
         self.check_clients()?;
         check_range("script", self.script.len(), 0..=STEPS_MAX)?;
@@ -53,11 +57,16 @@ impl Threat {
         let names = self.names();
         for (index, name) in names[self.client_lanes()].iter().enumerate() {
             let path = format!("clients.{index}.name");
-            let is_word =
-                (1..=NAME_CHARS_MAX).contains(&name.chars().count()) && name.chars().all(char::is_alphanumeric);
+            let is_word = (1..=NAME_CHARS_MAX).contains(&name.chars().count())
+                && name.chars().all(char::is_alphanumeric);
             require(&path, is_word, format!("expected 1 to {NAME_CHARS_MAX} letters or digits"))?;
-            let is_taken = names[index + 1..].contains(name) || [ALL, "attacker"].contains(&name.as_str());
-            require(&path, !is_taken, format!("expected a name of its own, but `{name}` is taken"))?;
+            let is_taken =
+                names[index + 1..].contains(name) || [ALL, "attacker"].contains(&name.as_str());
+            require(
+                &path,
+                !is_taken,
+                format!("expected a name of its own, but `{name}` is taken"),
+            )?;
         }
         Ok(())
     }
@@ -87,7 +96,11 @@ impl Threat {
             check_range(&format!("{path}.every"), attempt.every, DURATION_RANGE)?;
             check_range(&format!("{path}.times"), usize::from(attempt.times), 1..=STEPS_MAX)?;
             attempts += usize::from(attempt.times);
-            require(&path, attempts <= STEPS_MAX, format!("expected at most {STEPS_MAX} attempts in all"))?;
+            require(
+                &path,
+                attempts <= STEPS_MAX,
+                format!("expected at most {STEPS_MAX} attempts in all"),
+            )?;
             self.check_attack(&format!("{path}.tries"), &attempt.tries)?;
         }
         Ok(())
@@ -96,14 +109,22 @@ impl Threat {
     fn check_attack(&self, path: &str, attack: &Attack) -> Checked {
         match attack {
             Attack::Replay(name) => self.check_name(&format!("{path}.replay"), name, self.lanes()),
-            Attack::Forge { of: victim, command } => self.check_forgery(&format!("{path}.forge"), victim, command),
-            Attack::Alter { of: victim, command } => self.check_forgery(&format!("{path}.alter"), victim, command),
-            Attack::Heartbeat(name) => self.check_name(&format!("{path}.heartbeat"), name, self.worker_lanes()),
+            Attack::Forge { of: victim, command } => {
+                self.check_forgery(&format!("{path}.forge"), victim, command)
+            }
+            Attack::Alter { of: victim, command } => {
+                self.check_forgery(&format!("{path}.alter"), victim, command)
+            }
+            Attack::Heartbeat(name) => {
+                self.check_name(&format!("{path}.heartbeat"), name, self.worker_lanes())
+            }
             Attack::Drop { between, lasting: duration } => {
                 self.check_ends(&format!("{path}.drop.between"), between)?;
                 check_range(&format!("{path}.drop.lasting"), *duration, DURATION_RANGE)
             }
-            Attack::VoteTwice(name) => self.check_name(&format!("{path}.vote_twice"), name, self.control_lanes()),
+            Attack::VoteTwice(name) => {
+                self.check_name(&format!("{path}.vote_twice"), name, self.control_lanes())
+            }
             Attack::Erase { of: victim, entry } => {
                 self.check_name(&format!("{path}.erase.of"), victim, self.control_lanes())?;
                 check_range(&format!("{path}.erase.entry"), *entry, 1..=2 * STEPS_MAX as u32)
@@ -122,15 +143,21 @@ impl Threat {
 
     fn check_action(&self, path: &str, action: &Action) -> Checked {
         match action {
-            Action::Submit { work, .. } => check_range(&format!("{path}.submit.work"), *work, DURATION_RANGE),
-            Action::Drain(worker) => self.check_name(&format!("{path}.drain"), worker, self.worker_lanes()),
+            Action::Submit { work, .. } => {
+                check_range(&format!("{path}.submit.work"), *work, DURATION_RANGE)
+            }
+            Action::Drain(worker) => {
+                self.check_name(&format!("{path}.drain"), worker, self.worker_lanes())
+            }
             _ => Ok(()),
         }
     }
 
     fn check_ends(&self, path: &str, ends: &[String; 2]) -> Checked {
         let mut named = ends.iter().enumerate().filter(|(_, name)| *name != ALL);
-        named.try_for_each(|(end, name)| self.check_name(&format!("{path}.{end}"), name, self.lanes()))
+        named.try_for_each(|(end, name)| {
+            self.check_name(&format!("{path}.{end}"), name, self.lanes())
+        })
     }
 
     fn check_name(&self, path: &str, name: &str, lanes: Range<usize>) -> Checked {
@@ -156,9 +183,17 @@ impl Threat {
 }
 
 fn check_range<T: PartialOrd + Display>(path: &str, value: T, range: RangeInclusive<T>) -> Checked {
-    require(path, range.contains(&value), format!("expected {} to {}, not {value}", range.start(), range.end()))
+    require(
+        path,
+        range.contains(&value),
+        format!("expected {} to {}, not {value}", range.start(), range.end()),
+    )
 }
 
 fn require(path: &str, holds: bool, message: impl Into<String>) -> Checked {
-    if holds { Ok(()) } else { Err(Problem { path: format!("threat.{path}"), message: message.into() }) }
+    if holds {
+        Ok(())
+    } else {
+        Err(Problem { path: format!("threat.{path}"), message: message.into() })
+    }
 }

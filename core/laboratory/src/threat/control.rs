@@ -13,7 +13,8 @@ use switchyard_base::ids::ReplicaId;
 use switchyard_base::order::Gather as _;
 use switchyard_consensus::raft::{self, Params, Raft};
 use switchyard_consensus::{
-    Boot, Effect, Index, Membership, Outbox, Proposal, Protocol as _, ReplicaSet, Request, RequestId, Role, Stamp,
+    Boot, Effect, Index, Membership, Outbox, Proposal, Protocol as _, ReplicaSet, Request,
+    RequestId, Role, Stamp,
 };
 use switchyard_diagram::{Severity, text};
 
@@ -36,20 +37,34 @@ impl Sim<'_> {
         let membership = Membership::from_voters(ReplicaSet::first(lanes.len()));
         for lane in lanes.clone() {
             let mut out = Outbox::without_notes();
-            let boot = Boot { id: self.replica_id(lane), params, membership, storage: raft::Storage::default() };
+            let boot = Boot {
+                id: self.replica_id(lane),
+                params,
+                membership,
+                storage: raft::Storage::default(),
+            };
             let raft = Replica::start(boot, &mut out);
             let audit_log = AuditLog::new(self.threat.has_defence(Defence::AuditChain));
-            let node = Node { raft, scheduler: Scheduler::default(), audit_log, last_heartbeats: BTreeMap::new() };
+            let node = Node {
+                raft,
+                scheduler: Scheduler::default(),
+                audit_log,
+                last_heartbeats: BTreeMap::new(),
+            };
             self.nodes.insert(lane, node);
             self.perform(lane, Origin::Honest, out);
         }
-        self.call_handler(lanes.start, Origin::Honest, |raft, out| raft.on_request(Request::Campaign, out));
+        self.call_handler(lanes.start, Origin::Honest, |raft, out| {
+            raft.on_request(Request::Campaign, out)
+        });
     }
 
     /// Returns the node that clients and workers send to: the running leader with the highest term, or n1 if there is none.
     pub fn leader(&self) -> usize {
         let leaders = self.threat.control_lanes().filter(|lane| self.is_leader(*lane));
-        leaders.max_by_key(|lane| self.nodes[lane].raft.term()).unwrap_or(self.threat.control_lanes().start)
+        leaders
+            .max_by_key(|lane| self.nodes[lane].raft.term())
+            .unwrap_or(self.threat.control_lanes().start)
     }
 
     pub fn is_leader(&self, lane: usize) -> bool {
@@ -61,9 +76,14 @@ impl Sim<'_> {
         self.nodes.get_mut(&lane).expect("the lane is a control node's")
     }
 
-    pub fn on_body(&mut self, &Packet { from, to: lane, origin, .. }: &Packet, body: &Body) -> Result<(), Refusal> {
+    pub fn on_body(
+        &mut self,
+        &Packet { from, to: lane, origin, .. }: &Packet,
+        body: &Body,
+    ) -> Result<(), Refusal> {
         let now = self.now;
-        let attack_step = if let Origin::AttackStep(attack_step) = origin { Some(attack_step) } else { None };
+        let attack_step =
+            if let Origin::AttackStep(attack_step) = origin { Some(attack_step) } else { None };
         match body {
             Body::Command(_) | Body::Heartbeat | Body::Done(_) if !self.is_leader(lane) => {
                 return Err(Refusal::NotLeader);
@@ -85,8 +105,11 @@ impl Sim<'_> {
             Body::Stop(task) if self.is_running(lane, *task) => self.stop_task(lane),
             Body::Raft(message) if self.check_commits_kept(lane, message) => {
                 let from = self.replica_id(from);
-                let reply_origin = if origin == Origin::Background { origin } else { Origin::Honest };
-                self.call_handler(lane, reply_origin, |raft, out| raft.on_message(from, message.clone(), out));
+                let reply_origin =
+                    if origin == Origin::Background { origin } else { Origin::Honest };
+                self.call_handler(lane, reply_origin, |raft, out| {
+                    raft.on_message(from, message.clone(), out)
+                });
             }
             _ => {}
         }
@@ -118,7 +141,8 @@ impl Sim<'_> {
         let was_leader = self.is_leader(lane);
         handler(&mut self.node_mut(lane).raft, &mut out);
         if !was_leader && self.is_leader(lane) {
-            self.node_mut(lane).last_heartbeats = self.threat.worker_lanes().map(|worker| (worker, self.now)).gather();
+            self.node_mut(lane).last_heartbeats =
+                self.threat.worker_lanes().map(|worker| (worker, self.now)).gather();
             self.on_elected(lane);
         } else if was_leader && !self.is_leader(lane) {
             self.mark(lane, Severity::Fault, text!("steps down", "退位"));
@@ -127,8 +151,11 @@ impl Sim<'_> {
     }
 
     fn propose(&mut self, lane: usize, command: LogEntry) {
-        let proposal = Proposal { id: RequestId(self.events.next_number()), stamp: Stamp::default(), command };
-        self.call_handler(lane, Origin::Honest, |raft, out| raft.on_request(Request::Propose(proposal), out));
+        let proposal =
+            Proposal { id: RequestId(self.events.next_number()), stamp: Stamp::default(), command };
+        self.call_handler(lane, Origin::Honest, |raft, out| {
+            raft.on_request(Request::Propose(proposal), out)
+        });
     }
 
     fn perform(&mut self, lane: usize, reply_origin: Origin, out: Outbox<Replica>) {
@@ -136,16 +163,25 @@ impl Sim<'_> {
             match effect {
                 Effect::Send { to, message } => {
                     let origin = match &message {
-                        raft::Message::AppendEntries { entries, .. } if entries.is_empty() => Origin::Background,
+                        raft::Message::AppendEntries { entries, .. } if entries.is_empty() => {
+                            Origin::Background
+                        }
                         raft::Message::AppendEntriesReply { .. } => reply_origin,
                         _ => Origin::Honest,
                     };
-                    self.send(lane, self.threat.clients.len() + to.index(), Body::Raft(message), origin);
+                    self.send(
+                        lane,
+                        self.threat.clients.len() + to.index(),
+                        Body::Raft(message),
+                        origin,
+                    );
                 }
                 Effect::SetTimer { timer, min, max } => {
                     let now = Time(self.now);
                     let rng = self.timer_rng(lane);
-                    self.events.set_timer(now, (lane, timer), [min, max], rng, |timer, _| Event::Timer(timer));
+                    self.events.set_timer(now, (lane, timer), [min, max], rng, |timer, _| {
+                        Event::Timer(timer)
+                    });
                 }
                 Effect::CancelTimer(timer) => self.events.cancel_timer(lane, timer),
                 Effect::Apply { first, entries } => {
@@ -173,26 +209,40 @@ impl Sim<'_> {
         self.checker.applied = self.checker.applied.max(index);
         let scheduler = &mut self.node_mut(lane).scheduler;
         match *entry {
-            LogEntry::Command { ref command, attack_step } => self.apply_command(lane, command, attack_step, is_first),
+            LogEntry::Command { ref command, attack_step } => {
+                self.apply_command(lane, command, attack_step, is_first)
+            }
             LogEntry::Suspect(worker) => {
                 let is_new = !scheduler.suspected.contains(&worker);
                 scheduler.suspect(worker);
                 if is_first && is_new {
                     let worker = self.name(worker);
-                    self.mark(lane, Severity::Plain, text!("suspects {worker}", "怀疑 {worker} 已失效"));
+                    self.mark(
+                        lane,
+                        Severity::Plain,
+                        text!("suspects {worker}", "怀疑 {worker} 已失效"),
+                    );
                 }
             }
             LogEntry::Trust(worker) => _ = scheduler.suspected.remove(&worker),
             LogEntry::Done(task) => _ = scheduler.end_task(task),
         }
-        while let Some((worker, task, command)) = self.node_mut(lane).scheduler.assign_next_task(threat) {
+        while let Some((worker, task, command)) =
+            self.node_mut(lane).scheduler.assign_next_task(threat)
+        {
             if is_first {
                 self.send(lane, worker, Body::Assign(task, command), Origin::Honest);
             }
         }
     }
 
-    fn apply_command(&mut self, lane: usize, command: &Command, attack_step: Option<usize>, is_first: bool) {
+    fn apply_command(
+        &mut self,
+        lane: usize,
+        command: &Command,
+        attack_step: Option<usize>,
+        is_first: bool,
+    ) {
         let threat = self.threat;
         let node = self.node_mut(lane);
         let outcome = node.scheduler.authorize(threat, command).map(|()| {
@@ -207,11 +257,17 @@ impl Sim<'_> {
                 self.refuse(lane, attack_step.map_or(Origin::Honest, Origin::AttackStep), refusal);
             }
             Ok(stopping) => {
-                attack_step.into_iter().for_each(|attack_step| self.on_attack_accepted(attack_step));
+                attack_step
+                    .into_iter()
+                    .for_each(|attack_step| self.on_attack_accepted(attack_step));
                 self.on_executed(lane, command);
                 if let Action::Cancel(task) = command.action {
-                    self.checker.settled_commands.extend(self.nodes[&lane].scheduler.task(task).cloned());
-                    stopping.into_iter().for_each(|worker| self.send(lane, worker, Body::Stop(task), Origin::Honest));
+                    self.checker
+                        .settled_commands
+                        .extend(self.nodes[&lane].scheduler.task(task).cloned());
+                    stopping.into_iter().for_each(|worker| {
+                        self.send(lane, worker, Body::Stop(task), Origin::Honest)
+                    });
                 }
             }
         }

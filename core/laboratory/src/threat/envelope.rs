@@ -67,11 +67,15 @@ impl Body {
     /// Converts the body to a content term, attaching the confidential inputs of the tasks that it mentions.
     pub fn content(self) -> Term {
         let inputs: Vec<_> = match &self {
-            Self::Command(command) | Self::Assign(_, command) => command.input().into_iter().collect(),
+            Self::Command(command) | Self::Assign(_, command) => {
+                command.input().into_iter().collect()
+            }
             Self::Raft(raft::Message::AppendEntries { entries, .. }) => entries
                 .iter()
                 .filter_map(|entry| match &entry.payload {
-                    Payload::Command { command: LogEntry::Command { command, .. }, .. } => command.input(),
+                    Payload::Command { command: LogEntry::Command { command, .. }, .. } => {
+                        command.input()
+                    }
                     _ => None,
                 })
                 .collect(),
@@ -80,7 +84,10 @@ impl Body {
         self.content_with(inputs)
     }
 
-    pub fn content_with(self, attachments: impl IntoIterator<Item = Term, IntoIter: DoubleEndedIterator>) -> Term {
+    pub fn content_with(
+        self,
+        attachments: impl IntoIterator<Item = Term, IntoIter: DoubleEndedIterator>,
+    ) -> Term {
         Term::pair(Term::Payload(Rc::new(self)), Term::list(attachments))
     }
 
@@ -127,25 +134,38 @@ impl SignedMessage {
 
     pub fn from_term(term: &Term) -> Option<Self> {
         let [content, credential, signature] = term.items()[..] else { return None };
-        Some(Self { content: content.clone(), credential: credential.clone(), signature: signature.clone() })
+        Some(Self {
+            content: content.clone(),
+            credential: credential.clone(),
+            signature: signature.clone(),
+        })
     }
 }
 
 impl Credential {
     pub fn term(self) -> Term {
-        Term::signed(Key::Authority, Term::list([Term::Name(self.lane), self.subject, Term::Number(self.expiry)]))
+        Term::signed(
+            Key::Authority,
+            Term::list([Term::Name(self.lane), self.subject, Term::Number(self.expiry)]),
+        )
     }
 
     /// Parses a credential. Returns `None` unless the authority has signed it for the owner `lane`.
     pub fn from_term(term: &Term, lane: usize) -> Option<Self> {
         let Term::Signed(Key::Authority, content) = term else { return None };
-        let [&Term::Name(named), subject, &Term::Number(expiry)] = content.items()[..] else { return None };
+        let [&Term::Name(named), subject, &Term::Number(expiry)] = content.items()[..] else {
+            return None;
+        };
         (named == lane).then(|| Self { lane, subject: subject.clone(), expiry })
     }
 
     /// Returns the owner's signing key. Control nodes know the clients' keys in advance.
     pub fn key(&self) -> Key {
-        if let Term::PublicKey(key) = self.subject { key } else { Key::Identity { lane: self.lane, generation: 0 } }
+        if let Term::PublicKey(key) = self.subject {
+            key
+        } else {
+            Key::Identity { lane: self.lane, generation: 0 }
+        }
     }
 }
 

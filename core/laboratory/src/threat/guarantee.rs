@@ -53,7 +53,9 @@ impl Guarantee {
         match self {
             Self::ElectionSafety => text!("a term has one leader", "每个任期只有一个领导者"),
             Self::LeaderCompleteness => text!("committed entries stay", "已提交的条目不会丢失"),
-            Self::TamperEvidence => text!("an edit of the audit log is noticed", "审计日志被改动会被发现"),
+            Self::TamperEvidence => {
+                text!("an edit of the audit log is noticed", "审计日志被改动会被发现")
+            }
             Self::Detection => text!("a dead worker is suspected", "失效的工作节点会被察觉"),
             Self::Availability => text!("submitted tasks start in time", "提交的任务按时开始"),
             Self::Authenticity => text!(
@@ -69,13 +71,20 @@ impl Sim<'_> {
     /// Checks election safety for a new leader. A second leader in one term ends the run, since Raft's assumptions no longer hold.
     pub fn on_elected(&mut self, lane: usize) {
         let term = self.nodes[&lane].raft.term();
-        let Some(other) = self.checker.leaders.insert(term, lane).filter(|other| *other != lane) else {
-            return self.mark(lane, Severity::Good, text!("leads in term {term}", "成为任期 {term} 的领导者"));
+        let Some(other) = self.checker.leaders.insert(term, lane).filter(|other| *other != lane)
+        else {
+            return self.mark(
+                lane,
+                Severity::Good,
+                text!("leads in term {term}", "成为任期 {term} 的领导者"),
+            );
         };
         let first = self.name(other.min(lane));
         let second = self.name(other.max(lane));
-        let sentence =
-            text!("{first} and {second} both lead in term {term}.", "{first} 和 {second} 都是任期 {term} 的领导者。");
+        let sentence = text!(
+            "{first} and {second} both lead in term {term}.",
+            "{first} 和 {second} 都是任期 {term} 的领导者。"
+        );
         self.record_violation(
             Guarantee::ElectionSafety,
             lane,
@@ -87,20 +96,25 @@ impl Sim<'_> {
 
     /// Returns false, and ends the run, if `message` would make the node replace an entry that it knows to be committed.
     pub fn check_commits_kept(&mut self, lane: usize, message: &RaftMessage) -> bool {
-        let raft::Message::AppendEntries { term, prev_log_index, prev_log_term, entries, .. } = message else {
+        let raft::Message::AppendEntries { term, prev_log_index, prev_log_term, entries, .. } =
+            message
+        else {
             return true;
         };
         let raft = &self.nodes[&lane].raft;
         let terms = [*prev_log_term].into_iter().chain(entries.iter().map(|entry| entry.term));
         let mut sent = terms.enumerate().map(|(offset, term)| (prev_log_index.plus(offset), term));
         let differs = |index, term| {
-            index <= raft.commit_index() && raft.term_at(index).is_some_and(|local_term| local_term != term)
+            index <= raft.commit_index()
+                && raft.term_at(index).is_some_and(|local_term| local_term != term)
         };
         if *term < raft.term() || !sent.any(|(index, term)| differs(index, term)) {
             return true;
         }
-        let sentence =
-            text!("The leader of term {term} lacks a committed entry.", "任期 {term} 的领导者缺少一个已提交的条目。");
+        let sentence = text!(
+            "The leader of term {term} lacks a committed entry.",
+            "任期 {term} 的领导者缺少一个已提交的条目。"
+        );
         self.record_violation(
             Guarantee::LeaderCompleteness,
             lane,
@@ -161,25 +175,36 @@ impl Sim<'_> {
         let client = self.name(command.client);
         let patience = self.threat.patience;
         let leader = self.leader();
-        let Text { en, zh } = if self.refusals.iter().any(|(_, refusal)| *refusal == Refusal::CertificateExpired) {
-            text!(": certificates have expired", "：证书已经过期")
-        } else if !self.is_leader(leader) {
-            text!(": no control node leads", "：没有领导者")
-        } else if !self.threat.worker_lanes().any(|worker| self.nodes[&leader].scheduler.is_in_service(worker)) {
-            text!(": no worker is in service", "：没有可用的工作节点")
-        } else {
-            Text::default()
-        };
+        let Text { en, zh } =
+            if self.refusals.iter().any(|(_, refusal)| *refusal == Refusal::CertificateExpired) {
+                text!(": certificates have expired", "：证书已经过期")
+            } else if !self.is_leader(leader) {
+                text!(": no control node leads", "：没有领导者")
+            } else if !self
+                .threat
+                .worker_lanes()
+                .any(|worker| self.nodes[&leader].scheduler.is_in_service(worker))
+            {
+                text!(": no worker is in service", "：没有可用的工作节点")
+            } else {
+                Text::default()
+            };
         let sentence = text!(
             "A task of {client} does not start within {patience}{en}.",
             "{client} 的任务在 {patience} 内没有开始{zh}。"
         );
-        self.record_violation(Guarantee::Availability, command.client, text!("still waits", "仍在等待"), sentence);
+        self.record_violation(
+            Guarantee::Availability,
+            command.client,
+            text!("still waits", "仍在等待"),
+            sentence,
+        );
     }
 
     /// Checks a heartbeat that a leader has accepted. A full timeout after the worker's crash, no genuine heartbeat can still be in flight.
     pub fn on_heartbeat(&mut self, lane: usize, worker: usize) {
-        let is_long_dead = self.crash_times.get(&worker).is_some_and(|crash| self.now > crash + SUSPICION_TIMEOUT);
+        let is_long_dead =
+            self.crash_times.get(&worker).is_some_and(|crash| self.now > crash + SUSPICION_TIMEOUT);
         if is_long_dead && !self.checker.violations.contains_key(&Guarantee::Detection) {
             let leader = self.name(lane);
             let worker = self.name(worker);
@@ -202,7 +227,11 @@ impl Sim<'_> {
             let node = self.name(lane);
             if !log.verify() {
                 self.checker.failed_audits.push(lane);
-                self.mark(lane, Severity::Good, text!("the audit finds the edit", "审计发现日志被改动"));
+                self.mark(
+                    lane,
+                    Severity::Good,
+                    text!("the audit finds the edit", "审计发现日志被改动"),
+                );
             } else if !log.is_complete() {
                 let sentence = text!(
                     "An entry is gone from the audit log of {node}, and the audit finds nothing.",

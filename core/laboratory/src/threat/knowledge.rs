@@ -4,7 +4,10 @@
 //! key is derivable, a hash nothing. Synthesis builds pairs, ciphertexts and hashes from derivable parts, and
 //! signatures with a known private key. Names, numbers, message bodies and public keys are known from the start.
 
-#![expect(clippy::disallowed_types, reason = "the set is asked what it contains, and never gone through")]
+#![expect(
+    clippy::disallowed_types,
+    reason = "the set is asked what it contains, and never gone through"
+)]
 
 use super::term::Term;
 use std::collections::HashSet;
@@ -38,12 +41,18 @@ impl Knowledge {
 
     pub fn can_derive(&self, term: &Term) -> bool {
         let can_synthesise = match term {
-            Term::Nothing | Term::Name(_) | Term::Number(_) | Term::Payload(_) | Term::PublicKey(_) => true,
+            Term::Nothing
+            | Term::Name(_)
+            | Term::Number(_)
+            | Term::Payload(_)
+            | Term::PublicKey(_) => true,
             Term::PrivateKey(_) | Term::Nonce(_) => false,
             Term::Pair(first, second) | Term::Encrypted(first, second) => {
                 self.can_derive(first) && self.can_derive(second)
             }
-            Term::Signed(key, content) => self.can_derive(&Term::PrivateKey(*key)) && self.can_derive(content),
+            Term::Signed(key, content) => {
+                self.can_derive(&Term::PrivateKey(*key)) && self.can_derive(content)
+            }
             Term::Hash(content) => self.can_derive(content),
         };
         can_synthesise || self.index.contains(term)

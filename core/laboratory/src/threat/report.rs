@@ -38,14 +38,19 @@ pub(super) fn compare_defences(threat: &Threat, seed: u64) -> Recording {
     facts.push(encryption_cost(cost, threat));
     if sim.is_cut_short {
         let end = Duration(sim.end);
-        facts.push(text!("The run ends at {end}: it has too many events.", "事件过多，运行在 {end} 提前结束。"));
+        facts.push(text!(
+            "The run ends at {end}: it has too many events.",
+            "事件过多，运行在 {end} 提前结束。"
+        ));
     }
     Recording { broken: sim.checker.violations.into_values().next(), facts, ..sim.recording }
 }
 
 impl Sim<'_> {
     fn knowledge_text(&self) -> Text {
-        let secrets = tally(self.attacker_state.knowledge.terms().iter().filter_map(|term| self.secret_label(term)));
+        let secrets = tally(
+            self.attacker_state.knowledge.terms().iter().filter_map(|term| self.secret_label(term)),
+        );
         if secrets.is_empty() {
             return text!("The attacker knows no secret.", "攻击者不知道任何秘密。");
         }
@@ -55,12 +60,19 @@ impl Sim<'_> {
 
     fn secret_label(&self, term: &Term) -> Option<Text> {
         let (Text { en, zh }, owner) = match *term {
-            Term::PrivateKey(Key::Identity { lane, .. }) => (text!("the private key", "私钥"), lane),
+            Term::PrivateKey(Key::Identity { lane, .. }) => {
+                (text!("the private key", "私钥"), lane)
+            }
             Term::Nonce(Nonce::Token { client, .. }) => (text!("the token", "令牌"), client),
-            Term::Nonce(Nonce::Input { client, .. }) => (text!("a secret input", "机密输入"), client),
+            Term::Nonce(Nonce::Input { client, .. }) => {
+                (text!("a secret input", "机密输入"), client)
+            }
             Term::Nonce(Nonce::Session { ends, .. }) => {
                 let [first, second] = ends.map(|lane| self.name(lane));
-                return Some(text!("a session key for {first} and {second}", "{first} 与 {second} 的会话密钥"));
+                return Some(text!(
+                    "a session key for {first} and {second}",
+                    "{first} 与 {second} 的会话密钥"
+                ));
             }
             _ => return None,
         };
@@ -76,13 +88,25 @@ impl Sim<'_> {
             "集群的消息中，它读取了 {read} 条，拦下了 {dropped} 条。"
         );
         let actions = self.attacker_state.attack_steps.iter().map(|attack_step| {
-            join_texts([attack_step.description.clone(), outcome_text(attack_step.outcome)], [": ", "："])
+            join_texts(
+                [attack_step.description.clone(), outcome_text(attack_step.outcome)],
+                [": ", "："],
+            )
         });
-        let actions = tally(actions).into_iter().map(|Text { en, zh }| text!("It {en}.", "它{zh}。"));
+        let actions =
+            tally(actions).into_iter().map(|Text { en, zh }| text!("It {en}.", "它{zh}。"));
         let audits = self.checker.failed_audits.iter().map(|lane| self.name(*lane)).map(|node| {
-            text!("The log of {node} does not lead to the auditor's hash.", "{node} 的日志与审计方保存的哈希值不符。")
+            text!(
+                "The log of {node} does not lead to the auditor's hash.",
+                "{node} 的日志与审计方保存的哈希值不符。"
+            )
         });
-        (!is_default(&self.threat.attacker)).then_some(traffic).into_iter().chain(actions).chain(audits).collect()
+        (!is_default(&self.threat.attacker))
+            .then_some(traffic)
+            .into_iter()
+            .chain(actions)
+            .chain(audits)
+            .collect()
     }
 
     /// Describes the properties that hold in only one of the two runs, or returns `None` if the runs agree.
@@ -97,7 +121,8 @@ impl Sim<'_> {
             .keys()
             .filter(|guarantee| !original_violations.contains_key(guarantee))
             .map(|guarantee| guarantee.claim());
-        let lost = lost.map(|Text { en, zh }| text!("it no longer holds that {en}", "“{zh}”不再成立"));
+        let lost =
+            lost.map(|Text { en, zh }| text!("it no longer holds that {en}", "“{zh}”不再成立"));
         let changes: Vec<_> = gained.chain(lost).collect();
         if changes.is_empty() {
             return None;
@@ -116,13 +141,18 @@ fn outcome_text(outcome: AttackOutcome) -> Text {
     match outcome {
         AttackOutcome::Open => text!("nothing comes of it", "没有结果"),
         AttackOutcome::Succeeded => text!("it succeeds", "成功"),
-        AttackOutcome::Refused(refusal) => join_texts([text!("it is refused", "被拒绝"), refusal.text()], [", ", "，"]),
+        AttackOutcome::Refused(refusal) => {
+            join_texts([text!("it is refused", "被拒绝"), refusal.text()], [", ", "，"])
+        }
         AttackOutcome::NotCapable => text!("it lacks the power", "它没有这种能力"),
         AttackOutcome::MissingInput => text!("it has nothing to work with", "它无从得到所需的内容"),
     }
 }
 
-fn encryption_cost(HandshakeCost { handshakes, held_messages, longest_wait }: HandshakeCost, threat: &Threat) -> Text {
+fn encryption_cost(
+    HandshakeCost { handshakes, held_messages, longest_wait }: HandshakeCost,
+    threat: &Threat,
+) -> Text {
     let wait = longest_wait.div_ceil(1000);
     let Text { en, zh } = if threat.has_defence(Defence::Encryption) {
         text!("costs", "的代价是")
@@ -152,7 +182,10 @@ fn tally(texts: impl Iterator<Item = Text>) -> Vec<Text> {
     counted.into_iter().map(with_count).collect()
 }
 
-fn join_texts(texts: impl IntoIterator<Item = Text>, [english_separator, chinese_separator]: [&str; 2]) -> Text {
+fn join_texts(
+    texts: impl IntoIterator<Item = Text>,
+    [english_separator, chinese_separator]: [&str; 2],
+) -> Text {
     let (en, zh): (Vec<_>, Vec<_>) = texts.into_iter().map(|text| (text.en, text.zh)).unzip();
     Text { en: en.join(english_separator), zh: zh.join(chinese_separator) }
 }

@@ -37,22 +37,33 @@ enum State {
 
 impl Scheduler {
     pub fn authorize(&mut self, threat: &Threat, command: &Command) -> Result<(), Refusal> {
-        if threat.has_defence(Defence::Signatures) && !self.serials.insert((command.client, command.serial)) {
+        if threat.has_defence(Defence::Signatures)
+            && !self.serials.insert((command.client, command.serial))
+        {
             return Err(Refusal::ReplayedSerial);
         }
         let needed = match command.action {
             Action::Submit { .. } => Role::User,
-            Action::Cancel(task) if self.task(task).is_none_or(|task| task.client == command.client) => Role::User,
+            Action::Cancel(task)
+                if self.task(task).is_none_or(|task| task.client == command.client) =>
+            {
+                Role::User
+            }
             Action::Cancel(_) | Action::Drain(_) => Role::Operator,
             _ => Role::Admin,
         };
         if threat.has_defence(Defence::Roles) && threat.clients[command.client].role < needed {
             return Err(Refusal::Role);
         }
-        let unfinished =
-            self.tasks.iter().filter(|(task, state)| task.client == command.client && *state != State::Finished);
+        let unfinished = self
+            .tasks
+            .iter()
+            .filter(|(task, state)| task.client == command.client && *state != State::Finished);
         let is_submit = matches!(command.action, Action::Submit { .. });
-        if threat.has_defence(Defence::Quotas) && is_submit && unfinished.count() >= threat.quota.into() {
+        if threat.has_defence(Defence::Quotas)
+            && is_submit
+            && unfinished.count() >= threat.quota.into()
+        {
             return Err(Refusal::Quota);
         }
         Ok(())
@@ -63,7 +74,9 @@ impl Scheduler {
         match &command.action {
             Action::Submit { .. } => self.tasks.push((command.clone(), State::Waiting)),
             Action::Cancel(task) => return self.end_task(*task),
-            Action::Drain(worker) => self.drained.extend(threat.names().iter().position(|name| name == worker)),
+            Action::Drain(worker) => {
+                self.drained.extend(threat.names().iter().position(|name| name == worker))
+            }
             Action::Policy(policy) => self.policy = *policy,
             Action::Crash | Action::Campaign => {}
         }
@@ -73,21 +86,30 @@ impl Scheduler {
     /// Marks `task` as finished. Returns the worker that was running it, if any.
     pub fn end_task(&mut self, task: u32) -> Option<usize> {
         let (_, state) = self.tasks.get_mut((task as usize).checked_sub(1)?)?;
-        if let State::RunningOn(worker) = std::mem::replace(state, State::Finished) { Some(worker) } else { None }
+        if let State::RunningOn(worker) = std::mem::replace(state, State::Finished) {
+            Some(worker)
+        } else {
+            None
+        }
     }
 
     pub fn suspect(&mut self, worker: usize) {
         self.suspected.insert(worker);
-        for (_, state) in self.tasks.iter_mut().filter(|(_, state)| *state == State::RunningOn(worker)) {
+        for (_, state) in
+            self.tasks.iter_mut().filter(|(_, state)| *state == State::RunningOn(worker))
+        {
             *state = State::Waiting;
         }
     }
 
     /// Assigns a waiting task to a free worker, and returns the worker, the task's number and its command.
     pub fn assign_next_task(&mut self, threat: &Threat) -> Option<(usize, u32, Command)> {
-        let is_free = |worker| self.tasks.iter().all(|(_, state)| *state != State::RunningOn(worker));
-        let worker = threat.worker_lanes().find(|worker| self.is_in_service(*worker) && is_free(*worker))?;
-        let mut waiting = self.tasks.iter_mut().enumerate().filter(|(_, (_, state))| *state == State::Waiting);
+        let is_free =
+            |worker| self.tasks.iter().all(|(_, state)| *state != State::RunningOn(worker));
+        let worker =
+            threat.worker_lanes().find(|worker| self.is_in_service(*worker) && is_free(*worker))?;
+        let mut waiting =
+            self.tasks.iter_mut().enumerate().filter(|(_, (_, state))| *state == State::Waiting);
         let (index, (command, state)) = match self.policy {
             Policy::Fifo => waiting.next(),
             Policy::Lifo => waiting.next_back(),

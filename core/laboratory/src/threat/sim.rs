@@ -100,7 +100,9 @@ impl<'a> Sim<'a> {
         };
         sim.begin();
         let mut count = 0;
-        while let Some((Time(at), lane, event)) = sim.events.pop().filter(|(at, ..)| at.0 <= sim.end) {
+        while let Some((Time(at), lane, event)) =
+            sim.events.pop().filter(|(at, ..)| at.0 <= sim.end)
+        {
             sim.now = at;
             count += 1;
             if count > EVENTS_MAX {
@@ -138,7 +140,11 @@ impl<'a> Sim<'a> {
                 if let Some(index) = message_index {
                     self.recording.messages[index].arrived = Some(self.now as i64);
                 }
-                if lane == self.attacker_lane() { self.on_intercepted(&packet) } else { self.on_packet(&packet) }
+                if lane == self.attacker_lane() {
+                    self.on_intercepted(&packet)
+                } else {
+                    self.on_packet(&packet)
+                }
             }
             Event::Tick => {
                 self.schedule_after(HEARTBEAT_INTERVAL, lane, Event::Tick);
@@ -148,7 +154,9 @@ impl<'a> Sim<'a> {
                     self.send(lane, self.leader(), Body::Heartbeat, Origin::Background)
                 }
             }
-            Event::Timer(timer) => self.call_handler(lane, Origin::Honest, |raft, out| raft.on_timer(timer, out)),
+            Event::Timer(timer) => {
+                self.call_handler(lane, Origin::Honest, |raft, out| raft.on_timer(timer, out))
+            }
             Event::Finish(task) if self.is_running(lane, task) => {
                 self.stop_task(lane);
                 self.send(lane, self.leader(), Body::Done(task), Origin::Honest);
@@ -165,15 +173,24 @@ impl<'a> Sim<'a> {
                 self.stop_task(lane);
                 self.mark(lane, Severity::Fault, text!("crashes", "崩溃"));
             }
-            Action::Campaign => {
-                self.call_handler(lane, Origin::Honest, |raft, out| raft.on_request(Request::Campaign, out))
-            }
+            Action::Campaign => self.call_handler(lane, Origin::Honest, |raft, out| {
+                raft.on_request(Request::Campaign, out)
+            }),
             action => {
-                let earlier = self.checker.issued_commands.iter().filter(|command| command.client == lane).count();
+                let earlier = self
+                    .checker
+                    .issued_commands
+                    .iter()
+                    .filter(|command| command.client == lane)
+                    .count();
                 let command = Command { client: lane, serial: earlier as u64 + 1, action };
                 self.checker.issued_commands.push(command.clone());
                 if matches!(command.action, Action::Submit { .. }) {
-                    self.schedule_after(self.threat.patience.0, lane, Event::StartDue(command.clone()));
+                    self.schedule_after(
+                        self.threat.patience.0,
+                        lane,
+                        Event::StartDue(command.clone()),
+                    );
                 }
                 self.send(lane, self.leader(), Body::Command(command), Origin::Honest);
             }
@@ -188,8 +205,8 @@ impl<'a> Sim<'a> {
         self.schedule_after(work, worker, Event::Finish(task));
         let at = self.now as i64;
         let client = self.name(command.client);
-        let is_legitimate =
-            self.checker.issued_commands.contains(command) && !self.checker.settled_commands.contains(command);
+        let is_legitimate = self.checker.issued_commands.contains(command)
+            && !self.checker.settled_commands.contains(command);
         let text = text!("t{task} of {client}", "{client} 的 t{task}");
         let severity = if is_legitimate { Severity::Good } else { Severity::Fault };
         self.recording.spans.push(Span { lane: worker, from: at, to: at, text, tone: severity });
@@ -208,7 +225,8 @@ impl<'a> Sim<'a> {
 
     /// Sends a packet between two lanes. The attacker may read or intercept packets between honest participants.
     pub fn transmit(&mut self, [from, to]: [usize; 2], packet: Packet) {
-        let message_index = (packet.origin != Origin::Background).then_some(self.recording.messages.len());
+        let message_index =
+            (packet.origin != Origin::Background).then_some(self.recording.messages.len());
         if message_index.is_some() {
             let sent = self.now as i64;
             let label = packet.label.clone();
@@ -216,7 +234,8 @@ impl<'a> Sim<'a> {
         }
         // Each link has a fixed random delay, so it preserves message order and does not depend on the enabled defences.
         let min_delay = self.threat.latency.0;
-        let delay = min_delay + Rng::at(self.seed, [from as u64, to as u64]).below(min_delay / 5 + 1);
+        let delay =
+            min_delay + Rng::at(self.seed, [from as u64, to as u64]).below(min_delay / 5 + 1);
         let is_intercepted = ![from, to].contains(&self.attacker_lane()) && self.tap(&packet);
         let to = if is_intercepted { self.attacker_lane() } else { to };
         if let Some(index) = message_index {
@@ -246,6 +265,10 @@ impl<'a> Sim<'a> {
     }
 
     pub fn lane(&self, name: &str) -> usize {
-        self.recording.lanes.iter().position(|candidate| candidate == name).expect("names are checked")
+        self.recording
+            .lanes
+            .iter()
+            .position(|candidate| candidate == name)
+            .expect("names are checked")
     }
 }

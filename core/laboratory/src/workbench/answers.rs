@@ -20,11 +20,15 @@ fn field(workload: Workload, request: &str) -> Option<Field> {
         ("read", Workload::LinKv) => any("value"),
         ("read", _) => ("value", "an integer", Value::is_i64),
         ("send", _) => ("offset", "an integer", Value::is_i64),
-        ("poll", _) => ("msgs", "an object of lists of [offset, msg]", |value| is_object_of(value, is_log)),
+        ("poll", _) => {
+            ("msgs", "an object of lists of [offset, msg]", |value| is_object_of(value, is_log))
+        }
         ("list_committed_offsets", _) => {
             ("offsets", "an object of integers", |value| is_object_of(value, Value::is_i64))
         }
-        ("txn", _) => ("txn", "a list of [f, key, value]", |value| is_list_of(value, 3, |step| step[0].is_string())),
+        ("txn", _) => ("txn", "a list of [f, key, value]", |value| {
+            is_list_of(value, 3, |step| step[0].is_string())
+        }),
         _ => return None,
     })
 }
@@ -33,14 +37,24 @@ fn field(workload: Workload, request: &str) -> Option<Field> {
 pub(super) fn read(workload: Workload, request: &str, mut body: Value) -> Result<Value, Failure> {
     let malformed = |reason: String| Err(Failure::Malformed(reason));
     if body["type"] == "error" {
-        let Some(code) = body["code"].as_i64() else { return malformed("an error needs an integer as code".into()) };
-        return Err(Failure::Error(code, switchyard_base::hint::cut(body["text"].as_str().unwrap_or_default(), 300)));
+        let Some(code) = body["code"].as_i64() else {
+            return malformed("an error needs an integer as code".into());
+        };
+        return Err(Failure::Error(
+            code,
+            switchyard_base::hint::cut(body["text"].as_str().unwrap_or_default(), 300),
+        ));
     }
-    if body["type"].as_str().and_then(|reply_type| reply_type.strip_suffix("_ok")) != Some(request) {
-        return malformed(format!("expected the type {request}_ok, but found {}", short(&body["type"].to_string())));
+    if body["type"].as_str().and_then(|reply_type| reply_type.strip_suffix("_ok")) != Some(request)
+    {
+        return malformed(format!(
+            "expected the type {request}_ok, but found {}",
+            short(&body["type"].to_string())
+        ));
     }
     let field = field(workload, request);
-    let is_known = |key: &str| RESERVED.contains(&key) || field.is_some_and(|(name, ..)| name == key);
+    let is_known =
+        |key: &str| RESERVED.contains(&key) || field.is_some_and(|(name, ..)| name == key);
     let extra = body.as_object().and_then(|fields| fields.keys().find(|key| !is_known(key)));
     if let Some(key) = extra.filter(|_| request != "init") {
         return malformed(format!("{request}_ok must not have the field {:?}", short(key)));
@@ -50,9 +64,10 @@ pub(super) fn read(workload: Workload, request: &str, mut body: Value) -> Result
         Some(value) if is_valid(value) => Ok(value.take()),
         // Accept null as an empty list, since Go serialises a nil slice that way.
         Some(Value::Null) if is_valid(&Value::Array(Vec::new())) => Ok(Value::Array(Vec::new())),
-        Some(value) => {
-            malformed(format!("{name} of {request}_ok must be {expected}, not {}", short(&value.to_string())))
-        }
+        Some(value) => malformed(format!(
+            "{name} of {request}_ok must be {expected}, not {}",
+            short(&value.to_string())
+        )),
         None => malformed(format!("{request}_ok lacks the field {name}")),
     }
 }
@@ -65,8 +80,12 @@ pub(super) fn quote_long_integers(line: &str) -> String {
     let ends_word = |ch: char| !ch.is_ascii_alphanumeric() && !"+-.".contains(ch);
     for piece in line.split_inclusive(ends_word) {
         let (word, end) = piece.split_at(piece.trim_end_matches(ends_word).len());
-        let is_integer = !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_digit() || byte == b'-');
-        let is_long = !is_in_string && is_integer && word.parse::<i64>().is_err() && word.parse::<u64>().is_err();
+        let is_integer =
+            !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_digit() || byte == b'-');
+        let is_long = !is_in_string
+            && is_integer
+            && word.parse::<i64>().is_err()
+            && word.parse::<u64>().is_err();
         quoted.extend(if is_long { ["\"", word, "\"", end] } else { ["", word, "", end] });
         let is_end_escaped = is_escaped && word.is_empty();
         is_in_string ^= end == "\"" && !is_end_escaped;
@@ -80,7 +99,8 @@ fn is_log(value: &Value) -> bool {
 }
 
 fn is_list_of(value: &Value, length: usize, is_valid: fn(&[Value]) -> bool) -> bool {
-    let is_valid = |item: &Value| item.as_array().is_some_and(|item| item.len() == length && is_valid(item));
+    let is_valid =
+        |item: &Value| item.as_array().is_some_and(|item| item.len() == length && is_valid(item));
     value.as_array().is_some_and(|items| items.iter().all(is_valid))
 }
 
@@ -109,10 +129,22 @@ mod tests {
             ("read", json!({"type": "read_ok", "msg_id": 1, "messages": [1]}), Ok(json!([1]))),
             ("read", json!({"type": "read_ok", "messages": null}), Ok(json!([]))),
             ("init", json!({"type": "init_ok", "node_id": "n1"}), Ok(Value::Null)),
-            ("read", json!({"type": "error", "code": 11, "more": 1}), Err(Failure::Error(11, String::new()))),
+            (
+                "read",
+                json!({"type": "error", "code": 11, "more": 1}),
+                Err(Failure::Error(11, String::new())),
+            ),
             ("read", json!({"type": "read_ok"}), malformed("read_ok lacks the field messages")),
-            ("read", json!({"type": "read"}), malformed("expected the type read_ok, but found \"read\"")),
-            ("read", json!({"type": "read_ok", "messages": 1}), malformed("messages of read_ok must be a list, not 1")),
+            (
+                "read",
+                json!({"type": "read"}),
+                malformed("expected the type read_ok, but found \"read\""),
+            ),
+            (
+                "read",
+                json!({"type": "read_ok", "messages": 1}),
+                malformed("messages of read_ok must be a list, not 1"),
+            ),
             (
                 "broadcast",
                 json!({"type": "broadcast_ok", "message": 1}),

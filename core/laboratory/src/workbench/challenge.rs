@@ -17,19 +17,27 @@ pub struct Challenge {
 pub const CHALLENGES: [Challenge; 14] = [
     Challenge {
         name: "1",
-        tests: || vec![Test { time_limit: Duration::from_secs(10), ..base_test(Workload::Echo, 1, 5) }],
+        tests: || {
+            vec![Test { time_limit: Duration::from_secs(10), ..base_test(Workload::Echo, 1, 5) }]
+        },
     },
     Challenge { name: "2", tests: || vec![with_partitions(with_availability(unique_ids()))] },
     Challenge { name: "3a", tests: || vec![base_test(Workload::Broadcast, 1, 10)] },
     Challenge { name: "3b", tests: || vec![base_test(Workload::Broadcast, 5, 10)] },
-    Challenge { name: "3c", tests: || vec![with_partitions(base_test(Workload::Broadcast, 5, 10))] },
+    Challenge {
+        name: "3c",
+        tests: || vec![with_partitions(base_test(Workload::Broadcast, 5, 10))],
+    },
     Challenge { name: "3d", tests: || efficiency_tests(30, 400, 600) },
     Challenge { name: "3e", tests: || efficiency_tests(20, 1_000, 2_000) },
     Challenge { name: "4", tests: || vec![with_partitions(base_test(Workload::GCounter, 3, 100))] },
     Challenge { name: "5a", tests: || vec![high_rate_test(Workload::Kafka, 1)] },
     Challenge { name: "5b", tests: || vec![high_rate_test(Workload::Kafka, 2)] },
     Challenge { name: "5c", tests: || vec![high_rate_test(Workload::Kafka, 2)] },
-    Challenge { name: "6a", tests: || vec![with_availability(isolation_test("read-uncommitted", 1))] },
+    Challenge {
+        name: "6a",
+        tests: || vec![with_availability(isolation_test("read-uncommitted", 1))],
+    },
     Challenge {
         name: "6b",
         tests: || {
@@ -39,7 +47,10 @@ pub const CHALLENGES: [Challenge; 14] = [
             ]
         },
     },
-    Challenge { name: "6c", tests: || vec![with_partitions(with_availability(isolation_test("read-committed", 2)))] },
+    Challenge {
+        name: "6c",
+        tests: || vec![with_partitions(with_availability(isolation_test("read-committed", 2)))],
+    },
 ];
 
 impl Challenge {
@@ -50,7 +61,10 @@ impl Challenge {
     pub fn named(name: &str) -> Result<Self, String> {
         let found = CHALLENGES.into_iter().find(|challenge| challenge.name == name);
         found.ok_or_else(|| {
-            format!("expected one of the challenges {}", CHALLENGES.map(|challenge| challenge.name).join(", "))
+            format!(
+                "expected one of the challenges {}",
+                CHALLENGES.map(|challenge| challenge.name).join(", ")
+            )
         })
     }
 
@@ -63,7 +77,13 @@ impl Challenge {
 fn base_test(workload: Workload, nodes: usize, rate: u32) -> Test {
     let time_limit = Duration::from_secs(20);
     let rate = rate.into();
-    Test { nodes: Test::node_names(nodes), concurrency: nodes, time_limit, rate, ..Test::new(workload) }
+    Test {
+        nodes: Test::node_names(nodes),
+        concurrency: nodes,
+        time_limit,
+        rate,
+        ..Test::new(workload)
+    }
 }
 
 fn unique_ids() -> Test {
@@ -76,14 +96,16 @@ fn high_rate_test(workload: Workload, nodes: usize) -> Test {
 
 fn isolation_test(model: &str, nodes: usize) -> Test {
     let mut test = high_rate_test(Workload::TxnRwRegister, nodes);
-    test.checks.consistency_models = vec![Options::consistency_model(model).expect("the table names known models")];
+    test.checks.consistency_models =
+        vec![Options::consistency_model(model).expect("the table names known models")];
     test.needs_replication = nodes > 1;
     test
 }
 
 /// Returns two broadcast tests: one without faults, which must meet the thresholds, and one with partitions, which only has to be valid.
 fn efficiency_tests(messages_per_operation: u64, median_ms: u64, maximum_ms: u64) -> Vec<Test> {
-    let test = Test { latency: Duration::from_millis(100), ..base_test(Workload::Broadcast, 25, 100) };
+    let test =
+        Test { latency: Duration::from_millis(100), ..base_test(Workload::Broadcast, 25, 100) };
     let thresholds = Some(Thresholds { messages_per_operation, median_ms, maximum_ms });
     vec![Test { thresholds, ..test.clone() }, with_partitions(test)]
 }

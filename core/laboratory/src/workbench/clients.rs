@@ -85,7 +85,11 @@ impl Host<'_> {
         while self.workers[worker].awaited.is_none() {
             let Some((at, operation)) = self.workers[worker].queue.pop_front() else { return };
             if let Some(at) = at {
-                let call = Call { at, worker: Some(worker - self.hosted_nodes.len()), operation: operation.clone() };
+                let call = Call {
+                    at,
+                    worker: Some(worker - self.hosted_nodes.len()),
+                    operation: operation.clone(),
+                };
                 let index = self.run.script.calls.partition_point(|earlier| earlier.at <= at);
                 self.run.script.calls.insert(index, call);
                 self.run.invocations.insert(index, self.run.history.len());
@@ -102,9 +106,13 @@ impl Host<'_> {
         };
         let mut workers: Vec<_> = (self.hosted_nodes.len()..self.workers.len()).collect();
         let mut rng = Rng::stream(self.script.seed, "final reads");
-        (1..workers.len()).rev().for_each(|last| workers.swap(last, rng.below(last as u64 + 1) as usize));
+        (1..workers.len())
+            .rev()
+            .for_each(|last| workers.swap(last, rng.below(last as u64 + 1) as usize));
         for worker in workers {
-            self.workers[worker].queue.extend(operations.iter().map(|operation| (None, operation.clone())));
+            self.workers[worker]
+                .queue
+                .extend(operations.iter().map(|operation| (None, operation.clone())));
             self.proceed(worker);
         }
     }
@@ -118,7 +126,9 @@ impl Host<'_> {
             }
             Operation::Generate => ("generate", Value::Null, json!({})),
             Operation::Broadcast(value) => ("broadcast", json!(value), json!({"message": value})),
-            Operation::Add(value) if workload == Workload::GSet => ("add", json!(value), json!({"element": value})),
+            Operation::Add(value) if workload == Workload::GSet => {
+                ("add", json!(value), json!({"element": value}))
+            }
             Operation::Add(delta) => ("add", json!(delta), json!({"delta": delta})),
             Operation::Read => ("read", Value::Null, json!({})),
             Operation::Register { from, to } => match (self.register_key(worker), from) {
@@ -130,7 +140,9 @@ impl Host<'_> {
             },
             Operation::Txn(steps) => {
                 let write = if workload == Workload::TxnListAppend { "append" } else { "w" };
-                let step = |(key, value): (u64, Option<u64>)| json!([value.map_or("r", |_| write), key, value]);
+                let step = |(key, value): (u64, Option<u64>)| {
+                    json!([value.map_or("r", |_| write), key, value])
+                };
                 let steps: Value = steps.into_iter().map(step).collect();
                 ("txn", steps.clone(), json!({"txn": steps}))
             }
@@ -138,7 +150,9 @@ impl Host<'_> {
                 let key = key.to_string();
                 ("send", json!([["send", key, message]]), json!({"key": key, "msg": message}))
             }
-            Operation::Poll => ("poll", json!([["poll"]]), json!({"offsets": self.workers[worker].next_offsets})),
+            Operation::Poll => {
+                ("poll", json!([["poll"]]), json!({"offsets": self.workers[worker].next_offsets}))
+            }
             Operation::Assign { keys, unpolled } => {
                 return self.assign(worker, self.kafka_offsets.keys_to_assign(&keys, unpolled));
             }
@@ -168,7 +182,8 @@ impl Host<'_> {
     pub fn invoke(&mut self, worker: usize, function: &'static str, value: Value) {
         let time = self.nanoseconds();
         let worker = &mut self.workers[worker];
-        let mut entry = Entry::invoke(time, worker.process, &self.test.nodes[worker.node], function, value);
+        let mut entry =
+            Entry::invoke(time, worker.process, &self.test.nodes[worker.node], function, value);
         entry.is_final = matches!(self.phase, Phase::Final(_));
         worker.open = Some(self.run.history.len());
         self.run.history.push(entry);
@@ -176,8 +191,11 @@ impl Host<'_> {
 
     /// Sends a request to the worker's node and schedules its timeout. `type` and `msg_id` are added to `body`.
     pub fn send_request(&mut self, worker: usize, request: &'static str, mut body: Value) {
-        let client_timeout =
-            if worker < self.hosted_nodes.len() { self.test.init_timeout } else { self.test.client_timeout() };
+        let client_timeout = if worker < self.hosted_nodes.len() {
+            self.test.init_timeout
+        } else {
+            self.test.client_timeout()
+        };
         let worker = &mut self.workers[worker];
         worker.awaited = Some(request);
         worker.msg_id += 1;
@@ -199,21 +217,34 @@ impl Host<'_> {
             });
         } else if body.get("msg_id").is_some_and(|id| !id.is_i64()) {
             self.run.note_symptom(Symptom::WrongMessageId, |_| {
-                format!("Maelstrom rejects an answer whose msg_id is not an integer: {}", cut(line, 300))
+                format!(
+                    "Maelstrom rejects an answer whose msg_id is not an integer: {}",
+                    cut(line, 300)
+                )
             });
         }
-        let Some((worker, request)) = self.take_awaited(client, body["in_reply_to"].as_u64()) else { return Ok(()) };
+        let Some((worker, request)) = self.take_awaited(client, body["in_reply_to"].as_u64())
+        else {
+            return Ok(());
+        };
         self.on_outcome(worker, request, answers::read(self.test.workload, request, body), line)
     }
 
     pub fn on_timeout(&mut self, client: usize, msg_id: u64) -> Result<(), Abort> {
-        let Some((worker, request)) = self.take_awaited(client, Some(msg_id)) else { return Ok(()) };
+        let Some((worker, request)) = self.take_awaited(client, Some(msg_id)) else {
+            return Ok(());
+        };
         self.on_outcome(worker, request, Err(Failure::Timeout), "")
     }
 
-    fn take_awaited(&mut self, client: usize, msg_id: Option<u64>) -> Option<(usize, &'static str)> {
+    fn take_awaited(
+        &mut self,
+        client: usize,
+        msg_id: Option<u64>,
+    ) -> Option<(usize, &'static str)> {
         let worker = &mut self.workers[self.worker_of_client[client]];
-        let request = worker.awaited.take_if(|_| worker.client == client && Some(worker.msg_id) == msg_id)?;
+        let request =
+            worker.awaited.take_if(|_| worker.client == client && Some(worker.msg_id) == msg_id)?;
         Some((self.worker_of_client[client], request))
     }
 
@@ -237,7 +268,9 @@ impl Host<'_> {
             (Ok(answer), "read") if workload == Workload::LinKv => {
                 self.complete(worker, Kind::Ok, Some(json!([argument[0], answer])), None);
             }
-            (Ok(answer), "echo" | "generate" | "read" | "txn") => self.complete(worker, Kind::Ok, Some(answer), None),
+            (Ok(answer), "echo" | "generate" | "read" | "txn") => {
+                self.complete(worker, Kind::Ok, Some(answer), None)
+            }
             (Ok(_), _) => self.complete(worker, Kind::Ok, None, None),
             (Err(failure), function) => {
                 let polled = self.workers[worker].uncommitted_poll.take();
@@ -252,9 +285,17 @@ impl Host<'_> {
     }
 
     /// Records the outcome of the worker's pending operation. If `value` is `None`, the invocation's value is reused.
-    pub fn complete(&mut self, worker: usize, kind: Kind, value: Option<Value>, error: Option<Failure>) {
-        let call = &self.run.history[self.workers[worker].open.take().expect("only an open operation is completed")];
-        let mut entry = call.completed(self.nanoseconds(), kind, value.unwrap_or_else(|| call.value.clone()));
+    pub fn complete(
+        &mut self,
+        worker: usize,
+        kind: Kind,
+        value: Option<Value>,
+        error: Option<Failure>,
+    ) {
+        let call = &self.run.history
+            [self.workers[worker].open.take().expect("only an open operation is completed")];
+        let mut entry =
+            call.completed(self.nanoseconds(), kind, value.unwrap_or_else(|| call.value.clone()));
         entry.error = error;
         self.run.history.push(entry);
         if kind == Kind::Info {
@@ -265,7 +306,12 @@ impl Host<'_> {
     fn replace_process(&mut self, index: usize) {
         let worker = &mut self.workers[index];
         worker.process += self.test.concurrency as u64;
-        let keeps_client = [Workload::UniqueIds, Workload::LinKv, Workload::TxnRwRegister, Workload::TxnListAppend];
+        let keeps_client = [
+            Workload::UniqueIds,
+            Workload::LinKv,
+            Workload::TxnRwRegister,
+            Workload::TxnListAppend,
+        ];
         if !keeps_client.contains(&self.test.workload) {
             worker.client = self.worker_of_client.len();
             worker.msg_id = 0;

@@ -30,7 +30,11 @@ struct Log {
 impl KafkaOffsets {
     /// Returns the keys for an `assign` operation: the `drawn` ones and, if `unpolled` is set, those with entries that nobody has polled.
     pub fn keys_to_assign(&self, drawn: &[u64], unpolled: bool) -> BTreeSet<String> {
-        let behind = self.0.iter().filter(|(_, log)| unpolled && log.polled < log.sent).map(|(key, _)| key.clone());
+        let behind = self
+            .0
+            .iter()
+            .filter(|(_, log)| unpolled && log.polled < log.sent)
+            .map(|(key, _)| key.clone());
         drawn.iter().map(u64::to_string).chain(behind).collect()
     }
 }
@@ -43,17 +47,28 @@ impl Host<'_> {
 
     pub fn rewind(&mut self, worker: usize) {
         self.invoke(worker, "assign", self.kafka_offsets.0.keys().map(String::as_str).collect());
-        self.workers[worker].next_offsets = self.kafka_offsets.0.keys().map(|key| (key.clone(), 0)).collect();
+        self.workers[worker].next_offsets =
+            self.kafka_offsets.0.keys().map(|key| (key.clone(), 0)).collect();
         self.complete(worker, Kind::Ok, None, None);
     }
 
     /// Handles a reply in the `kafka` workload. `argument` is the invocation's value, and `answer` has been validated for `request`.
-    pub fn on_kafka_answer(&mut self, worker: usize, request: &str, argument: Value, answer: Value) {
+    pub fn on_kafka_answer(
+        &mut self,
+        worker: usize,
+        request: &str,
+        argument: Value,
+        answer: Value,
+    ) {
         let value = match request {
             "send" => {
                 let key = &argument[0][1];
                 let message = &argument[0][2];
-                let log = self.kafka_offsets.0.entry(key.as_str().unwrap_or_default().to_owned()).or_default();
+                let log = self
+                    .kafka_offsets
+                    .0
+                    .entry(key.as_str().unwrap_or_default().to_owned())
+                    .or_default();
                 log.sent = log.sent.max(answer.as_i64());
                 Some(json!([["send", key, [answer, message]]]))
             }
@@ -61,15 +76,23 @@ impl Host<'_> {
                 let keys = || argument.as_array().into_iter().flatten().filter_map(Value::as_str);
                 let positions = &mut self.workers[worker].next_offsets;
                 // Many nodes list -1 for a key without a commit.
-                let position = |key: &str| positions.get(key).copied().or(answer[key].as_i64()).unwrap_or(0).max(0);
+                let position = |key: &str| {
+                    positions.get(key).copied().or(answer[key].as_i64()).unwrap_or(0).max(0)
+                };
                 *positions = keys().map(|key| (key.to_owned(), position(key))).collect();
-                Some(Value::Object(keys().map(|key| (key.to_owned(), answer[key].clone())).collect()))
+                Some(Value::Object(
+                    keys().map(|key| (key.to_owned(), answer[key].clone())).collect(),
+                ))
             }
             "poll" => {
                 let (value, offsets) = self.on_polled(worker, answer);
                 if !offsets.is_empty() {
                     self.workers[worker].uncommitted_poll = Some(value);
-                    return self.send_request(worker, "commit_offsets", json!({"offsets": offsets}));
+                    return self.send_request(
+                        worker,
+                        "commit_offsets",
+                        json!({"offsets": offsets}),
+                    );
                 }
                 Some(value)
             }
@@ -85,7 +108,12 @@ impl Host<'_> {
             if entries.is_null() {
                 *entries = json!([]);
             }
-            let highest = entries.as_array().into_iter().flatten().filter_map(|entry| entry[0].as_i64()).max();
+            let highest = entries
+                .as_array()
+                .into_iter()
+                .flatten()
+                .filter_map(|entry| entry[0].as_i64())
+                .max();
             let Some(highest) = highest else { continue };
             let position = self.workers[worker].next_offsets.entry(key.clone()).or_default();
             *position = highest.saturating_add(1).max(*position);
@@ -98,11 +126,17 @@ impl Host<'_> {
 
     /// Schedules another final poll if the worker has not reached the end of every log and time remains. Returns whether it did.
     pub fn poll_again_later(&mut self, worker_index: usize) -> bool {
-        let (Phase::Final(began), worker) = (self.phase, &mut self.workers[worker_index]) else { return false };
-        let is_behind = |(key, log): (&String, &Log)| {
-            log.sent.max(log.polled).is_some_and(|last| worker.next_offsets.get(key).is_none_or(|next| *next <= last))
+        let (Phase::Final(began), worker) = (self.phase, &mut self.workers[worker_index]) else {
+            return false;
         };
-        if self.now + POLL_INTERVAL > began + FINAL_POLL_DURATION || !self.kafka_offsets.0.iter().any(is_behind) {
+        let is_behind = |(key, log): (&String, &Log)| {
+            log.sent
+                .max(log.polled)
+                .is_some_and(|last| worker.next_offsets.get(key).is_none_or(|next| *next <= last))
+        };
+        if self.now + POLL_INTERVAL > began + FINAL_POLL_DURATION
+            || !self.kafka_offsets.0.iter().any(is_behind)
+        {
             return false;
         }
         // After an unanswered poll the worker has a new client with no assigned keys, so assign them again.

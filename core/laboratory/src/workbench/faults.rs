@@ -44,7 +44,11 @@ impl Host<'_> {
         hosted.init_id = self.run.journal.messages.len();
         let seed = Rng::at(self.script.seed, [u64::MAX - hosted.start_count, node as u64]).bits();
         self.nodes.send_input(self.now, node, Input::Start(seed))?;
-        self.send_request(node, "init", json!({"node_id": self.test.nodes[node], "node_ids": self.test.nodes}));
+        self.send_request(
+            node,
+            "init",
+            json!({"node_id": self.test.nodes[node], "node_ids": self.test.nodes}),
+        );
         Ok(())
     }
 
@@ -56,14 +60,20 @@ impl Host<'_> {
         failure: Option<Failure>,
         line: &str,
     ) -> Result<(), Abort> {
-        let refusal =
-            |reason: String| Abort::new(node, format!("answered {request} wrongly: {reason}")).with_line(line);
+        let refusal = |reason: String| {
+            Abort::new(node, format!("answered {request} wrongly: {reason}")).with_line(line)
+        };
         match failure {
             Some(Failure::Malformed(reason)) => Err(refusal(reason)),
-            Some(Failure::Error(code, _)) => Err(refusal(format!("expected {request}_ok, but found error {code}"))),
+            Some(Failure::Error(code, _)) => {
+                Err(refusal(format!("expected {request}_ok, but found error {code}")))
+            }
             Some(_) => {
                 let hint = "an answer needs in_reply_to, a line break and a flush";
-                Err(Abort::new(node, format!("did not answer {request} within {} ({hint})", self.test.init_timeout)))
+                Err(Abort::new(
+                    node,
+                    format!("did not answer {request} within {} ({hint})", self.test.init_timeout),
+                ))
             }
             None if request == "init" && self.test.workload == Workload::Broadcast => {
                 self.send_topology(node);
@@ -90,8 +100,12 @@ impl Host<'_> {
     fn topology(&self) -> Map<String, Value> {
         let names = &self.test.nodes;
         let topology = self.test.topology;
-        let neighbours =
-            |node| topology.neighbours(node, names.len()).into_iter().map(|neighbour| names[neighbour].as_str());
+        let neighbours = |node| {
+            topology
+                .neighbours(node, names.len())
+                .into_iter()
+                .map(|neighbour| names[neighbour].as_str())
+        };
         let listed = if topology == Topology::Line && names.len() == 1 { 0 } else { names.len() };
         (0..listed).map(|node| (names[node].clone(), neighbours(node).collect())).collect()
     }
@@ -103,8 +117,10 @@ impl Host<'_> {
             (Some(Health::Starting), Event::Deliver(id, line) | Event::Duplicate(id, line)) => {
                 let messages = &self.run.journal.messages;
                 let is_setup = messages[*id].from == Address::Client(lane);
-                let has_init = messages[self.hosted_nodes[lane].init_id].delivery != Delivery::Pending;
-                let is_wanted = self.phase == Phase::Initialising || line.contains("\"in_reply_to\"");
+                let has_init =
+                    messages[self.hosted_nodes[lane].init_id].delivery != Delivery::Pending;
+                let is_wanted =
+                    self.phase == Phase::Initialising || line.contains("\"in_reply_to\"");
                 !(is_setup || has_init && is_wanted)
             }
             _ => false,
@@ -121,7 +137,9 @@ impl Host<'_> {
     pub fn begin_fault(&mut self, fault: usize) -> Result<(), Abort> {
         let effect = &self.script.faults[fault].effect;
         match *effect {
-            Effect::Kill(node) if self.hosted_nodes[node].health != Health::Down => self.kill(node)?,
+            Effect::Kill(node) if self.hosted_nodes[node].health != Health::Down => {
+                self.kill(node)?
+            }
             Effect::Pause(node) if self.hosted_nodes[node].health == Health::Up => {
                 self.hosted_nodes[node].health = Health::Paused;
                 self.nodes.send_input(self.now, node, Input::Pause)?;
@@ -137,7 +155,9 @@ impl Host<'_> {
     }
 
     pub fn end_fault(&mut self, fault: usize) -> Result<(), Abort> {
-        let Some(position) = self.active_faults.iter().position(|active| *active == fault) else { return Ok(()) };
+        let Some(position) = self.active_faults.iter().position(|active| *active == fault) else {
+            return Ok(());
+        };
         self.active_faults.remove(position);
         let outage = self.run.outages.iter_mut().rfind(|outage| outage.0 == fault);
         outage.expect("it was entered when it began").1.end = self.now;
@@ -168,10 +188,16 @@ impl Host<'_> {
         let names = &self.test.nodes;
         let value = match effect {
             Effect::Cut(links) => {
-                let unreached =
-                    |node| links.iter().filter(move |link| link.0 == node).map(|link| names[link.1].as_str());
+                let unreached = |node| {
+                    links
+                        .iter()
+                        .filter(move |link| link.0 == node)
+                        .map(|link| names[link.1].as_str())
+                };
                 let cut_off = (0..names.len()).filter(|node| unreached(*node).next().is_some());
-                Value::Object(cut_off.map(|node| (names[node].clone(), unreached(node).collect())).collect())
+                Value::Object(
+                    cut_off.map(|node| (names[node].clone(), unreached(node).collect())).collect(),
+                )
             }
             Effect::Kill(node) | Effect::Pause(node) => names[*node].as_str().into(),
             Effect::Loss | Effect::Duplicate => self.test.nemesis_probability.into(),

@@ -58,7 +58,8 @@ pub(super) enum Operation {
 impl Operation {
     /// Returns whether the operation is part of `workload`. A node's library may exit on a request from another workload.
     pub fn belongs_to(&self, workload: Workload) -> bool {
-        let supports_add = matches!(workload, Workload::GSet | Workload::GCounter | Workload::PnCounter);
+        let supports_add =
+            matches!(workload, Workload::GSet | Workload::GCounter | Workload::PnCounter);
         match self {
             Self::Echo(_) => workload == Workload::Echo,
             Self::Generate => workload == Workload::UniqueIds,
@@ -78,11 +79,15 @@ impl Operation {
 pub(super) fn draw_calls(test: &Test, seed: u64) -> Vec<Call> {
     let mut generator = Generator { test, rng: Rng::stream(seed, "operations"), value_count: 0 };
     let call = |at, operation| Call { at, worker: None, operation };
-    let mut calls: Vec<_> =
-        arrival_times(test, test.rate, Rng::stream(seed, "gaps")).map(|at| call(at, generator.next())).collect();
+    let mut calls: Vec<_> = arrival_times(test, test.rate, Rng::stream(seed, "gaps"))
+        .map(|at| call(at, generator.next()))
+        .collect();
     if test.workload == Workload::Kafka && test.rate > 0.0 {
         let rate = (test.concurrency as f64 / CLIENT_MTBF.as_secs_f64()).min(test.rate);
-        calls.extend(arrival_times(test, rate, Rng::stream(seed, "crashes")).map(|at| call(at, Operation::Crash)));
+        calls.extend(
+            arrival_times(test, rate, Rng::stream(seed, "crashes"))
+                .map(|at| call(at, Operation::Crash)),
+        );
         calls.sort_by_key(|call| call.at);
     }
     calls
@@ -119,9 +124,15 @@ impl Generator<'_> {
                 let length = 1 + self.rng.below(self.test.max_txn_length as u64);
                 Operation::Txn((0..length).map(|_| self.step()).collect())
             }
-            Workload::GCounter if self.rng.below(3) == 0 => Operation::Add(self.rng.below(5) as i64),
-            Workload::PnCounter if self.rng.below(2) == 0 => Operation::Add(self.rng.below(10) as i64 - 5),
-            Workload::Broadcast if self.rng.below(2) == 0 => Operation::Broadcast(self.next_value()),
+            Workload::GCounter if self.rng.below(3) == 0 => {
+                Operation::Add(self.rng.below(5) as i64)
+            }
+            Workload::PnCounter if self.rng.below(2) == 0 => {
+                Operation::Add(self.rng.below(10) as i64 - 5)
+            }
+            Workload::Broadcast if self.rng.below(2) == 0 => {
+                Operation::Broadcast(self.next_value())
+            }
             Workload::GSet if self.rng.below(2) == 0 => Operation::Add(self.next_value()),
             _ => Operation::Read,
         }
@@ -150,7 +161,8 @@ impl Generator<'_> {
     /// Draws a key slot, each twice as likely as the one before. This works because each extra trailing zero bit is half as likely.
     fn slot(&mut self) -> u64 {
         let mut runs = std::iter::repeat_with(|| u64::from(self.rng.bits().trailing_zeros()));
-        runs.find_map(|run| (self.test.key_count as u64).checked_sub(run + 1)).expect("the draws do not end")
+        runs.find_map(|run| (self.test.key_count as u64).checked_sub(run + 1))
+            .expect("the draws do not end")
     }
 }
 
@@ -177,9 +189,13 @@ impl KeySlots {
     /// Replaces the slots in a generated operation by keys, and assigns values to its writes.
     pub fn resolve(&mut self, operation: &mut Operation) {
         match operation {
-            Operation::Assign { keys, .. } => keys.iter_mut().for_each(|key| *key = self.slots[*key as usize].key),
+            Operation::Assign { keys, .. } => {
+                keys.iter_mut().for_each(|key| *key = self.slots[*key as usize].key)
+            }
             Operation::Send { key, message } => self.step(key, Some(message)),
-            Operation::Txn(steps) => steps.iter_mut().for_each(|(key, value)| self.step(key, value.as_mut())),
+            Operation::Txn(steps) => {
+                steps.iter_mut().for_each(|(key, value)| self.step(key, value.as_mut()))
+            }
             _ => {}
         }
     }

@@ -8,8 +8,16 @@ use switchyard_base::clock::Duration;
 use switchyard_history::workload::{Entry, Failure, Kind, Workload, operations};
 
 /// The findings that mean only that something did not happen in time. All others hold however slow the machine is.
-const TIMING_FINDINGS: [&str; 8] =
-    ["lost", "missing", "wrong-sum", "unseen", "no-final-read", "never-ok", "unavailable", "not-replicated"];
+const TIMING_FINDINGS: [&str; 8] = [
+    "lost",
+    "missing",
+    "wrong-sum",
+    "unseen",
+    "no-final-read",
+    "never-ok",
+    "unavailable",
+    "not-replicated",
+];
 
 /// The machine counts as overloaded if a node waits for a processor during more than this share of the run.
 const OVERLOAD_WAIT_SHARE: f64 = 0.1;
@@ -17,13 +25,22 @@ const OVERLOAD_WAIT_SHARE: f64 = 0.1;
 impl Run {
     /// Returns sentences about likely bugs. Some are included only if the run `has_failed`.
     pub(super) fn hints(&self, has_failed: bool) -> Vec<String> {
-        let symptoms = self.symptoms.iter().filter(|(symptom, _)| has_failed || **symptom != Symptom::StaleRead);
+        let symptoms = self
+            .symptoms
+            .iter()
+            .filter(|(symptom, _)| has_failed || **symptom != Symptom::StaleRead);
         let mut hints: Vec<_> = symptoms.map(|(_, sentence)| sentence.clone()).collect();
         if has_failed {
             hints.extend(self.lost_append());
-            let late =
-                self.history.iter().filter(|entry| entry.is_final && entry.error == Some(Failure::Timeout)).count();
-            hints.extend((late > 0).then(|| format!("{} got no answer in time.", count(late, "final operation"))));
+            let late = self
+                .history
+                .iter()
+                .filter(|entry| entry.is_final && entry.error == Some(Failure::Timeout))
+                .count();
+            hints.extend(
+                (late > 0)
+                    .then(|| format!("{} got no answer in time.", count(late, "final operation"))),
+            );
         }
         hints
     }
@@ -49,7 +66,12 @@ impl Run {
     /// Returns a clause that describes how the machine fell behind, if it did.
     pub(super) fn overload_text(&self) -> Option<String> {
         let lag = self.lag?;
-        let starved = || format!("a node waited for a processor during {:.0} % of the run", lag.wait_share_max * 100.0);
+        let starved = || {
+            format!(
+                "a node waited for a processor during {:.0} % of the run",
+                lag.wait_share_max * 100.0
+            )
+        };
         let late = || format!("the host was up to {:.1} s late", lag.host_delay_max.as_secs_f64());
         (lag.wait_share_max > OVERLOAD_WAIT_SHARE)
             .then(starved)
@@ -59,13 +81,16 @@ impl Run {
     /// Returns the invocation and the outcome of each successful transaction, in invocation order.
     fn committed(&self) -> impl Iterator<Item = (&Entry, &Entry)> {
         let pairs = operations(&self.history).into_iter();
-        let pairs = pairs.filter_map(|(call, outcome)| Some((&self.history[call], &self.history[outcome?])));
+        let pairs = pairs
+            .filter_map(|(call, outcome)| Some((&self.history[call], &self.history[outcome?])));
         pairs.filter(|(_, outcome)| outcome.kind == Kind::Ok)
     }
 
     fn lost_append(&self) -> Option<String> {
         let mut appended = BTreeMap::<String, Vec<(&Value, &Entry)>>::new();
-        for (call, outcome) in self.committed().filter(|_| self.test.workload == Workload::TxnListAppend) {
+        for (call, outcome) in
+            self.committed().filter(|_| self.test.workload == Workload::TxnListAppend)
+        {
             for step in steps(outcome) {
                 let key = &step[1];
                 let earlier = appended.entry(step[1].to_string()).or_default();
@@ -90,14 +115,21 @@ impl Run {
     pub(super) fn isolated_node(&self) -> Option<&str> {
         let register = |step: &Value| (step[1].as_u64(), step[2].as_u64());
         let invocations = self.history.iter().filter(|entry| entry.kind == Kind::Invoke);
-        let writes = invocations
-            .flat_map(|call| steps(call).filter(|step| step[0] == "w").map(|step| (register(step), &call.node)));
+        let writes = invocations.flat_map(|call| {
+            steps(call).filter(|step| step[0] == "w").map(|step| (register(step), &call.node))
+        });
         let writers: BTreeMap<_, _> = writes.collect();
         let reads_others = |outcome: &&Entry| {
-            steps(outcome).any(|step| writers.get(&register(step)).is_some_and(|writer| **writer != outcome.node))
+            steps(outcome).any(|step| {
+                writers.get(&register(step)).is_some_and(|writer| **writer != outcome.node)
+            })
         };
-        let connected: BTreeSet<_> =
-            self.committed().map(|(_, outcome)| outcome).filter(reads_others).map(|entry| &entry.node).collect();
+        let connected: BTreeSet<_> = self
+            .committed()
+            .map(|(_, outcome)| outcome)
+            .filter(reads_others)
+            .map(|entry| &entry.node)
+            .collect();
         self.test.nodes.iter().find(|node| !connected.contains(node)).map(String::as_str)
     }
 }

@@ -109,11 +109,14 @@ impl<'a> Host<'a> {
             phase: Phase::Initialising,
             hosted_nodes: vec![HostedNode::default(); count],
             active_faults: Vec::new(),
-            latency: Sampler::new(&test.latency_distribution.with_mean(test.latency)).expect("the test was checked"),
+            latency: Sampler::new(&test.latency_distribution.with_mean(test.latency))
+                .expect("the test was checked"),
             link_usage: BTreeMap::new(),
             services: Services::new(script.seed),
             bytes_in_flight: 0,
-            workers: (0..count + test.concurrency).map(|worker| Worker::new(worker, count)).collect(),
+            workers: (0..count + test.concurrency)
+                .map(|worker| Worker::new(worker, count))
+                .collect(),
             worker_of_client: (0..count + test.concurrency).collect(),
             key_groups: KeyGroup::all(test),
             kafka_offsets: KafkaOffsets::default(),
@@ -138,7 +141,10 @@ impl<'a> Host<'a> {
     fn play(&mut self) -> Result<(), Abort> {
         (0..self.hosted_nodes.len()).try_for_each(|node| self.start_node(node))?;
         while self.phase != Phase::Over {
-            let due = self.events.next_time().expect("every phase has set its end, or waits for a timeout");
+            let due = self
+                .events
+                .next_time()
+                .expect("every phase has set its end, or waits for a timeout");
             if let Some((at, node, output)) = self.nodes.next_output(due)? {
                 self.now = self.now.max(at);
                 self.on_output(node, output)?;
@@ -157,8 +163,16 @@ impl<'a> Host<'a> {
             Output::Alarm(None) => self.events.cancel_timer(node, ()),
             Output::Alarm(Some(at)) => {
                 // An alarm that is due at once would keep time from passing.
-                let delay = Duration(at.0.saturating_sub(self.now.0).clamp(LATENCY_MIN.0, Duration::LONGEST.0));
-                self.events.set_timer(self.now, (node, ()), [delay; 2], Rng::at(0, [0; 2]), |(), _| Event::Alarm);
+                let delay = Duration(
+                    at.0.saturating_sub(self.now.0).clamp(LATENCY_MIN.0, Duration::LONGEST.0),
+                );
+                self.events.set_timer(
+                    self.now,
+                    (node, ()),
+                    [delay; 2],
+                    Rng::at(0, [0; 2]),
+                    |(), _| Event::Alarm,
+                );
             }
         }
         Ok(())
@@ -193,9 +207,13 @@ impl<'a> Host<'a> {
         let Call { at, worker, operation } = &self.script.calls[index];
         let first = self.hosted_nodes.len();
         let count = self.test.concurrency;
-        let start = Rng::at(self.script.seed, [u64::MAX, index as u64]).below(count as u64) as usize;
-        let free =
-            || (0..count).map(|offset| (start + offset) % count).find(|offset| self.workers[first + offset].is_free());
+        let start =
+            Rng::at(self.script.seed, [u64::MAX, index as u64]).below(count as u64) as usize;
+        let free = || {
+            (0..count)
+                .map(|offset| (start + offset) % count)
+                .find(|offset| self.workers[first + offset].is_free())
+        };
         let Some(worker) = worker.or_else(free) else { return };
         let mut operation = operation.clone();
         if self.script.has_slots {
@@ -215,10 +233,16 @@ impl<'a> Host<'a> {
         let are_free = || self.workers.iter().all(Worker::is_free);
         let has_final_reads = matches!(
             self.test.workload,
-            Workload::Broadcast | Workload::GSet | Workload::GCounter | Workload::PnCounter | Workload::Kafka
+            Workload::Broadcast
+                | Workload::GSet
+                | Workload::GCounter
+                | Workload::PnCounter
+                | Workload::Kafka
         );
         match self.phase {
-            Phase::Initialising if self.hosted_nodes.iter().all(|hosted| hosted.health == Health::Up) => {
+            Phase::Initialising
+                if self.hosted_nodes.iter().all(|hosted| hosted.health == Health::Up) =>
+            {
                 self.start_operations();
                 self.nodes.notify(Notice::Operating)?;
             }

@@ -107,12 +107,18 @@ impl Journal {
     pub fn statistics(&self, operations: usize) -> Edn {
         let part = |is_counted: fn(&SentMessage) -> bool, operations: usize| {
             let counted = || self.messages.iter().filter(|sent| is_counted(sent));
-            let duplicate_count = self.duplicates.iter().filter(|(id, _)| is_counted(&self.messages[*id])).count();
+            let duplicate_count =
+                self.duplicates.iter().filter(|(id, _)| is_counted(&self.messages[*id])).count();
             let sent = counted().count();
-            let received = counted().filter(|message| matches!(message.delivery, Delivery::Arrived(_)));
-            let counts =
-                [("send-count", sent), ("recv-count", received.count() + duplicate_count), ("msg-count", sent)];
-            let ratio = (operations > 0).then(|| ("msgs-per-op", (sent as f64 / operations as f64).into()));
+            let received =
+                counted().filter(|message| matches!(message.delivery, Delivery::Arrived(_)));
+            let counts = [
+                ("send-count", sent),
+                ("recv-count", received.count() + duplicate_count),
+                ("msg-count", sent),
+            ];
+            let ratio =
+                (operations > 0).then(|| ("msgs-per-op", (sent as f64 / operations as f64).into()));
             Edn::map(counts.into_iter().map(|(name, count)| (name, count.into())).chain(ratio))
         };
         Edn::map([

@@ -26,13 +26,19 @@ impl Run {
     pub(super) fn trace_lost_value(&self, missing: &Missing) -> Option<LostValue> {
         let call = self.history.get(missing.invoked)?;
         let Missing { node: name, value, .. } = missing;
-        let node_index = |name: &str| self.test.nodes.iter().position(|candidate| candidate == name);
+        let node_index =
+            |name: &str| self.test.nodes.iter().position(|candidate| candidate == name);
         let origin = node_index(&call.node)?;
         let node = node_index(name)?;
         let since = Time(call.time / 1_000);
         let messages = &self.journal.messages;
         let text = value.to_string();
-        let later = || messages.iter().enumerate().filter(|(_, sent)| sent.at >= since && sent.is_between_servers);
+        let later = || {
+            messages
+                .iter()
+                .enumerate()
+                .filter(|(_, sent)| sent.at >= since && sent.is_between_servers)
+        };
         if later().any(|(_, sent)| sent.line.is_none()) {
             return None;
         }
@@ -40,7 +46,9 @@ impl Run {
         let mut informed = BTreeSet::from([origin]);
         let mut carriers = Vec::new();
         let mut learned = (origin == node).then_some(since);
-        for (id, sent) in later().filter(|(_, sent)| sent.line.as_ref().is_some_and(|line| line.contains(&text))) {
+        for (id, sent) in
+            later().filter(|(_, sent)| sent.line.as_ref().is_some_and(|line| line.contains(&text)))
+        {
             let may_know = !matches!(sent.from, Address::Node(from) if !informed.contains(&from));
             let Address::Node(to) = sent.to else { continue };
             if may_know && !informed.contains(&to) && occurs(value, &sent.body()) {
@@ -53,19 +61,33 @@ impl Run {
         }
         let (at, sentence) = match learned {
             Some(learned) => {
-                let is_killed = |fault: usize| self.script.faults[fault].effect == Effect::Kill(node);
-                let (_, down) = self.outages.iter().find(|(fault, time)| is_killed(*fault) && time.start >= learned)?;
+                let is_killed =
+                    |fault: usize| self.script.faults[fault].effect == Effect::Kill(node);
+                let (_, down) = self
+                    .outages
+                    .iter()
+                    .find(|(fault, time)| is_killed(*fault) && time.start >= learned)?;
                 let received = format_seconds(learned);
                 let killed = format_seconds(down.start);
-                (down.start, format!("{name} forgot {value}: it got it at {received}, and was killed at {killed}"))
+                (
+                    down.start,
+                    format!(
+                        "{name} forgot {value}: it got it at {received}, and was killed at {killed}"
+                    ),
+                )
             }
             // The nodes do communicate, so they must encode their values in some other way.
-            None if carriers.is_empty() && later().any(|(_, sent)| sent.to == Address::Node(node)) => return None,
+            None if carriers.is_empty()
+                && later().any(|(_, sent)| sent.to == Address::Node(node)) =>
+            {
+                return None;
+            }
             None => {
-                let is_to_uninformed =
-                    |sent: &&SentMessage| matches!(sent.to, Address::Node(to) if !informed.contains(&to));
-                let failed: Vec<_> = carriers.iter().map(|id| &messages[*id]).filter(is_to_uninformed).collect();
-                let direct: Vec<_> = failed.iter().copied().filter(|sent| sent.to == Address::Node(node)).collect();
+                let is_to_uninformed = |sent: &&SentMessage| matches!(sent.to, Address::Node(to) if !informed.contains(&to));
+                let failed: Vec<_> =
+                    carriers.iter().map(|id| &messages[*id]).filter(is_to_uninformed).collect();
+                let direct: Vec<_> =
+                    failed.iter().copied().filter(|sent| sent.to == Address::Node(node)).collect();
                 let (failed, destination) = match informed.len() {
                     _ if !direct.is_empty() => (direct, "there".to_owned()),
                     1 => (failed, format!("beyond {}", call.node)),
@@ -73,7 +95,10 @@ impl Run {
                 };
                 let reason = describe_failed_deliveries(&failed, &destination)
                     .unwrap_or_else(|| "no message carried it there".to_owned());
-                (failed.last().map_or(since, |sent| sent.at), format!("{name} never learned {value}: {reason}"))
+                (
+                    failed.last().map_or(since, |sent| sent.at),
+                    format!("{name} never learned {value}: {reason}"),
+                )
             }
         };
         Some(LostValue { missing: missing.clone(), carriers, at, sentence })
@@ -83,9 +108,9 @@ impl Run {
 fn occurs(value: &Value, within: &Value) -> bool {
     match within {
         Value::Array(items) => items.iter().any(|item| occurs(value, item)),
-        Value::Object(fields) => {
-            fields.iter().any(|(key, item)| !["msg_id", "in_reply_to"].contains(&key.as_str()) && occurs(value, item))
-        }
+        Value::Object(fields) => fields.iter().any(|(key, item)| {
+            !["msg_id", "in_reply_to"].contains(&key.as_str()) && occurs(value, item)
+        }),
         leaf => leaf == value,
     }
 }
@@ -105,8 +130,11 @@ fn describe_failed_deliveries(failed: &[&SentMessage], destination: &str) -> Opt
         (Delivery::Dropped, "sent to a node that was down"),
         (Delivery::Pending, "sent too late"),
     ];
-    let occurred = labels.into_iter().filter(|(delivery, _)| failed.iter().any(|sent| sent.delivery == *delivery));
+    let occurred = labels
+        .into_iter()
+        .filter(|(delivery, _)| failed.iter().any(|sent| sent.delivery == *delivery));
     let delivery = occurred.map(|(_, label)| label).collect::<Vec<_>>().join(" or ");
-    let when = if first == last { format!("at {first}") } else { format!("between {first} and {last}") };
+    let when =
+        if first == last { format!("at {first}") } else { format!("between {first} and {last}") };
     Some(format!("{subject} that carried it {destination} {verb} {delivery} {when}"))
 }

@@ -57,10 +57,13 @@ impl Nemesis {
 
     /// Generates this nemesis's faults. The first partition starts immediately, as in Maelstrom. Other faults start after a delay, so that there is state to lose.
     fn faults(self, test: &Test, mut rng: Rng) -> Vec<Fault> {
-        let gap = |rng: &mut Rng| Duration::from_millis(1 + rng.below(2 * test.nemesis_interval.0 / 1_000));
+        let gap = |rng: &mut Rng| {
+            Duration::from_millis(1 + rng.below(2 * test.nemesis_interval.0 / 1_000))
+        };
         let end = Time(test.time_limit.0);
         let mut faults = Vec::new();
-        let mut from = if self == Self::Partition { Time::ZERO } else { Time::ZERO + gap(&mut rng) };
+        let mut from =
+            if self == Self::Partition { Time::ZERO } else { Time::ZERO + gap(&mut rng) };
         while from < end {
             let until = (from + gap(&mut rng)).min(end);
             faults.push(Fault { from, until, effect: self.effect(test.nodes.len(), &mut rng) });
@@ -74,7 +77,9 @@ impl Nemesis {
         (1..count).for_each(|index| order.swap(index, rng.below(index as u64 + 1) as usize));
         let cut = |is_cut: &dyn Fn(usize, usize) -> bool| {
             let pairs = (0..count).flat_map(|from| (0..count).map(move |to| (from, to)));
-            Effect::Cut(pairs.filter(|&(from, to)| from != to && is_cut(order[from], order[to])).collect())
+            Effect::Cut(
+                pairs.filter(|&(from, to)| from != to && is_cut(order[from], order[to])).collect(),
+            )
         };
         let split = |size: usize| cut(&|from, to| (from < size) != (to < size));
         match (self, rng.below(4)) {
@@ -82,9 +87,9 @@ impl Nemesis {
             (Self::Partition, 1) => split(((count - 1) / 3).max(1)),
             (Self::Partition, 2) => split(count / 2),
             // Each node on a ring reaches just enough neighbours on both sides for a majority. With up to 3 nodes, that would cut nothing.
-            (Self::Partition, _) if count > 3 => {
-                cut(&|from, to| from.abs_diff(to).min(count - from.abs_diff(to)) > (count / 2).div_ceil(2))
-            }
+            (Self::Partition, _) if count > 3 => cut(&|from, to| {
+                from.abs_diff(to).min(count - from.abs_diff(to)) > (count / 2).div_ceil(2)
+            }),
             (Self::Partition, _) => split(1),
             (Self::OneWay, 0 | 1) => cut(&|from, _| from == 0),
             (Self::OneWay, _) => cut(&|_, to| to == 0),
@@ -99,7 +104,8 @@ impl Nemesis {
 /// Generates the faults of all enabled nemeses, sorted by start time.
 pub(super) fn faults(test: &Test, seed: u64) -> Vec<Fault> {
     let chosen = Nemesis::ALL.into_iter().filter(|(_, nemesis)| test.nemeses.contains(nemesis));
-    let mut faults: Vec<_> = chosen.flat_map(|(name, nemesis)| nemesis.faults(test, Rng::stream(seed, name))).collect();
+    let mut faults: Vec<_> =
+        chosen.flat_map(|(name, nemesis)| nemesis.faults(test, Rng::stream(seed, name))).collect();
     faults.sort_by_key(|fault| fault.from);
     faults
 }
@@ -112,14 +118,18 @@ mod tests {
     #[test]
     fn partitions_of_7_nodes_have_4_shapes() {
         let shape = |seed| {
-            let Effect::Cut(links) = Nemesis::Partition.effect(7, &mut Rng::stream(seed, "test")) else { panic!() };
+            let Effect::Cut(links) = Nemesis::Partition.effect(7, &mut Rng::stream(seed, "test"))
+            else {
+                panic!()
+            };
             assert!(links.iter().all(|&(from, to)| links.contains(&(to, from))));
             let mut reached: Vec<_> =
                 (0..7).map(|node| 7 - links.iter().filter(|link| link.0 == node).count()).collect();
             reached.sort_unstable();
             reached
         };
-        let expected = [[1, 6, 6, 6, 6, 6, 6], [2, 2, 5, 5, 5, 5, 5], [3, 3, 3, 4, 4, 4, 4], [5; 7]];
+        let expected =
+            [[1, 6, 6, 6, 6, 6, 6], [2, 2, 5, 5, 5, 5, 5], [3, 3, 3, 4, 4, 4, 4], [5; 7]];
         assert_eq!((0..50).map(shape).collect::<BTreeSet<_>>(), expected.map(Vec::from).into());
     }
 }

@@ -33,17 +33,23 @@ impl Host<'_> {
         let abort = |reason: &str| Abort::new(node, reason).with_line(line);
         let second = self.now.0 / SECOND;
         let hosted = &mut self.hosted_nodes[node];
-        hosted.sent_in_second = if hosted.last_send_second == second { hosted.sent_in_second + 1 } else { 1 };
+        hosted.sent_in_second =
+            if hosted.last_send_second == second { hosted.sent_in_second + 1 } else { 1 };
         hosted.last_send_second = second;
         if hosted.sent_in_second > MESSAGE_RATE_MAX {
-            return Err(abort(&format!("floods the network with more than {MESSAGE_RATE_MAX} messages in a second")));
+            return Err(abort(&format!(
+                "floods the network with more than {MESSAGE_RATE_MAX} messages in a second"
+            )));
         }
         if self.bytes_in_flight > IN_FLIGHT_MAX || self.run.journal.messages.len() >= MESSAGES_MAX {
             let megabytes = IN_FLIGHT_MAX / 1_000_000;
-            return Err(abort(&format!("exceeds the run's {MESSAGES_MAX} messages, or {megabytes} MB on their way")));
+            return Err(abort(&format!(
+                "exceeds the run's {MESSAGES_MAX} messages, or {megabytes} MB on their way"
+            )));
         }
-        let mut message: Value = serde_json::from_str(line)
-            .map_err(|_| abort("printed a line that is not JSON (a log belongs on standard error)"))?;
+        let mut message: Value = serde_json::from_str(line).map_err(|_| {
+            abort("printed a line that is not JSON (a log belongs on standard error)")
+        })?;
         let ends = self.parse_endpoints(&message).map_err(|reason| abort(&reason))?;
         let id = self.run.journal.messages.len();
         let line = match message.get_mut("id") {
@@ -54,7 +60,8 @@ impl Host<'_> {
             None => format!("{{\"id\":{id},{}", &line.trim()[1..]),
         };
         self.send(Address::Node(node), ends, line.into());
-        let is_busy = (self.hosted_nodes[node].sent_in_second as usize).is_multiple_of(STORM_SAMPLE);
+        let is_busy =
+            (self.hosted_nodes[node].sent_in_second as usize).is_multiple_of(STORM_SAMPLE);
         if let Some(storm) = (is_busy && !self.run.symptoms.contains_key(&Symptom::MessageStorm))
             .then(|| self.detect_message_storm(node))
             .flatten()
@@ -72,10 +79,16 @@ impl Host<'_> {
         let mut client_requests = 0;
         for sent in self.run.journal.messages.iter().rev() {
             client_requests += usize::from(sent.from.is_client());
-            let (true, Address::Node(to)) = (sent.from == Address::Node(node), sent.to) else { continue };
-            if let Some(body) = sent.body().as_object_mut().filter(|body| !body.contains_key("in_reply_to")) {
+            let (true, Address::Node(to)) = (sent.from == Address::Node(node), sent.to) else {
+                continue;
+            };
+            if let Some(body) =
+                sent.body().as_object_mut().filter(|body| !body.contains_key("in_reply_to"))
+            {
                 body.remove("msg_id");
-                *repeats.entry((to, Value::Object(std::mem::take(body)).to_string())).or_default() += 1;
+                *repeats
+                    .entry((to, Value::Object(std::mem::take(body)).to_string()))
+                    .or_default() += 1;
             }
             sampled += 1;
             if sampled == STORM_SAMPLE {
@@ -98,14 +111,23 @@ impl Host<'_> {
     /// Parses `src` and `dest`, or returns a description of what the node did wrong.
     fn parse_endpoints(&self, message: &Value) -> Result<[Address; 2], String> {
         let fields = message.as_object().filter(|_| message["body"].is_object());
-        let fields = fields.ok_or("printed a line that is not a message, which is an object with a body")?;
-        if let Some(key) = fields.keys().find(|key| !["id", "src", "dest", "body"].contains(&key.as_str())) {
-            return Err(format!("printed a message with the field {:?} outside its body", short(key)));
+        let fields =
+            fields.ok_or("printed a line that is not a message, which is an object with a body")?;
+        if let Some(key) =
+            fields.keys().find(|key| !["id", "src", "dest", "body"].contains(&key.as_str()))
+        {
+            return Err(format!(
+                "printed a message with the field {:?} outside its body",
+                short(key)
+            ));
         }
         let end = |field: &str| {
             let address = message[field].as_str().and_then(|name| self.address(name));
             address.ok_or_else(|| {
-                format!("printed a message whose {field}, {}, names nobody", short(&message[field].to_string()))
+                format!(
+                    "printed a message whose {field}, {}, names nobody",
+                    short(&message[field].to_string())
+                )
             })
         };
         Ok([end("src")?, end("dest")?])
@@ -113,10 +135,17 @@ impl Host<'_> {
 
     fn address(&self, name: &str) -> Option<Address> {
         if let Some(number) = name.strip_prefix('c') {
-            return number.parse().ok().filter(|number| *number < self.worker_of_client.len()).map(Address::Client);
+            return number
+                .parse()
+                .ok()
+                .filter(|number| *number < self.worker_of_client.len())
+                .map(Address::Client);
         }
-        let node = self.test.nodes.iter().position(|candidate| candidate == name).map(Address::Node);
-        node.or_else(|| SERVICES.iter().position(|candidate| *candidate == name).map(Address::Service))
+        let node =
+            self.test.nodes.iter().position(|candidate| candidate == name).map(Address::Node);
+        node.or_else(|| {
+            SERVICES.iter().position(|candidate| *candidate == name).map(Address::Service)
+        })
     }
 
     /// Sends a message of a client or a service.
@@ -124,7 +153,11 @@ impl Host<'_> {
         let id = self.run.journal.messages.len();
         let src = from.name(self.test);
         let dest = to.name(self.test);
-        self.send(from, [from, to], format!(r#"{{"id":{id},"src":"{src}","dest":"{dest}","body":{body}}}"#).into());
+        self.send(
+            from,
+            [from, to],
+            format!(r#"{{"id":{id},"src":"{src}","dest":"{dest}","body":{body}}}"#).into(),
+        );
     }
 
     fn send(&mut self, from: Address, [src, to]: [Address; 2], line: Arc<str>) {
@@ -138,7 +171,9 @@ impl Host<'_> {
                 let mut is_hit = || rng.unit() < self.test.nemesis_probability;
                 match &self.script.faults[*fault].effect {
                     Effect::Cut(links) if links.contains(&(src, to)) => delivery = Delivery::Cut,
-                    Effect::Loss if delivery == Delivery::Pending && is_hit() => delivery = Delivery::Lost,
+                    Effect::Loss if delivery == Delivery::Pending && is_hit() => {
+                        delivery = Delivery::Lost
+                    }
                     Effect::Duplicate if is_hit() => is_duplicated = true,
                     _ => {}
                 }
@@ -161,7 +196,9 @@ impl Host<'_> {
         let length = line.len();
         for event in [Event::Deliver(id, line)].into_iter().chain(copy) {
             if is_between_servers {
-                arrival = arrival + Duration::from_millis(self.latency.sample(&mut rng).0 / 1_000).max(LATENCY_MIN);
+                arrival = arrival
+                    + Duration::from_millis(self.latency.sample(&mut rng).0 / 1_000)
+                        .max(LATENCY_MIN);
             } else if !from.is_client() && !to.is_client() {
                 // A request that is forwarded under its client's name may go round in a circle.
                 arrival = arrival + LATENCY_MIN;
@@ -189,10 +226,13 @@ impl Host<'_> {
         self.bytes_in_flight -= line.len();
         let sent = &mut self.run.journal.messages[id];
         sent.delivery = Delivery::Arrived(self.now);
-        let parsed =
-            |line: &str| serde_json::from_str::<Value>(line).expect("it was parsed or written when it was sent");
+        let parsed = |line: &str| {
+            serde_json::from_str::<Value>(line).expect("it was parsed or written when it was sent")
+        };
         match sent.to {
-            Address::Node(node) if self.hosted_nodes[node].health == Health::Down => sent.delivery = Delivery::Dropped,
+            Address::Node(node) if self.hosted_nodes[node].health == Health::Down => {
+                sent.delivery = Delivery::Dropped
+            }
             Address::Node(node) => self.nodes.send_input(self.now, node, Input::Line(line))?,
             Address::Client(client) if self.test.workload == Workload::UniqueIds => {
                 self.on_answer(client, parsed(&quote_long_integers(line))["body"].take(), line)?;
@@ -223,7 +263,9 @@ impl Host<'_> {
                 format!("{name} does not answer the request {kind} of {src}: it has {supported}.")
             });
         };
-        if let Some(newest) = self.services.take_missed_value().filter(|_| matches!(self.phase, Phase::Final(_))) {
+        if let Some(newest) =
+            self.services.take_missed_value().filter(|_| matches!(self.phase, Phase::Final(_)))
+        {
             let key = short(&request["key"].to_string());
             let newest = short(&newest.to_string());
             self.run.note_symptom(Symptom::StaleRead, |_| {
@@ -234,6 +276,8 @@ impl Host<'_> {
             });
         }
         answer["in_reply_to"] = request["msg_id"].clone();
-        self.address(src).into_iter().for_each(|to| self.post(Address::Service(service), to, &answer));
+        self.address(src)
+            .into_iter()
+            .for_each(|to| self.post(Address::Service(service), to, &answer));
     }
 }

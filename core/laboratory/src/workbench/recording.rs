@@ -10,7 +10,9 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 use switchyard_base::clock::Time;
 use switchyard_base::hint::{cut, short};
-use switchyard_diagram::{Language, Mark, Message, Recording, Scale, Severity, Span, Text, ViolatedProperty, text};
+use switchyard_diagram::{
+    Language, Mark, Message, Recording, Scale, Severity, Span, Text, ViolatedProperty, text,
+};
 use switchyard_history::Holds;
 use switchyard_history::workload::{Entry, operations};
 
@@ -21,12 +23,15 @@ impl Run {
     /// Returns a recording of the messages between servers, the operations and the faults.
     pub fn recording(&self, reason: Option<&FailureReason>) -> Recording {
         let messages = &self.journal.messages;
-        let focus = reason.map_or(Time::ZERO, |reason| reason.lost_value.as_ref().map_or(reason.at, |loss| loss.at));
+        let focus = reason.map_or(Time::ZERO, |reason| {
+            reason.lost_value.as_ref().map_or(reason.at, |loss| loss.at)
+        });
         let ids: Vec<_> = (0..messages.len()).filter(|id| !messages[*id].to.is_client()).collect();
         let ids: Vec<_> = ids.into_iter().filter(|id| !messages[*id].from.is_client()).collect();
         let operations = operations(&self.history);
         let kept_ids = window_around(&ids, |id| messages[*id].at <= focus);
-        let kept_operations = window_around(&operations, |(call, _)| self.history[*call].time / 1_000 <= focus.0);
+        let kept_operations =
+            window_around(&operations, |(call, _)| self.history[*call].time / 1_000 <= focus.0);
         let mut recording = self.recording_of(kept_ids, kept_operations, reason);
         if kept_ids.len() < ids.len() || kept_operations.len() < operations.len() {
             recording.facts.push(text!(
@@ -39,12 +44,15 @@ impl Run {
 
     /// Returns a recording of only a lost value's broadcast, the messages that spread it and the final reads. If no value was lost, returns the full recording.
     pub fn excerpt(&self, reason: Option<&FailureReason>) -> Recording {
-        let Some(LostValue { missing, carriers, .. }) = reason.and_then(|reason| reason.lost_value.as_ref()) else {
+        let Some(LostValue { missing, carriers, .. }) =
+            reason.and_then(|reason| reason.lost_value.as_ref())
+        else {
             return self.recording(reason);
         };
         let mut operations = operations(&self.history);
         operations.retain(|(call, _)| *call == missing.invoked || self.history[*call].is_final);
-        let mut recording = self.recording_of(window_around(carriers, |_| false), &operations, reason);
+        let mut recording =
+            self.recording_of(window_around(carriers, |_| false), &operations, reason);
         let value = &missing.value;
         recording.facts.push(text!(
             "Only messages that carried {value} to a node without it are shown.",
@@ -65,7 +73,9 @@ impl Run {
         for id in ids {
             let sent = &self.journal.messages[*id];
             let message = message(sent, &mut recording.lanes);
-            let copy = duplicate_arrivals.get(id).map(|at| Message { arrived: Some(at.0 as i64), ..message.clone() });
+            let copy = duplicate_arrivals
+                .get(id)
+                .map(|at| Message { arrived: Some(at.0 as i64), ..message.clone() });
             recording.messages.extend([message].into_iter().chain(copy));
         }
         recording.marks.extend(operations.iter().map(|operation| self.mark(*operation, reason)));
@@ -73,27 +83,37 @@ impl Run {
             self.draw_fault(&self.script.faults[*fault].effect, time, &mut recording);
         }
         recording.marks.sort_by_key(|mark| mark.at);
-        recording.broken = reason.filter(|reason| reason.holds == Holds::No).map(|reason| ViolatedProperty {
-            promise: "workload",
-            at: reason.at.0 as i64,
-            text: Text::untranslated(format!("{}.", reason.sentence)),
-        });
+        recording.broken =
+            reason.filter(|reason| reason.holds == Holds::No).map(|reason| ViolatedProperty {
+                promise: "workload",
+                at: reason.at.0 as i64,
+                text: Text::untranslated(format!("{}.", reason.sentence)),
+            });
         recording
     }
 
-    fn mark(&self, (call, outcome): (usize, Option<usize>), reason: Option<&FailureReason>) -> Mark {
-        let is_cited =
-            reason.is_some_and(|reason| reason.entries.iter().any(|index| *index == call || Some(*index) == outcome));
+    fn mark(
+        &self,
+        (call, outcome): (usize, Option<usize>),
+        reason: Option<&FailureReason>,
+    ) -> Mark {
+        let is_cited = reason.is_some_and(|reason| {
+            reason.entries.iter().any(|index| *index == call || Some(*index) == outcome)
+        });
         let call = &self.history[call];
         let outcome = outcome.map(|index| &self.history[index]);
-        let lost = reason.and_then(|reason| reason.lost_value.as_ref()).map(|loss| &loss.missing.value);
-        let final_read = outcome.filter(|entry| entry.is_final).and_then(|entry| entry.value.as_array());
+        let lost =
+            reason.and_then(|reason| reason.lost_value.as_ref()).map(|loss| &loss.missing.value);
+        let final_read =
+            outcome.filter(|entry| entry.is_final).and_then(|entry| entry.value.as_array());
         let at = format_seconds(Time(call.time / 1_000));
         let (text, severity) = match (lost, final_read) {
             (Some(value), Some(read)) if read.contains(value) => {
                 (text!("read at {at} has {value}", "{at} 的读取包含 {value}"), Severity::Plain)
             }
-            (Some(value), Some(_)) => (text!("read at {at} lacks {value}", "{at} 的读取缺少 {value}"), Severity::Bad),
+            (Some(value), Some(_)) => {
+                (text!("read at {at} lacks {value}", "{at} 的读取缺少 {value}"), Severity::Bad)
+            }
             (None, _) if is_cited => (operation_label(call, outcome), Severity::Bad),
             _ => (operation_label(call, outcome), Severity::Plain),
         };
@@ -105,20 +125,28 @@ impl Run {
         let names = &self.test.nodes;
         let from = time.start.0 as i64;
         let to = time.end.min(self.ended_at).0 as i64;
-        let mut span = |lane, text| recording.spans.push(Span { lane, from, to, text, tone: Severity::Fault });
+        let mut span =
+            |lane, text| recording.spans.push(Span { lane, from, to, text, tone: Severity::Fault });
         match effect {
             Effect::Kill(node) => span(*node, text!("down", "宕机")),
             Effect::Pause(node) => span(*node, text!("paused", "暂停")),
             Effect::Loss => span(0, text!("all links lose messages", "所有链路都会丢消息")),
-            Effect::Duplicate => span(0, text!("all links duplicate messages", "所有链路都会重复消息")),
+            Effect::Duplicate => {
+                span(0, text!("all links duplicate messages", "所有链路都会重复消息"))
+            }
             Effect::Cut(links) => {
                 // Mark only the nodes with the most cut links: an isolated node, or the smaller side of a partition.
-                let cut_count = |node| links.iter().filter(|link| link.0 == node || link.1 == node).count();
+                let cut_count =
+                    |node| links.iter().filter(|link| link.0 == node || link.1 == node).count();
                 let max_cut_count = (0..names.len()).map(cut_count).fold(1, usize::max);
                 for node in (0..names.len()).filter(|node| cut_count(*node) == max_cut_count) {
-                    let unreached: Vec<_> =
-                        links.iter().filter(|link| link.0 == node).map(|link| names[link.1].clone()).collect();
-                    let [en, zh] = [Language::En, Language::Zh].map(|language| cut(&language.list(&unreached), 60));
+                    let unreached: Vec<_> = links
+                        .iter()
+                        .filter(|link| link.0 == node)
+                        .map(|link| names[link.1].clone())
+                        .collect();
+                    let [en, zh] = [Language::En, Language::Zh]
+                        .map(|language| cut(&language.list(&unreached), 60));
                     if unreached.is_empty() {
                         span(node, text!("hears no other node", "收不到其他节点的消息"))
                     } else {
@@ -139,16 +167,23 @@ fn window_around<T>(items: &[T], is_before: impl Fn(&T) -> bool) -> &[T] {
 /// Converts a message for the diagram, adding a lane for a service at its first message.
 fn message(sent: &SentMessage, lanes: &mut Vec<String>) -> Message {
     let [from, to] = [sent.from, sent.to].map(|address| match address {
-        Address::Service(service) => lanes.iter().position(|name| name == SERVICES[service]).unwrap_or_else(|| {
-            lanes.push(SERVICES[service].to_owned());
-            lanes.len() - 1
-        }),
+        Address::Service(service) => {
+            lanes.iter().position(|name| name == SERVICES[service]).unwrap_or_else(|| {
+                lanes.push(SERVICES[service].to_owned());
+                lanes.len() - 1
+            })
+        }
         Address::Node(lane) | Address::Client(lane) => lane,
     });
     let arrived = if let Delivery::Arrived(at) = sent.delivery { Some(at.0 as i64) } else { None };
     let body = sent.body();
-    let fields = body.as_object().into_iter().flatten().filter(|(name, _)| !RESERVED.contains(&name.as_str()));
-    let fields: String = fields.map(|(name, value)| format!(" {name}={}", short(&value.to_string()))).collect();
+    let fields = body
+        .as_object()
+        .into_iter()
+        .flatten()
+        .filter(|(name, _)| !RESERVED.contains(&name.as_str()));
+    let fields: String =
+        fields.map(|(name, value)| format!(" {name}={}", short(&value.to_string()))).collect();
     let kind = short(body["type"].as_str().unwrap_or_default());
     // A message that does not arrive is drawn as a stub, which does not show whom it was for.
     let receiver = if arrived.is_some() { String::new() } else { format!(" → {}", lanes[to]) };
@@ -158,10 +193,16 @@ fn message(sent: &SentMessage, lanes: &mut Vec<String>) -> Message {
 
 /// Returns an operation's label, such as `read → [1,2]`.
 fn operation_label(call: &Entry, outcome: Option<&Entry>) -> Text {
-    let argument = if call.value.is_null() { String::new() } else { format!(" {}", short(&call.value.to_string())) };
+    let argument = if call.value.is_null() {
+        String::new()
+    } else {
+        format!(" {}", short(&call.value.to_string()))
+    };
     let answer = match outcome {
         Some(Entry { error: Some(failure), .. }) => format!(" → {}", failure.name()),
-        Some(Entry { value, .. }) if *value != call.value => format!(" → {}", short(&value.to_string())),
+        Some(Entry { value, .. }) if *value != call.value => {
+            format!(" → {}", short(&value.to_string()))
+        }
         _ => String::new(),
     };
     Text::untranslated(format!("{}{argument}{answer}", call.f))

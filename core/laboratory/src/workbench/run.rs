@@ -59,7 +59,11 @@ pub(super) enum Symptom {
 }
 
 impl Run {
-    pub(super) fn note_symptom(&mut self, symptom: Symptom, sentence: impl FnOnce(&Self) -> String) {
+    pub(super) fn note_symptom(
+        &mut self,
+        symptom: Symptom,
+        sentence: impl FnOnce(&Self) -> String,
+    ) {
         if !self.symptoms.contains_key(&symptom) {
             self.symptoms.insert(symptom, sentence(self));
         }
@@ -68,7 +72,9 @@ impl Run {
     /// Describes where this run diverges from another run of the same script, or returns `None` if all their messages are equal.
     pub fn divergence_from(&self, other: &Self) -> Option<String> {
         let runs = [self, other].map(|run| &run.journal.messages);
-        let sent = |id: usize| runs.map(|run| run.get(id).map(|sent| (sent.at, sent.from, sent.to, &sent.line)));
+        let sent = |id: usize| {
+            runs.map(|run| run.get(id).map(|sent| (sent.at, sent.from, sent.to, &sent.line)))
+        };
         let id = (0..runs[0].len().max(runs[1].len())).find(|id| sent(*id)[0] != sent(*id)[1])?;
         let [first, second] = [self, other].map(|run| match run.journal.messages.get(id) {
             Some(sent) => sent.describe(&run.test),
@@ -82,7 +88,10 @@ impl Run {
 
     /// Returns every message as a line of text, with its time and its delivery outcome.
     pub fn message_lines(&self) -> impl Iterator<Item = String> {
-        self.journal.messages.iter().map(|sent| format!("{} ({})", sent.describe(&self.test), sent.delivery.describe()))
+        self.journal
+            .messages
+            .iter()
+            .map(|sent| format!("{} ({})", sent.describe(&self.test), sent.delivery.describe()))
     }
 
     /// Returns the nodes that have sent nothing since they were sent a client request that timed out, each with that request.
@@ -90,9 +99,11 @@ impl Run {
         let messages = &self.journal.messages;
         let silent = |node| {
             let last = messages.iter().rposition(|sent| sent.from == Address::Node(node))?;
-            let request =
-                messages[last..].iter().find(|sent| sent.to == Address::Node(node) && sent.from.is_client())?;
-            (request.at + self.test.client_timeout() <= self.ended_at).then(|| (node, request.describe(&self.test)))
+            let request = messages[last..]
+                .iter()
+                .find(|sent| sent.to == Address::Node(node) && sent.from.is_client())?;
+            (request.at + self.test.client_timeout() <= self.ended_at)
+                .then(|| (node, request.describe(&self.test)))
         };
         (0..self.test.nodes.len()).filter_map(silent).collect()
     }

@@ -37,8 +37,8 @@ impl Script {
     /// # Errors
     /// Returns an error if the text is invalid or the script does not fit `test`.
     pub fn parse(text: &str, test: &Test) -> Result<Self, String> {
-        let script: Self =
-            serde_json::from_str(text).map_err(|error| switchyard_base::hint::cut(&error.to_string(), 300))?;
+        let script: Self = serde_json::from_str(text)
+            .map_err(|error| switchyard_base::hint::cut(&error.to_string(), 300))?;
         let nodes = test.nodes.len();
         let end = test.time_limit.0;
         let has_nodes = |fault: &Fault| match &fault.effect {
@@ -51,7 +51,10 @@ impl Script {
         let rules = [
             (script.version == VERSION, "version 1"),
             (calls().len() + faults().len() <= 2 * OPERATIONS_MAX, "fewer calls and faults"),
-            (calls().all(|call| call.operation.belongs_to(test.workload)), "operations of this workload"),
+            (
+                calls().all(|call| call.operation.belongs_to(test.workload)),
+                "operations of this workload",
+            ),
             (faults().all(has_nodes), "only nodes of this test"),
             (calls().all(|call| call.worker < Some(test.concurrency)), "only workers of this test"),
             (calls().is_sorted_by_key(|call| call.at), "calls in the order of time"),
@@ -70,13 +73,16 @@ impl Script {
     /// Serialises the script as JSON, with one line per fault and per call.
     pub fn to_json(&self) -> String {
         fn json_lines(items: &[impl Serialize]) -> String {
-            let line = |item| format!("\n  {}", serde_json::to_string(item).expect("a script has no map"));
+            let line =
+                |item| format!("\n  {}", serde_json::to_string(item).expect("a script has no map"));
             items.iter().map(line).collect::<Vec<_>>().join(",")
         }
         let seed = self.seed;
         let faults = json_lines(&self.faults);
         let calls = json_lines(&self.calls);
-        format!("{{\"version\":{VERSION},\"seed\":{seed},\"faults\":[{faults}\n],\"calls\":[{calls}\n]}}\n")
+        format!(
+            "{{\"version\":{VERSION},\"seed\":{seed},\"faults\":[{faults}\n],\"calls\":[{calls}\n]}}\n"
+        )
     }
 
     /// Returns whether the script contains any faults.
@@ -86,6 +92,10 @@ impl Script {
 
     /// Describes the script's size, such as "1 fault and 2 operations".
     pub fn size_text(&self) -> String {
-        format!("{} and {}", count(self.faults.len(), "fault"), count(self.calls.len(), "operation"))
+        format!(
+            "{} and {}",
+            count(self.faults.len(), "fault"),
+            count(self.calls.len(), "operation")
+        )
     }
 }

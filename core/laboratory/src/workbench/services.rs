@@ -53,15 +53,28 @@ struct Replicated {
 impl Services {
     pub fn new(seed: u64) -> Self {
         let (linearizable, sequential, replicated) = Default::default();
-        Self { rng: Rng::stream(seed, "services"), linearizable, sequential, replicated, timestamps: 0 }
+        Self {
+            rng: Rng::stream(seed, "services"),
+            linearizable,
+            sequential,
+            replicated,
+            timestamps: 0,
+        }
     }
 
     /// Handles a request and returns the reply's body, without `in_reply_to`. Returns `None` for a request type that the service does not support.
-    pub fn answer(&mut self, now: Time, service: usize, sender: &str, request: &Value) -> Option<Value> {
+    pub fn answer(
+        &mut self,
+        now: Time,
+        service: usize,
+        sender: &str,
+        request: &Value,
+    ) -> Option<Value> {
         let key = request["key"].to_string();
         match SERVICES[service] {
             "lin-kv" => {
-                let (answer, written) = apply(request, self.linearizable.get(&key), creates_if_missing(request))?;
+                let (answer, written) =
+                    apply(request, self.linearizable.get(&key), creates_if_missing(request))?;
                 self.linearizable.extend(written.map(|value| (key, value.clone())));
                 Some(answer)
             }
@@ -82,10 +95,17 @@ impl Services {
 
 impl Sequential {
     /// Handles a request. One that changes nothing is answered from a random state that is no older than the last one its sender saw.
-    fn answer(&mut self, rng: &mut Rng, sender: &str, key: String, request: &Value) -> Option<Value> {
+    fn answer(
+        &mut self,
+        rng: &mut Rng,
+        sender: &str,
+        key: String,
+        request: &Value,
+    ) -> Option<Value> {
         let position = self.positions.entry(sender.to_owned()).or_default();
         let age = rng.below((self.version - *position).min(self.undo.len()) as u64 + 1) as usize;
-        let undone = self.undo.iter().skip(self.undo.len() - age).find(|(changed, _)| *changed == key);
+        let undone =
+            self.undo.iter().skip(self.undo.len() - age).find(|(changed, _)| *changed == key);
         let old = undone.map_or(self.newest.get(&key), |(_, before)| before.as_ref());
         let (answer, written) = apply(request, old, creates_if_missing(request))?;
         if written.is_none() || written == old {
@@ -115,8 +135,12 @@ impl Replicated {
             self.merged.extend(fresh.filter_map(|(key, mut writes)| Some((key, writes.pop()?.1))));
             self.next_merge = now + MERGE_INTERVAL;
         }
-        let local_write = self.unmerged.get(&key).and_then(|writes| writes.iter().find(|(owner, _)| *owner == replica));
-        let (answer, written) = apply(request, local_write.map(|(_, value)| value).or(self.merged.get(&key)), false)?;
+        let local_write = self
+            .unmerged
+            .get(&key)
+            .and_then(|writes| writes.iter().find(|(owner, _)| *owner == replica));
+        let (answer, written) =
+            apply(request, local_write.map(|(_, value)| value).or(self.merged.get(&key)), false)?;
         if let Some(value) = written {
             let writes = self.unmerged.entry(key).or_default();
             writes.retain(|(owner, _)| *owner != replica);
@@ -131,14 +155,21 @@ fn creates_if_missing(request: &Value) -> bool {
 }
 
 /// Applies `request` to a key whose value is `current`. Returns the reply and the value to write, if any.
-fn apply<'r>(request: &'r Value, current: Option<&Value>, creates: bool) -> Option<(Value, Option<&'r Value>)> {
-    let error = |code: u8, text: String| (json!({"type": "error", "code": code, "text": text}), None);
+fn apply<'r>(
+    request: &'r Value,
+    current: Option<&Value>,
+    creates: bool,
+) -> Option<(Value, Option<&'r Value>)> {
+    let error =
+        |code: u8, text: String| (json!({"type": "error", "code": code, "text": text}), None);
     let swapped = || (json!({"type": "cas_ok"}), Some(&request["to"]));
     Some(match (request["type"].as_str()?, current) {
         ("write", _) => (json!({"type": "write_ok"}), Some(&request["value"])),
         ("read", Some(value)) => (json!({"type": "read_ok", "value": value}), None),
         ("cas", Some(value)) if *value == request["from"] => swapped(),
-        ("cas", Some(value)) => error(PRECONDITION_FAILED, format!("current value {value} is not {}", request["from"])),
+        ("cas", Some(value)) => {
+            error(PRECONDITION_FAILED, format!("current value {value} is not {}", request["from"]))
+        }
         ("cas", None) if creates => swapped(),
         ("read" | "cas", None) => error(KEY_DOES_NOT_EXIST, "key does not exist".to_owned()),
         _ => return None,
@@ -151,7 +182,14 @@ mod tests {
     use std::collections::BTreeSet;
 
     fn write(services: &mut Services, service: usize, sender: &str, key: &str, value: u64) {
-        services.answer(Time::ZERO, service, sender, &json!({"type": "write", "key": key, "value": value})).unwrap();
+        services
+            .answer(
+                Time::ZERO,
+                service,
+                sender,
+                &json!({"type": "write", "key": key, "value": value}),
+            )
+            .unwrap();
     }
 
     fn read(services: &mut Services, now: Time, service: usize, sender: &str) -> Option<u64> {
@@ -171,21 +209,33 @@ mod tests {
                 json!("cas_ok"),
             ),
             (0, json!({"type": "cas", "key": {"a": 1}, "from": 1, "to": 3}), "code", json!(22)),
-            (0, json!({"type": "cas", "key": {"a": 1}, "from": 2, "to": [3]}), "type", json!("cas_ok")),
+            (
+                0,
+                json!({"type": "cas", "key": {"a": 1}, "from": 2, "to": [3]}),
+                "type",
+                json!("cas_ok"),
+            ),
             (0, json!({"type": "read", "key": {"a": 1}}), "value", json!([3])),
             (3, json!({"type": "ts"}), "ts", json!(0)),
             (3, json!({"type": "ts"}), "ts", json!(1)),
         ] {
-            assert_eq!(services.answer(Time::ZERO, service, "n0", &request).unwrap()[field], expected, "{request}");
+            assert_eq!(
+                services.answer(Time::ZERO, service, "n0", &request).unwrap()[field],
+                expected,
+                "{request}"
+            );
         }
-        assert!((0..4).all(|service| services.answer(Time::ZERO, service, "n0", &json!({"type": "x"})).is_none()));
+        assert!((0..4).all(|service| {
+            services.answer(Time::ZERO, service, "n0", &json!({"type": "x"})).is_none()
+        }));
     }
 
     #[test]
     fn seq_kv_is_stale_by_up_to_31_states_never_goes_back_and_catches_up_at_a_write() {
         let mut services = Services::new(0);
         (1..=100).for_each(|value| write(&mut services, 1, "n0", "x", value));
-        let first = (1..500).filter_map(|node| read(&mut services, Time::ZERO, 1, &format!("n{node}")));
+        let first =
+            (1..500).filter_map(|node| read(&mut services, Time::ZERO, 1, &format!("n{node}")));
         assert_eq!(first.collect::<BTreeSet<_>>(), (69..=100).collect());
         let reads: Vec<_> = (0..40).map(|_| read(&mut services, Time::ZERO, 1, "a")).collect();
         assert!(reads.is_sorted(), "{reads:?}");
@@ -198,7 +248,8 @@ mod tests {
     fn the_replicas_of_lww_kv_differ_until_they_merge_and_the_last_write_wins() {
         let mut services = Services::new(1);
         (1..=2).for_each(|value| write(&mut services, 2, "n0", "x", value));
-        let mut reads = |now| (0..50).map(|_| read(&mut services, now, 2, "n0")).collect::<BTreeSet<_>>();
+        let mut reads =
+            |now| (0..50).map(|_| read(&mut services, now, 2, "n0")).collect::<BTreeSet<_>>();
         assert!(reads(Time::ZERO).is_superset(&[None, Some(2)].into()));
         assert_eq!(reads(Time::ZERO + MERGE_INTERVAL), [Some(2)].into());
     }

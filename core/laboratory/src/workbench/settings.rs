@@ -84,8 +84,11 @@ pub struct Thresholds {
 
 impl Latency {
     /// Every distribution by its name.
-    pub const ALL: [(&str, Self); 3] =
-        [("constant", Self::Constant), ("uniform", Self::Uniform), ("exponential", Self::Exponential)];
+    pub const ALL: [(&str, Self); 3] = [
+        ("constant", Self::Constant),
+        ("uniform", Self::Uniform),
+        ("exponential", Self::Exponential),
+    ];
 
     pub(super) fn with_mean(self, mean: Duration) -> Distribution {
         match self {
@@ -145,28 +148,51 @@ impl Test {
             if holds { Ok(()) } else { Err(format!("--{flag}: expected {expected}")) }
         };
         let is_share = |share: f64| (0.0..=1.0).contains(&share);
-        expect((1..=NODES_MAX).contains(&self.nodes.len()), "node-count", &format!("1 to {NODES_MAX} nodes"))?;
+        expect(
+            (1..=NODES_MAX).contains(&self.nodes.len()),
+            "node-count",
+            &format!("1 to {NODES_MAX} nodes"),
+        )?;
         for (index, name) in self.nodes.iter().enumerate() {
             let expected = "up to 32 letters, digits, - and _, without a c in front, and not the name of a service";
             expect(is_name(name), "nodes", &format!("{expected}, but found {:?}", short(name)))?;
             expect(!self.nodes[..index].contains(name), "nodes", &format!("{name} only once"))?;
         }
-        expect((1..=WORKERS_MAX).contains(&self.concurrency), "concurrency", &format!("1 to {WORKERS_MAX} workers"))?;
-        let has_groups = self.workload != Workload::LinKv || self.concurrency.is_multiple_of(2 * self.nodes.len());
-        expect(has_groups, "concurrency", "a multiple of 2n, since lin-kv has 2 workers for each node and key")?;
+        expect(
+            (1..=WORKERS_MAX).contains(&self.concurrency),
+            "concurrency",
+            &format!("1 to {WORKERS_MAX} workers"),
+        )?;
+        let has_groups = self.workload != Workload::LinKv
+            || self.concurrency.is_multiple_of(2 * self.nodes.len());
+        expect(
+            has_groups,
+            "concurrency",
+            "a multiple of 2n, since lin-kv has 2 workers for each node and key",
+        )?;
         expect(self.time_limit <= TIME_MAX, "time-limit", "at most a day")?;
-        let is_bounded = self.rate >= 0.0 && self.rate * self.time_limit.as_secs_f64() <= OPERATIONS_MAX as f64;
-        expect(is_bounded, "rate", &format!("0 to {OPERATIONS_MAX} operations within the time limit"))?;
+        let is_bounded =
+            self.rate >= 0.0 && self.rate * self.time_limit.as_secs_f64() <= OPERATIONS_MAX as f64;
+        expect(
+            is_bounded,
+            "rate",
+            &format!("0 to {OPERATIONS_MAX} operations within the time limit"),
+        )?;
         expect(self.latency <= TIME_MAX, "latency", "at most a day")?;
         let shortest = Duration(self.time_limit.0 / FAULTS_MAX).max(Duration::from_millis(1));
-        let is_bounded = self.nemeses.is_empty() || (shortest..=TIME_MAX).contains(&self.nemesis_interval);
+        let is_bounded =
+            self.nemeses.is_empty() || (shortest..=TIME_MAX).contains(&self.nemesis_interval);
         expect(is_bounded, "nemesis-interval", &format!("{shortest} to a day"))?;
         expect(is_share(self.nemesis_probability), "nemesis-probability", "0 to 1")?;
         expect(self.checks.availability.is_none_or(is_share), "availability", "total, or 0 to 1")?;
         expect((1..=1_000).contains(&self.key_count), "key-count", "1 to 1000")?;
         expect((1..=100).contains(&self.max_txn_length), "max-txn-length", "1 to 100")?;
         expect(self.max_writes_per_key > 0, "max-writes-per-key", "at least 1")?;
-        expect((Duration(1)..=TIME_MAX).contains(&self.init_timeout), "hang-timeout", "more than 0, and at most a day")
+        expect(
+            (Duration(1)..=TIME_MAX).contains(&self.init_timeout),
+            "hang-timeout",
+            "more than 0, and at most a day",
+        )
     }
 }
 

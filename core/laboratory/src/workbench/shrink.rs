@@ -42,14 +42,21 @@ impl Shrinker<'_> {
         let is_cited = |(call, outcome): &(usize, Option<usize>)| {
             cited.contains(call) || outcome.is_some_and(|outcome| cited.contains(&outcome))
         };
-        let cited: Vec<_> = operations(&self.run.history).into_iter().filter(is_cited).map(|(call, _)| call).collect();
+        let cited: Vec<_> = operations(&self.run.history)
+            .into_iter()
+            .filter(is_cited)
+            .map(|(call, _)| call)
+            .collect();
         let script_with = |is_kept: &dyn Fn(&usize) -> bool| {
             let mut script = self.run.script.clone();
             let mut invocations = self.run.invocations.iter();
             script.calls.retain(|_| invocations.next().is_some_and(is_kept));
             script
         };
-        let guesses = [script_with(&|call| cited.contains(call)), script_with(&|call| Some(call) <= cited.last())];
+        let guesses = [
+            script_with(&|call| cited.contains(call)),
+            script_with(&|call| Some(call) <= cited.last()),
+        ];
         let count = self.run.script.calls.len();
         let _ = guesses.iter().any(|guess| guess.calls.len() < count && self.attempt(guess));
     }

@@ -1,7 +1,9 @@
 //! Tests the workbench with in-memory nodes that broadcast by flooding, without retries.
 
 use super::journal::Delivery;
-use super::{Abort, Challenge, Input, Lag, Nemesis, Nodes, Output, Run, Script, Test, Topology, shrink};
+use super::{
+    Abort, Challenge, Input, Lag, Nemesis, Nodes, Output, Run, Script, Test, Topology, shrink,
+};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use switchyard_base::clock::{Duration, Time};
@@ -43,7 +45,10 @@ impl Nodes for Flood {
         }
         match kind {
             "gossip" => {}
-            "read" => send(src, json!({"type": "read_ok", "in_reply_to": body["msg_id"], "messages": seen})),
+            "read" => send(
+                src,
+                json!({"type": "read_ok", "in_reply_to": body["msg_id"], "messages": seen}),
+            ),
             _ => send(src, json!({"type": format!("{kind}_ok"), "in_reply_to": body["msg_id"]})),
         }
         Ok(())
@@ -65,11 +70,14 @@ fn run(test: &Test) -> Run {
 /// A value crosses each link in both directions, except the 24 links over which a node first receives it.
 #[test]
 fn the_messages_and_the_latency_of_flooding_follow_from_the_topology() {
-    for (topology, links, diameter) in [(Topology::Line, 24, 24), (Topology::Grid, 40, 8), (Topology::Tree(4), 24, 5)] {
+    for (topology, links, diameter) in
+        [(Topology::Line, 24, 24), (Topology::Grid, 40, 8), (Topology::Tree(4), 24, 5)]
+    {
         let run = run(&Test { topology, time_limit: Duration::from_secs(4), ..challenge("3d") });
         let values = run.history.iter().filter(|entry| entry.f == "broadcast").count() / 2;
         assert_eq!(run.journal.server_message_count(), values * (2 * links - 24));
-        let report = switchyard_history::workload::check(run.test.workload, &run.history, &run.test.checks);
+        let report =
+            switchyard_history::workload::check(run.test.workload, &run.history, &run.test.checks);
         assert_eq!(report.stable_latencies.unwrap().max.div_ceil(100), diameter, "{topology:?}");
         let missed = run.judge().sentence(Rules::Maelstrom).contains("is not below 600 ms");
         assert_eq!(missed, diameter > 6);
@@ -84,13 +92,24 @@ fn a_fault_that_loses_a_value_is_named_and_shrinks_to_1_fault_and_1_value() {
         (Nemesis::Loss, "lost at"),
         (Nemesis::Kill, "was killed at"),
     ] {
-        let test = Test { nemeses: vec![nemesis], nemesis_interval: Duration::from_secs(2), ..challenge("3b") };
+        let test = Test {
+            nemeses: vec![nemesis],
+            nemesis_interval: Duration::from_secs(2),
+            ..challenge("3b")
+        };
         let large = run(&test);
         let mut trial = |script: &Script| test.run(script, &mut Flood::default());
         let (small, verdict) = shrink(large.clone(), large.judge(), Rules::Strict, &mut trial);
-        assert!(verdict.sentence(Rules::Strict).contains(expected), "{nemesis:?}: {:?}", verdict.strict_failure);
+        assert!(
+            verdict.sentence(Rules::Strict).contains(expected),
+            "{nemesis:?}: {:?}",
+            verdict.strict_failure
+        );
         assert_eq!(small.script.size_text(), "1 fault and 1 operation");
-        assert_eq!(trial(&Script::parse(&large.script.to_json(), &test).unwrap()).history, large.history);
+        assert_eq!(
+            trial(&Script::parse(&large.script.to_json(), &test).unwrap()).history,
+            large.history
+        );
     }
 }
 
@@ -111,8 +130,10 @@ fn pauses_delay_messages_and_duplicates_repeat_them_but_neither_loses_any() {
 #[test]
 fn a_cut_that_reaches_the_time_limit_heals_10_s_before_the_final_reads() {
     let run = run(&Test { nemesis_interval: Duration::from_secs(10_000), ..challenge("3c") });
-    let events = run.history.iter().filter(|entry| entry.process == Process::Nemesis || entry.is_final);
-    let events: Vec<_> = events.take(3).map(|entry| (entry.f, entry.time / 1_000_000_000)).collect();
+    let events =
+        run.history.iter().filter(|entry| entry.process == Process::Nemesis || entry.is_final);
+    let events: Vec<_> =
+        events.take(3).map(|entry| (entry.f, entry.time / 1_000_000_000)).collect();
     assert_eq!(events, [("start-partition", 0), ("stop-partition", 20), ("read", 30)]);
 }
 
@@ -138,7 +159,10 @@ fn on_a_machine_that_fell_behind_a_late_value_is_unknown() {
         run.judge().strict_failure.map(|reason| reason.holds)
     };
     assert_eq!(verdict_with_lag("3c", 20, 2_000, 0.01), Some(Holds::No));
-    assert_eq!([verdict_with_lag("3c", 2_000, 0, 0.0), verdict_with_lag("3c", 0, 0, 0.5)], [Some(Holds::Unknown); 2]);
+    assert_eq!(
+        [verdict_with_lag("3c", 2_000, 0, 0.0), verdict_with_lag("3c", 0, 0, 0.5)],
+        [Some(Holds::Unknown); 2]
+    );
     assert_eq!(
         [verdict_with_lag("3d", 0, 100, 0.0), verdict_with_lag("3d", 0, 2_000, 0.0)],
         [Some(Holds::No), Some(Holds::Unknown)]

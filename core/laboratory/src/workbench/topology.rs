@@ -33,13 +33,21 @@ impl Topology {
                 let side = count.saturating_sub(1).isqrt() + 1;
                 let right = node % side + 1 < side;
                 let left = !node.is_multiple_of(side);
-                vec![Some(node + side), node.checked_sub(side), right.then_some(node + 1), left.then(|| node - 1)]
+                vec![
+                    Some(node + side),
+                    node.checked_sub(side),
+                    right.then_some(node + 1),
+                    left.then(|| node - 1),
+                ]
             }
             Self::Line => vec![node.checked_sub(1), Some(node + 1)],
             Self::Total => (0..count).map(Some).collect(),
             Self::Tree(width) => {
                 let parent = node.checked_sub(1).map(|before| before / width);
-                [parent].into_iter().chain((1..=width).map(|child| Some(width * node + child))).collect()
+                [parent]
+                    .into_iter()
+                    .chain((1..=width).map(|child| Some(width * node + child)))
+                    .collect()
             }
         };
         candidates.into_iter().flatten().filter(|other| *other < count && *other != node).collect()

@@ -6,7 +6,9 @@ use super::{Run, Thresholds, count};
 use std::collections::BTreeMap;
 use switchyard_base::clock::Time;
 use switchyard_history::Holds;
-use switchyard_history::workload::{Edn, Entry, Failure, Finding, Kind, Latencies, Report, Rules, check, operations};
+use switchyard_history::workload::{
+    Edn, Entry, Failure, Finding, Kind, Latencies, Report, Rules, check, operations,
+};
 
 /// The lenient and strict verdicts on a run, and its statistics.
 #[derive(Clone, Debug)]
@@ -46,14 +48,20 @@ pub struct FailureReason {
 impl Verdict {
     /// Returns the reason that the run is not valid under `rules`, or `None` if it is valid.
     pub fn reason(&self, rules: Rules) -> Option<&FailureReason> {
-        if rules == Rules::Strict { self.strict_failure.as_ref() } else { self.lenient_failure.as_ref() }
+        if rules == Rules::Strict {
+            self.strict_failure.as_ref()
+        } else {
+            self.lenient_failure.as_ref()
+        }
     }
 
     /// Formats the verdict under `rules`, with its reason.
     pub fn sentence(&self, rules: Rules) -> String {
         match self.reason(rules) {
             None => format!("Valid: {}.", self.summary),
-            Some(FailureReason { holds: Holds::Unknown, sentence, .. }) => format!("Unknown: {sentence}."),
+            Some(FailureReason { holds: Holds::Unknown, sentence, .. }) => {
+                format!("Unknown: {sentence}.")
+            }
             Some(FailureReason { sentence, .. }) => format!("Invalid: {sentence}."),
         }
     }
@@ -64,13 +72,18 @@ impl Run {
     pub fn judge(&self) -> Verdict {
         let mut report = check(self.test.workload, &self.history, &self.test.checks);
         let operations = self.history.iter().filter(|entry| entry.kind == Kind::Invoke).count();
-        let messages_per_operation = self.journal.server_message_count() as f64 / operations.max(1) as f64;
-        let missed = self
-            .test
-            .thresholds
-            .and_then(|thresholds| thresholds.missed_text(messages_per_operation, report.stable_latencies));
-        let mut parts = vec![("net", self.journal.statistics(operations)), ("exceptions", self.exceptions())];
-        parts.extend(self.test.thresholds.map(|thresholds| ("thresholds", thresholds.result_edn(missed.as_deref()))));
+        let messages_per_operation =
+            self.journal.server_message_count() as f64 / operations.max(1) as f64;
+        let missed = self.test.thresholds.and_then(|thresholds| {
+            thresholds.missed_text(messages_per_operation, report.stable_latencies)
+        });
+        let mut parts =
+            vec![("net", self.journal.statistics(operations)), ("exceptions", self.exceptions())];
+        parts.extend(
+            self.test
+                .thresholds
+                .map(|thresholds| ("thresholds", thresholds.result_edn(missed.as_deref()))),
+        );
         let run_failure = |name: &str, sentence| FailureReason {
             name: name.to_owned(),
             holds: Holds::No,
@@ -80,14 +93,22 @@ impl Run {
             lost_value: None,
         };
         let missed = missed.map(|sentence| run_failure("threshold", sentence));
-        let isolated =
-            (self.test.needs_replication && self.test.nodes.len() > 1).then(|| self.isolated_node()).flatten();
-        let isolated = isolated
-            .map(|node| run_failure("not-replicated", format!("{node} never reads what another node has written")));
+        let isolated = (self.test.needs_replication && self.test.nodes.len() > 1)
+            .then(|| self.isolated_node())
+            .flatten();
+        let isolated = isolated.map(|node| {
+            run_failure(
+                "not-replicated",
+                format!("{node} never reads what another node has written"),
+            )
+        });
         let [lenient_failure, strict_failure] =
             [(Rules::Maelstrom, None), (Rules::Strict, isolated)].map(|(rules, isolated)| {
                 let found = report.findings.iter().filter(|finding| finding.rules <= rules);
-                let reasons = found.map(|finding| self.explain(finding)).chain(missed.clone()).chain(isolated);
+                let reasons = found
+                    .map(|finding| self.explain(finding))
+                    .chain(missed.clone())
+                    .chain(isolated);
                 let mut undecided = None;
                 for reason in reasons.map(|reason| self.unless_host_was_slow(reason)) {
                     if reason.holds == Holds::No {
@@ -112,23 +133,37 @@ impl Run {
     }
 
     fn unless_host_was_slow(&self, reason: FailureReason) -> FailureReason {
-        let Some(caveat) = self.timing_caveat(&reason).filter(|_| reason.holds == Holds::No) else { return reason };
+        let Some(caveat) = self.timing_caveat(&reason).filter(|_| reason.holds == Holds::No) else {
+            return reason;
+        };
         let sentence = format!("{}. The machine may be the cause: {caveat}", reason.sentence);
         FailureReason { holds: Holds::Unknown, sentence, ..reason }
     }
 
     fn explain(&self, finding: &Finding) -> FailureReason {
         let Finding { name, holds, sentence, mut entries, missing, .. } = finding.clone();
-        let last = entries.iter().filter_map(|index| self.history.get(*index)).map(|entry| entry.time / 1_000).max();
+        let last = entries
+            .iter()
+            .filter_map(|index| self.history.get(*index))
+            .map(|entry| entry.time / 1_000)
+            .max();
         entries.extend(missing.as_ref().map(|missing| missing.invoked));
         let lost_value = missing.and_then(|missing| self.trace_lost_value(&missing));
-        let sentence = lost_value.as_ref().map_or(sentence, |lost_value| lost_value.sentence.clone());
-        FailureReason { name, holds, sentence, entries, at: last.map_or(self.ended_at, Time), lost_value }
+        let sentence =
+            lost_value.as_ref().map_or(sentence, |lost_value| lost_value.sentence.clone());
+        FailureReason {
+            name,
+            holds,
+            sentence,
+            entries,
+            at: last.map_or(self.ended_at, Time),
+            lost_value,
+        }
     }
 
     fn facts(&self, report: &Report, operations: usize, ratio: f64) -> Vec<String> {
-        let [ok, failed, unknown] =
-            [Kind::Ok, Kind::Fail, Kind::Info].map(|kind| self.outcomes().filter(|entry| entry.kind == kind).count());
+        let [ok, failed, unknown] = [Kind::Ok, Kind::Fail, Kind::Info]
+            .map(|kind| self.outcomes().filter(|entry| entry.kind == kind).count());
         let operations = count(operations, "operation");
         let messages = count(self.journal.server_message_count(), "message");
         let mut facts = vec![
@@ -140,36 +175,50 @@ impl Run {
         facts.extend((10 * issued < 9 * planned).then(|| {
             format!("Only {issued} of {planned} planned operations were made: the others found no free client.")
         }));
-        facts.extend(self.overload_text().map(|overload| format!("The machine fell behind: {overload}.")));
+        facts.extend(
+            self.overload_text().map(|overload| format!("The machine fell behind: {overload}.")),
+        );
         facts.push(self.faults());
         facts.extend(self.latencies());
         facts.extend(report.stable_latencies.map(|Latencies { median, p95, max, .. }| {
-            format!("Stable latency: median {median} ms, 95th percentile {p95} ms, maximum {max} ms.")
+            format!(
+                "Stable latency: median {median} ms, 95th percentile {p95} ms, maximum {max} ms."
+            )
         }));
         facts.extend(self.malformed().next().map(|(entry, reason)| {
-            format!("{}, the first from {}: {reason}.", count(self.malformed().count(), "malformed answer"), entry.node)
+            format!(
+                "{}, the first from {}: {reason}.",
+                count(self.malformed().count(), "malformed answer"),
+                entry.node
+            )
         }));
         facts
     }
 
     fn faults(&self) -> String {
         let mut counts = BTreeMap::<_, usize>::new();
-        self.outages
-            .iter()
-            .for_each(|(fault, _)| *counts.entry(self.script.faults[*fault].effect.noun()).or_default() += 1);
+        self.outages.iter().for_each(|(fault, _)| {
+            *counts.entry(self.script.faults[*fault].effect.noun()).or_default() += 1
+        });
         let counts: Vec<_> = counts.into_iter().map(|(noun, number)| count(number, noun)).collect();
-        format!("Faults: {}.", if counts.is_empty() { "none".to_owned() } else { counts.join(", ") })
+        format!(
+            "Faults: {}.",
+            if counts.is_empty() { "none".to_owned() } else { counts.join(", ") }
+        )
     }
 
     fn latencies(&self) -> Option<String> {
         let latency = |(call, outcome): (usize, Option<usize>)| {
-            let outcome = Some(&self.history[outcome?]).filter(|outcome| outcome.kind == Kind::Ok)?;
+            let outcome =
+                Some(&self.history[outcome?]).filter(|outcome| outcome.kind == Kind::Ok)?;
             Some(outcome.time - self.history[call].time)
         };
-        let mut latencies: Vec<_> = operations(&self.history).into_iter().filter_map(latency).collect();
+        let mut latencies: Vec<_> =
+            operations(&self.history).into_iter().filter_map(latency).collect();
         latencies.sort_unstable();
         let last = latencies.len().checked_sub(1)?;
-        let [median, p99] = [50, 99].map(|percent| latencies[(last * percent).div_ceil(100)] as f64 / 1e6);
+        let [median, p99] =
+            [50, 99].map(|percent| latencies[(last * percent).div_ceil(100)] as f64 / 1e6);
         Some(format!("Latency of operations: median {median:.1} ms, 99th percentile {p99:.1} ms."))
     }
 
@@ -188,13 +237,20 @@ impl Run {
     fn exceptions(&self) -> Edn {
         let mut classes = BTreeMap::new();
         for entry in self.outcomes() {
-            if let Some(failure) = entry.error.as_ref().filter(|failure| is_exception(failure, self.test.workload)) {
+            if let Some(failure) =
+                entry.error.as_ref().filter(|failure| is_exception(failure, self.test.workload))
+            {
                 classes.entry(failure.name()).or_insert((0, entry, failure)).0 += 1;
             }
         }
         let classes = classes.into_iter().map(|(class, (count, entry, failure))| {
-            let example = Edn::map([("node", entry.node.as_str().into()), ("error", failure.to_edn())]);
-            Edn::map([("class", Edn::keyword(class)), ("count", count.into()), ("example", example)])
+            let example =
+                Edn::map([("node", entry.node.as_str().into()), ("error", failure.to_edn())]);
+            Edn::map([
+                ("class", Edn::keyword(class)),
+                ("count", count.into()),
+                ("example", example),
+            ])
         });
         let unhandled = (classes.len() > 0).then(|| ("exceptions", Edn::list(classes)));
         Edn::map([("valid?", true.into())].into_iter().chain(unhandled))
@@ -207,12 +263,16 @@ impl Thresholds {
         let Self { messages_per_operation: message_limit, median_ms, maximum_ms } = self;
         let (median, max) = latencies.map_or((0, 0), |latencies| (latencies.median, latencies.max));
         let clauses = [
-            (ratio >= message_limit as f64)
-                .then(|| format!("{ratio:.2} messages per operation are not below {message_limit}")),
-            (median >= median_ms).then(|| format!("the median latency of {median} ms is not below {median_ms} ms")),
-            (max >= maximum_ms).then(|| format!("the maximum latency of {max} ms is not below {maximum_ms} ms")),
+            (ratio >= message_limit as f64).then(|| {
+                format!("{ratio:.2} messages per operation are not below {message_limit}")
+            }),
+            (median >= median_ms)
+                .then(|| format!("the median latency of {median} ms is not below {median_ms} ms")),
+            (max >= maximum_ms)
+                .then(|| format!("the maximum latency of {max} ms is not below {maximum_ms} ms")),
         ];
-        Some(clauses.into_iter().flatten().collect::<Vec<_>>().join("; ")).filter(|sentence| !sentence.is_empty())
+        Some(clauses.into_iter().flatten().collect::<Vec<_>>().join("; "))
+            .filter(|sentence| !sentence.is_empty())
     }
 
     fn result_edn(self, missed: Option<&str>) -> Edn {

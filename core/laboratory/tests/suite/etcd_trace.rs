@@ -10,8 +10,9 @@ use switchyard_laboratory::LabInput;
 /// Exports `steps` after the election of n1. A warning is returned as the error.
 fn export(params: &str, learners: u64, steps: &str) -> Result<String, String> {
     let steps = format!("[campaign n1, talk n1 n2 n3, {steps}]");
-    let text =
-        format!("{{version: 1, schedule: {{control: {{raft: {{{params}}}}}, learners: {learners}, steps: {steps}}}}}");
+    let text = format!(
+        "{{version: 1, schedule: {{control: {{raft: {{{params}}}}}, learners: {learners}, steps: {steps}}}}}"
+    );
     let trace = LabInput::open(&text).unwrap().try_etcd_trace().unwrap();
     trace.warning.map_or(Ok(trace.text), Err)
 }
@@ -36,7 +37,9 @@ fn a_restart_keeps_the_commit_index() {
 #[test]
 fn a_request_that_is_duplicated_after_a_commit_arrives_twice() {
     let events = accepted_events("", "write n1, talk n1 n2, duplicate append n1 n3, talk n1 n3");
-    let arrivals = events.iter().filter(|event| event["name"] == "ReceiveAppendEntriesRequest" && event["nid"] == "3");
+    let arrivals = events
+        .iter()
+        .filter(|event| event["name"] == "ReceiveAppendEntriesRequest" && event["nid"] == "3");
     assert_eq!(arrivals.filter(|event| event["msg"]["index"] == 1).count(), 2);
 }
 
@@ -70,7 +73,9 @@ fn the_export_does_not_hide_mistakes() {
 
 #[test]
 fn a_term_that_only_a_pre_vote_reveals_gets_a_warning_with_its_step() {
-    let error = export("", 0, "timeout n2, timeout n3, exchange pre_vote n3 n2, exchange pre_vote n2 n3").unwrap_err();
+    let error =
+        export("", 0, "timeout n2, timeout n3, exchange pre_vote n3 n2, exchange pre_vote n2 n3")
+            .unwrap_err();
     assert!(error.starts_with("step 6, exchange pre_vote n2 n3: n2 learns of term 2"), "{error}");
 }
 
@@ -81,7 +86,10 @@ fn random_schedules_follow_etcds_rules() {
     for seed in 0..SEEDS {
         let mut rng = Rng::stream(seed, "etcd trace");
         let [pre_vote, sticky] = [(); 2].map(|()| rng.below(2) == 0);
-        let params = format!("pre_vote: {pre_vote}, leader_stickiness: {sticky}, snapshot_entries: {}", rng.below(4));
+        let params = format!(
+            "pre_vote: {pre_vote}, leader_stickiness: {sticky}, snapshot_entries: {}",
+            rng.below(4)
+        );
         let steps = (0..150).map(|_| random_step(&mut rng)).collect::<Vec<_>>().join(", ");
         let Ok(trace) = export(&params, rng.below(2), &steps) else { continue };
         assert_eq!(first_refused(&events(&trace)), None, "seed {seed}: {params}: {steps}");
@@ -91,7 +99,8 @@ fn random_schedules_follow_etcds_rules() {
 }
 
 fn random_step(rng: &mut Rng) -> String {
-    const KINDS: [&str; 7] = ["request_vote", "vote", "append", "append", "append_reply", "leader_beat", "snapshot"];
+    const KINDS: [&str; 7] =
+        ["request_vote", "vote", "append", "append", "append_reply", "leader_beat", "snapshot"];
     let kind = KINDS[rng.below(KINDS.len() as u64) as usize];
     let from = 1 + rng.below(3);
     let to = 1 + (from + rng.below(2)) % 3;

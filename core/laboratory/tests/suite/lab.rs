@@ -51,15 +51,23 @@ fn hunt_finds_each_injected_bug_and_shrinks_it_to_at_most_the_published_length()
         let counterexample = hunt(&open(setting), "a property is violated", 5_000).unwrap();
         assert_eq!(counterexample.seed, seed, "{name}");
         // Shrinking can end in a local minimum, so the next two counterexamples count too.
-        let next = |after: u64| open(setting).hunt("", after + 1..5_000, &mut |_| true).unwrap().unwrap();
-        let best =
-            (0..2).fold(counterexample.clone(), |last, _| if last.steps <= steps { last } else { next(last.seed) });
+        let next =
+            |after: u64| open(setting).hunt("", after + 1..5_000, &mut |_| true).unwrap().unwrap();
+        let best = (0..2).fold(counterexample.clone(), |last, _| {
+            if last.steps <= steps { last } else { next(last.seed) }
+        });
         assert!(best.steps <= steps, "{name}: {best:?}");
-        assert_eq!([violated_property(&counterexample.link), violated_property(name)], [Some(property); 2], "{name}");
+        assert_eq!(
+            [violated_property(&counterexample.link), violated_property(name)],
+            [Some(property); 2],
+            "{name}"
+        );
         assert_eq!(counterexample.storyboard.len(), counterexample.steps + 1);
         let protocol = name.split('-').next().unwrap();
-        let fixed =
-            LabInput::open_with(&counterexample.text, &[(&format!("schedule.control.{protocol}.mistake"), "none")]);
+        let fixed = LabInput::open_with(
+            &counterexample.text,
+            &[(&format!("schedule.control.{protocol}.mistake"), "none")],
+        );
         let fixed = Judged::new(fixed.unwrap().recording().unwrap().unwrap(), None).unwrap();
         assert_ne!(fixed.caption(Language::En).holds, Some(false), "{name}");
     }
@@ -70,7 +78,9 @@ fn hunt_finds_and_names_paxos_bugs_from_default_settings() {
     for (protocol, mistake, state) in
         [("paxos", "any_value", ", accepted 1."), ("multi_paxos", "holes_ignored", ", ballot 1.")]
     {
-        let subject = open(&format!("{{version: 1, schedule: {{control: {{{protocol}: {{mistake: {mistake}}}}}}}}}"));
+        let subject = open(&format!(
+            "{{version: 1, schedule: {{control: {{{protocol}: {{mistake: {mistake}}}}}}}}}"
+        ));
         let found = hunt(&subject, "", 3_000).unwrap();
         let verdict = &found.storyboard.last().unwrap().en;
         assert!(verdict.starts_with("Safety violated: "), "{found:?}");
@@ -91,7 +101,9 @@ fn the_storyboard_of_a_scenario_shows_ballots_and_logs() {
 
 #[test]
 fn default_condition_accepts_its_earlier_wordings() {
-    for (name, condition) in [("zab-no-trunc", "a promise is broken"), ("dynamo", "the promise is broken")] {
+    for (name, condition) in
+        [("zab-no-trunc", "a promise is broken"), ("dynamo", "the promise is broken")]
+    {
         assert_eq!(open(name).hunt(condition, 0..0, &mut |_| true), Ok(None));
     }
 }
@@ -99,23 +111,31 @@ fn default_condition_accepts_its_earlier_wordings() {
 #[test]
 fn correct_protocols_stay_safe_under_random_interleavings() {
     let plain = Consensus::TABLE[1..].iter().map(|entry| entry.key).filter(|key| *key != "zab");
-    let others = ["{zab: {reads: log, snapshot_entries: 2}}", "{raft: {reads: lease, snapshot_entries: 2}}"];
+    let others =
+        ["{zab: {reads: log, snapshot_entries: 2}}", "{raft: {reads: lease, snapshot_entries: 2}}"];
     for control in plain.chain(others) {
         let subject = open(&format!("{{version: 1, schedule: {{control: {control}}}}}"));
         assert_eq!(hunt(&subject, "", 500), None, "{control}");
-        assert!(hunt(&subject, "commit of n2 >= 2", 500).is_some(), "{control}: the walks get nowhere");
+        assert!(
+            hunt(&subject, "commit of n2 >= 2", 500).is_some(),
+            "{control}: the walks get nowhere"
+        );
     }
 }
 
 #[test]
 fn zookeepers_local_reads_are_stale() {
-    let counterexample = hunt(&open("{version: 1, schedule: {control: zab}}"), "a read was stale", 2_000).unwrap();
+    let counterexample =
+        hunt(&open("{version: 1, schedule: {control: zab}}"), "a read was stale", 2_000).unwrap();
     assert_eq!(violated_property(&counterexample.text), Some("linearizability"));
     assert!(
         counterexample.storyboard.last().unwrap().en.contains("does not guarantee a fresh value"),
         "{counterexample:?}"
     );
-    assert_eq!(hunt(&open("{version: 1, schedule: {control: zab}}"), "", counterexample.seed + 1), None);
+    assert_eq!(
+        hunt(&open("{version: 1, schedule: {control: zab}}"), "", counterexample.seed + 1),
+        None
+    );
 }
 
 #[test]
@@ -132,10 +152,14 @@ fn rafts_lease_ends_before_another_replica_campaigns() {
 #[test]
 fn hunt_varies_unnamed_parameters_on_later_seeds_and_reports_them() {
     let open_with = |overrides: &[(&str, &str)]| {
-        LabInput::open_with("{version: 1, schedule: {control: {raft: {mistake: vote_counted_twice}}}}", overrides)
-            .unwrap()
+        LabInput::open_with(
+            "{version: 1, schedule: {control: {raft: {mistake: vote_counted_twice}}}}",
+            overrides,
+        )
+        .unwrap()
     };
-    let hunt_later_seeds = |subject: LabInput, end| subject.hunt("", 3_000..end, &mut |_| true).unwrap();
+    let hunt_later_seeds =
+        |subject: LabInput, end| subject.hunt("", 3_000..end, &mut |_| true).unwrap();
     let counterexample = hunt_later_seeds(open_with(&[]), 4_000).unwrap();
     let verdict = &counterexample.storyboard.last().unwrap().en;
     assert!(verdict.contains("vote_counted_twice (What if"), "{counterexample:?}");
@@ -144,14 +168,25 @@ fn hunt_varies_unnamed_parameters_on_later_seeds_and_reports_them() {
         counterexample.storyboard.iter().any(|line| line.en.contains(": leader, term 1, log ")),
         "{counterexample:?}"
     );
-    assert_eq!(hunt_later_seeds(open_with(&[]).with_fixed_parameters(), counterexample.seed + 1), None);
-    assert_eq!(hunt_later_seeds(open_with(&[("schedule.control.raft.nodes", "3")]), counterexample.seed + 1), None);
+    assert_eq!(
+        hunt_later_seeds(open_with(&[]).with_fixed_parameters(), counterexample.seed + 1),
+        None
+    );
+    assert_eq!(
+        hunt_later_seeds(
+            open_with(&[("schedule.control.raft.nodes", "3")]),
+            counterexample.seed + 1
+        ),
+        None
+    );
 }
 
 #[test]
 fn clock_drift_beyond_the_allowance_is_reported_and_never_generated() {
     let open_with = |script: &str| {
-        open(&format!("{{version: 1, until: 2s, control: primary_backup, nodes: [], script: [{script}]}}"))
+        open(&format!(
+            "{{version: 1, until: 2s, control: primary_backup, nodes: [], script: [{script}]}}"
+        ))
     };
     let drift = "{at: 0s, drift: {node: n1, rate: 0.5}}, {at: 1s, partition: [[n1], [n2, n3]]}";
     let verdict = hunt(&open_with(drift), "", 20).unwrap().storyboard.pop().unwrap().en;
@@ -163,18 +198,25 @@ fn clock_drift_beyond_the_allowance_is_reported_and_never_generated() {
 #[test]
 fn eventual_consistency_is_judged_on_replicas_that_have_settled() {
     let caption = |overrides| {
-        let recording = LabInput::open_with("eventual", overrides).unwrap().recording().unwrap().unwrap();
+        let recording =
+            LabInput::open_with("eventual", overrides).unwrap().recording().unwrap().unwrap();
         Judged::new(recording, None).unwrap().caption(Language::En)
     };
     assert_eq!(caption(&[]).holds, Some(true));
     assert_eq!(&*caption(&[]).headline, "Eventually consistent.");
-    assert_eq!(caption(&[("store.script", "[{at: 60ms, isolate: n3}]"), ("until", "1s")]).holds, None);
+    assert_eq!(
+        caption(&[("store.script", "[{at: 60ms, isolate: n3}]"), ("until", "1s")]).holds,
+        None
+    );
 }
 
 #[test]
 fn the_hunter_finds_the_faults_under_which_raft_makes_no_progress_and_none_with_the_remedy() {
     let remedies = [
-        ("live-partial-5", &[("control.raft.pre_vote", "true"), ("control.raft.leader_stickiness", "true")][..]),
+        (
+            "live-partial-5",
+            &[("control.raft.pre_vote", "true"), ("control.raft.leader_stickiness", "true")][..],
+        ),
         ("live-stuck-candidate", &[("control.raft.mistake", "none")]),
     ];
     for (name, remedy) in remedies {
@@ -201,14 +243,16 @@ fn overlapping_quorums_are_not_linearizable_without_write_back() {
 
 #[test]
 fn hunt_accepts_a_metric_predicate_for_a_scheduler_scenario() {
-    let light_load = "{version: 1, until: 20s, nodes: [{count: 2}], policies: {balance: round_robin},
+    let light_load =
+        "{version: 1, until: 20s, nodes: [{count: 2}], policies: {balance: round_robin},
         workload: [{arrivals: {deterministic: {every: 200ms}}, service: {fixed: 100ms}}]}";
     let counterexample = hunt(&open(light_load), "p99 above 2 s", 200).unwrap();
     assert!(counterexample.steps >= 1, "{counterexample:?}");
     assert!(counterexample.steps < counterexample.steps_before, "{counterexample:?}");
-    let mut world =
-        switchyard_world::world::World::new(&switchyard_session::link::decode(&counterexample.link).unwrap().scenario)
-            .unwrap();
+    let mut world = switchyard_world::world::World::new(
+        &switchyard_session::link::decode(&counterexample.link).unwrap().scenario,
+    )
+    .unwrap();
     world.run(switchyard_session::link::decode(&counterexample.link).unwrap().at, &mut ());
     assert!(switchyard_world::expect::metric_value(&world.view(), "all.response.p99") > Some(2.0));
 }
@@ -223,7 +267,10 @@ fn a_cancelled_hunt_ends() {
 #[test]
 fn the_textbooks_models_have_the_states_that_other_checkers_count() {
     for (managers, states) in [("3", 288), ("5", 8_832)] {
-        let subject = LabInput::open_with("two-phase-commit", &[("model.two_phase_commit.managers", managers)]);
+        let subject = LabInput::open_with(
+            "two-phase-commit",
+            &[("model.two_phase_commit.managers", managers)],
+        );
         assert_eq!(explore(&subject.unwrap()).states, states);
     }
     let paxos = explore(&open("paxos-two-clients"));
@@ -237,7 +284,9 @@ fn the_textbooks_models_have_the_states_that_other_checkers_count() {
 #[test]
 fn every_order_of_one_campaign_is_visited_in_each_protocol() {
     for key in Consensus::TABLE[1..].iter().map(|entry| entry.key) {
-        let text = format!("{{version: 1, schedule: {{control: {{{key}: {{nodes: 2}}}}, at_most: {{campaigns: 1}}}}}}");
+        let text = format!(
+            "{{version: 1, schedule: {{control: {{{key}: {{nodes: 2}}}}, at_most: {{campaigns: 1}}}}}}"
+        );
         let text = if key == "primary_backup" { text.replace("nodes: 2", "") } else { text };
         let found = explore(&open(&text));
         let mut invariants = found.properties.iter().filter(|outcome| outcome.expect == "always");
@@ -250,7 +299,9 @@ fn every_order_of_one_campaign_is_visited_in_each_protocol() {
 #[test]
 fn the_shortest_counterexample_opens_as_a_run() {
     let overrides = [("schedule.control.raft.mistake", "vote_twice")];
-    let safety = explore(&LabInput::open_with("raft-two-campaigns", &overrides).unwrap()).properties.remove(0);
+    let safety = explore(&LabInput::open_with("raft-two-campaigns", &overrides).unwrap())
+        .properties
+        .remove(0);
     // Two campaigns, and a request and a vote for each.
     assert_eq!(safety.holds, Some(false));
     assert_eq!(safety.steps, 6);
@@ -268,14 +319,19 @@ fn a_split_vote_refutes_that_a_leader_is_eventually_elected() {
         let found = explore(&LabInput::open_with("raft-two-campaigns", &overrides).unwrap());
         found.properties.into_iter().find(|outcome| outcome.expect == "eventually").unwrap().holds
     };
-    assert_eq!([elects_leader("{campaigns: 1}"), elects_leader("{campaigns: 2}")], [Some(true), Some(false)]);
+    assert_eq!(
+        [elects_leader("{campaigns: 1}"), elects_leader("{campaigns: 2}")],
+        [Some(true), Some(false)]
+    );
 }
 
 #[test]
 fn estimated_probability_is_low_before_the_fault_and_high_after_it() {
-    let text = "{version: 1, until: 5s, control: raft, nodes: [], script: [{at: 2s, crash: leader}]}";
+    let text =
+        "{version: 1, until: 5s, control: raft, nodes: [], script: [{at: 2s, crash: leader}]}";
     let (curve, _) = open(text).futures("time > 2s and on leader change", 10).unwrap();
-    let (before, after): (Vec<_>, Vec<_>) = curve.iter().partition(|estimate| estimate.at < 2_000_000);
+    let (before, after): (Vec<_>, Vec<_>) =
+        curve.iter().partition(|estimate| estimate.at < 2_000_000);
     assert!(before.iter().all(|estimate| estimate.hits == 0), "{curve:?}");
     assert!(before.len() > 10, "{curve:?}");
     assert!(after[0].hits >= 8, "{curve:?}");
@@ -301,10 +357,21 @@ fn every_built_in_opens_in_both_languages_and_comes_back_from_its_link() {
         let about = open(builtin.name).about();
         assert!(!about.summary.en.is_empty(), "{name}");
         assert!(!about.summary.zh.is_ascii(), "{name}");
-        assert!(switchyard_session::builtin::scenario(name).is_none(), "the playground has a {name}, too");
+        assert!(
+            switchyard_session::builtin::scenario(name).is_none(),
+            "the playground has a {name}, too"
+        );
         let Some(original) = open(name).recording().unwrap() else { continue };
-        assert!(original.facts.iter().all(|fact| !fact.en.contains("cannot be taken")), "{name}: {:?}", original.facts);
-        assert_eq!(recording(&format!("https://example.org/lab/#{}", about.link.unwrap())), original, "{name}");
+        assert!(
+            original.facts.iter().all(|fact| !fact.en.contains("cannot be taken")),
+            "{name}: {:?}",
+            original.facts
+        );
+        assert_eq!(
+            recording(&format!("https://example.org/lab/#{}", about.link.unwrap())),
+            original,
+            "{name}"
+        );
     }
 }
 
@@ -327,14 +394,22 @@ fn input_errors_include_the_problem_and_its_location() {
         (schedule("learners: 200"), "at most 9 replicas"),
         (schedule("\nmodel: {paxos: {clients: 1}}"), "exactly one of"),
         ("version: 1\nschedule: {control: none}".to_owned(), "expected a protocol"),
-        ("version: 1\nmodel: {paxos: {clients: 9}}".to_owned(), "line 2, column 26, model.paxos.clients"),
-        ("version: 1\nstore: {clients: {count: 900}}".to_owned(), "line 2, column 26, store.clients.count"),
+        (
+            "version: 1\nmodel: {paxos: {clients: 9}}".to_owned(),
+            "line 2, column 26, model.paxos.clients",
+        ),
+        (
+            "version: 1\nstore: {clients: {count: 900}}".to_owned(),
+            "line 2, column 26, store.clients.count",
+        ),
         ("x1.eJw".to_owned(), "cut or changed"),
     ] {
         let error = LabInput::open(&text).unwrap_err();
         assert!(error.contains(expected), "{text}: {error}");
     }
-    let error = open("raft-two-campaigns").hunt("two leaders in one trem", 0..1, &mut |_| true).unwrap_err();
+    let error = open("raft-two-campaigns")
+        .hunt("two leaders in one trem", 0..1, &mut |_| true)
+        .unwrap_err();
     assert!(error.contains("two leaders in one term"), "{error}");
     let skipped = recording(&schedule("steps: [write n9, deliver append n1 n2]"));
     assert_eq!(skipped.facts[1].en, "Step 2 cannot be taken: deliver append n1 n2.");
@@ -343,17 +418,29 @@ fn input_errors_include_the_problem_and_its_location() {
 #[test]
 fn a_trace_for_etcds_specification_receives_only_what_was_sent() {
     let trace = open("raft-commit-old-term").etcd_trace().unwrap();
-    let events: Vec<_> =
-        trace.lines().map(|line| serde_json::from_str::<Value>(line).unwrap()["event"].take()).collect();
+    let events: Vec<_> = trace
+        .lines()
+        .map(|line| serde_json::from_str::<Value>(line).unwrap()["event"].take())
+        .collect();
     let names: Vec<_> = events.iter().map(|event| event["name"].as_str().unwrap()).collect();
     assert_eq!(
         names[2..7],
-        ["InitState", "BecomeCandidate", "SendRequestVoteResponse", "Ready", "ReceiveRequestVoteResponse"]
+        [
+            "InitState",
+            "BecomeCandidate",
+            "SendRequestVoteResponse",
+            "Ready",
+            "ReceiveRequestVoteResponse"
+        ]
     );
-    for (index, event) in events.iter().enumerate().filter(|(index, _)| names[*index].starts_with("Receive")) {
+    for (index, event) in
+        events.iter().enumerate().filter(|(index, _)| names[*index].starts_with("Receive"))
+    {
         let sent = names[index].replace("Receive", "Send");
         assert!(
-            events[..index].iter().any(|earlier| earlier["name"] == sent && earlier["msg"] == event["msg"]),
+            events[..index]
+                .iter()
+                .any(|earlier| earlier["name"] == sent && earlier["msg"] == event["msg"]),
             "{event}"
         );
         assert_eq!(event["nid"], event["msg"]["to"]);

@@ -21,7 +21,10 @@ fn is_violated(text: &str) -> bool {
 
 /// Returns whether n1 answers a read by itself after its election and `steps`.
 fn holds_lease(steps: &str, at_most: &str) -> bool {
-    let recording = schedule(RAFT, &format!("{ELECTION}, {steps}, read n1"), at_most).recording().unwrap().unwrap();
+    let recording = schedule(RAFT, &format!("{ELECTION}, {steps}, read n1"), at_most)
+        .recording()
+        .unwrap()
+        .unwrap();
     recording.marks.iter().any(|mark| mark.text.en == "answers 0")
 }
 
@@ -58,7 +61,9 @@ fn consecutive_waits_add_up_and_concurrent_ones_do_not() {
 
 #[test]
 fn exploring_finds_a_stale_read_exactly_when_clocks_drift_too_far() {
-    let explore_with = |drift| explore(schedule(RAFT, ELECTION, &format!("campaigns: 1, timers: 1, drift: {drift}")));
+    let explore_with = |drift| {
+        explore(schedule(RAFT, ELECTION, &format!("campaigns: 1, timers: 1, drift: {drift}")))
+    };
     assert!(explore_with(0.11).complete);
     assert!(is_violated(&counterexample(explore_with(0.12)).unwrap()));
 }
@@ -67,14 +72,20 @@ fn exploring_finds_a_stale_read_exactly_when_clocks_drift_too_far() {
 fn exploring_finds_a_primary_that_ignores_drift() {
     let steps = "heartbeat n1, talk n1 n3, heartbeat n1, heartbeat n2, talk n1 n2 n3, timer n3 1, \
         heartbeat n1, talk n1 n2 n3, heartbeat n1, talk n1 n2 n3";
-    let explore_with = |control| explore(schedule(control, steps, "campaigns: 2, timers: 2, drift: 0.05"));
+    let explore_with =
+        |control| explore(schedule(control, steps, "campaigns: 2, timers: 2, drift: 0.05"));
     assert!(explore_with("primary_backup").complete);
-    assert!(is_violated(&counterexample(explore_with("{primary_backup: {mistake: slow_clock}}")).unwrap()));
+    assert!(is_violated(
+        &counterexample(explore_with("{primary_backup: {mistake: slow_clock}}")).unwrap()
+    ));
 }
 
 #[test]
 fn a_hunt_finds_the_stale_read_under_too_much_drift_and_names_the_cause() {
-    let found = schedule(RAFT, "", "drift: 0.12").hunt("a read was stale", 0..200, &mut |_| true).unwrap().unwrap();
+    let found = schedule(RAFT, "", "drift: 0.12")
+        .hunt("a read was stale", 0..200, &mut |_| true)
+        .unwrap()
+        .unwrap();
     assert!(is_violated(&found.link), "{found:?}");
     assert!(found.storyboard.last().unwrap().en.contains("a clock drifts further"), "{found:?}");
 }
@@ -87,14 +98,21 @@ fn rafts_leases_and_elections_are_correct_under_late_messages() {
 #[test]
 fn no_protocol_violates_a_property_under_widely_drawn_parameters() {
     for control in ["raft", "paxos", "multi_paxos", "zab", "vr", "primary_backup"] {
-        assert_eq!(schedule(control, "", "").hunt("", 3_000..3_100, &mut |_| true), Ok(None), "{control}");
-        let scenario = LabInput::open(&format!("{{version: 1, until: 2s, control: {control}, nodes: []}}")).unwrap();
+        assert_eq!(
+            schedule(control, "", "").hunt("", 3_000..3_100, &mut |_| true),
+            Ok(None),
+            "{control}"
+        );
+        let scenario =
+            LabInput::open(&format!("{{version: 1, until: 2s, control: {control}, nodes: []}}"))
+                .unwrap();
         assert_eq!(scenario.hunt("", 128..144, &mut |_| true), Ok(None), "{control}");
     }
 }
 
 #[test]
 fn a_drift_out_of_range_is_refused() {
-    let error = LabInput::open("{version: 1, schedule: {control: raft, at_most: {drift: 1}}}").unwrap_err();
+    let error =
+        LabInput::open("{version: 1, schedule: {control: raft, at_most: {drift: 1}}}").unwrap_err();
     assert!(error.contains("at_most.drift: expected 0 to 0.5"), "{error}");
 }

@@ -10,7 +10,8 @@ use switchyard_trace::trace::{Fingerprint, Sink};
 use switchyard_world::world::World;
 
 fn parse(text: &str) -> Scenario {
-    Scenario::parse(&format!("version: 1\n{text}")).unwrap_or_else(|error| panic!("{error}\n{text}"))
+    Scenario::parse(&format!("version: 1\n{text}"))
+        .unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
 fn run_into(text: &str, sink: &mut impl Sink) -> World {

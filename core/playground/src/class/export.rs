@@ -22,7 +22,8 @@ const VALUE_LIKE_HEADINGS: [&str; 4] = ["student", "学生", "submitted", "compl
 /// The words before the number in the first column of Moodle's grading worksheet.
 const PARTICIPANT_PREFIXES: [&str; 2] = ["Participant", "参与者"];
 /// Labels that appear instead of a student's name in summary rows and anonymous forms.
-const NON_STUDENTS: [&str; 5] = ["anonymous", "匿名", "overall average", "总平均分", "points possible"];
+const NON_STUDENTS: [&str; 5] =
+    ["anonymous", "匿名", "overall average", "总平均分", "points possible"];
 
 /// One attempt of one student.
 pub struct Attempt {
@@ -56,7 +57,9 @@ impl Table {
     pub fn parse(text: &str, is_answer: IsAnswer) -> Option<Self> {
         // Prefer the separator that yields the most known headings, and then the most columns.
         let rank = |rows: &[Record]| match header(rows) {
-            Some(index) => 1_000 * known_heading_count(&rows[index].1) + rows[index].1.len().min(999),
+            Some(index) => {
+                1_000 * known_heading_count(&rows[index].1) + rows[index].1.len().min(999)
+            }
             None => usize::from(needs_cells(rows, is_answer)),
         };
         let mut rows = records(Some(text).filter(|text| !pasted::is_mail(text))?, rank)?;
@@ -66,15 +69,19 @@ impl Table {
 
     /// Reads a sheet without a header under this table's header, if both have their answers in the same column.
     pub fn continue_with(&self, text: &str, is_answer: IsAnswer) -> Option<Self> {
-        let column = first_answer_column(&self.rows, is_answer).filter(|_| !self.head.is_empty())?;
+        let column =
+            first_answer_column(&self.rows, is_answer).filter(|_| !self.head.is_empty())?;
         let rows = records(text, |rows| rows.iter().map(|(_, cells)| cells.len()).sum())?;
-        let is_continuation = header(&rows).is_none() && first_answer_column(&rows, is_answer) == Some(column);
+        let is_continuation =
+            header(&rows).is_none() && first_answer_column(&rows, is_answer) == Some(column);
         is_continuation.then(|| Self { head: self.head.clone(), rows })
     }
 
     /// Returns whether the table has a column for a name, an ID or an email address.
     pub fn names_students(&self) -> bool {
-        self.head.iter().any(|heading| !matches!(field(heading).0, Field::Answer | Field::Skipped | Field::ReadFailure))
+        self.head.iter().any(|heading| {
+            !matches!(field(heading).0, Field::Answer | Field::Skipped | Field::ReadFailure)
+        })
     }
 
     /// Returns whether the header alone shows that the rows are students. A single "Name" could head a list of anything.
@@ -84,8 +91,9 @@ impl Table {
     }
 
     pub fn attempts(&self, is_answer: IsAnswer) -> Vec<Attempt> {
-        let starts_table =
-            |(_, cells): &Record| !self.head.is_empty() && (*cells == self.head || is_later_header(cells));
+        let starts_table = |(_, cells): &Record| {
+            !self.head.is_empty() && (*cells == self.head || is_later_header(cells))
+        };
         let later_heads = self.rows.iter().filter(|row| starts_table(row)).map(|(_, cells)| cells);
         let tables = [&self.head].into_iter().chain(later_heads).zip(self.rows.split(starts_table));
         tables.flat_map(|(head, rows)| read(head, rows, is_answer)).collect()
@@ -94,11 +102,17 @@ impl Table {
 
 /// Returns whether the first line of a list of students is a header. A word that recurs in its column is a role or a name.
 pub fn starts_with_header(list: &str) -> bool {
-    let mut rows = list.trim_start().lines().map(|line| line.split(['\t', ',', ';', '|', '，']).map(str::trim));
+    let mut rows = list
+        .trim_start()
+        .lines()
+        .map(|line| line.split(['\t', ',', ';', '|', '，']).map(str::trim));
     let Some(first) = rows.next() else { return false };
-    let recurs = |column: usize, cell: &str| rows.clone().any(|mut cells| cells.nth(column) == Some(cell));
+    let recurs =
+        |column: usize, cell: &str| rows.clone().any(|mut cells| cells.nth(column) == Some(cell));
     let has_address = first.clone().any(|cell| cell.contains('@'));
-    let is_heading = |(column, cell)| exact_field(cell).is_some() && !(is_value_like(cell) && recurs(column, cell));
+    let is_heading = |(column, cell)| {
+        exact_field(cell).is_some() && !(is_value_like(cell) && recurs(column, cell))
+    };
     !has_address && first.take(LIST_COLUMNS_MAX).enumerate().any(is_heading)
 }
 
@@ -134,19 +148,24 @@ fn has_code(cells: &[String]) -> bool {
 
 fn header(rows: &[Record]) -> Option<usize> {
     let above = rows.iter().take_while(|(_, cells)| !has_code(cells)).enumerate();
-    let (index, (_, head)) = above.min_by_key(|(_, (_, cells))| Reverse(known_heading_count(cells)))?;
+    let (index, (_, head)) =
+        above.min_by_key(|(_, (_, cells))| Reverse(known_heading_count(cells)))?;
     let below = || rows[index + 1..].iter().map(|(_, cells)| cells);
     // "student" may be a role rather than a heading, in which case it recurs in its column.
     let is_heading = |(column, cell): (usize, &String)| {
-        exact_field(cell).is_some() && !below().any(|cells| cells.get(column) == Some(cell) && cells != head)
+        exact_field(cell).is_some()
+            && !below().any(|cells| cells.get(column) == Some(cell) && cells != head)
     };
-    let wider = below().filter(|cells| cells.iter().skip(head.len()).any(|cell| !cell.is_empty())).count();
-    (head.len() > 1 && head.iter().enumerate().any(is_heading) && 2 * wider <= below().count()).then_some(index)
+    let wider =
+        below().filter(|cells| cells.iter().skip(head.len()).any(|cell| !cell.is_empty())).count();
+    (head.len() > 1 && head.iter().enumerate().any(is_heading) && 2 * wider <= below().count())
+        .then_some(index)
 }
 
 /// Returns whether rows without a header must be read as cells: one has several lines, or an answer that is not a code.
 fn needs_cells(rows: &[Record], is_answer: IsAnswer) -> bool {
-    let is_rectangular = rows.iter().all(|(_, cells)| cells.len() == rows[0].1.len() && cells.len() > 1);
+    let is_rectangular =
+        rows.iter().all(|(_, cells)| cells.len() == rows[0].1.len() && cells.len() > 1);
     let cells = || rows.iter().flat_map(|(_, cells)| cells);
     let has_names = || first_answer_column(rows, is_answer).is_some_and(|column| column > 0);
     is_rectangular && cells().any(|cell| cell.contains('\n'))
@@ -173,20 +192,27 @@ fn column_fields(head: &[String], rows: &[Record]) -> Vec<(Field, usize)> {
 fn read(head: &[String], rows: &[Record], is_answer: IsAnswer) -> Vec<Attempt> {
     let fields = column_fields(head, rows);
     let cell = |cells: &[String], column: usize| {
-        let text = pasted::clean_name(&pasted::without_codes(cells.get(column).map_or("", String::as_str)));
+        let text = pasted::clean_name(&pasted::without_codes(
+            cells.get(column).map_or("", String::as_str),
+        ));
         if NON_STUDENTS.contains(&&*text.to_lowercase()) { String::new() } else { text }
     };
     let columns = |wanted: Field| {
-        let is_used = |column: &usize| rows.iter().any(|(_, cells)| !cell(cells, *column).is_empty());
-        let mut found: Vec<_> =
-            (0..fields.len()).filter(|column| fields[*column].0 == wanted).filter(is_used).collect();
+        let is_used =
+            |column: &usize| rows.iter().any(|(_, cells)| !cell(cells, *column).is_empty());
+        let mut found: Vec<_> = (0..fields.len())
+            .filter(|column| fields[*column].0 == wanted)
+            .filter(is_used)
+            .collect();
         found.order_by_key(|column| fields[*column].1);
         found
     };
     let [ids, accounts, mut names, first_names, last_names, mails] =
-        [Field::Id, Field::Account, Field::Name, Field::FirstName, Field::LastName, Field::Mail].map(columns);
+        [Field::Id, Field::Account, Field::Name, Field::FirstName, Field::LastName, Field::Mail]
+            .map(columns);
     let participants = columns(Field::MoodleParticipant);
-    let has_ids = [&ids, &accounts, &mails, &participants].iter().any(|columns| !columns.is_empty());
+    let has_ids =
+        [&ids, &accounts, &mails, &participants].iter().any(|columns| !columns.is_empty());
     let origin = if fields.iter().any(|(field, _)| *field == Field::ReadFailure) {
         Origin::File
     } else if has_ids {
@@ -194,51 +220,72 @@ fn read(head: &[String], rows: &[Record], is_answer: IsAnswer) -> Vec<Attempt> {
     } else {
         Origin::NameList
     };
-    let is_unnamed = !has_ids && [&names, &first_names, &last_names].iter().all(|columns| columns.is_empty());
+    let is_unnamed =
+        !has_ids && [&names, &first_names, &last_names].iter().all(|columns| columns.is_empty());
     if is_unnamed {
         let first_code = first_answer_column(rows, is_answer);
-        let is_kept = |column: &usize| fields.get(*column).is_none_or(|(field, _)| *field != Field::Skipped);
+        let is_kept =
+            |column: &usize| fields.get(*column).is_none_or(|(field, _)| *field != Field::Skipped);
         names = (0..first_code.unwrap_or(1)).filter(is_kept).collect();
     }
     let attempt = |(line, cells): &Record| {
         let values = |columns: &[usize]| -> Vec<_> {
-            columns.iter().map(|column| cell(cells, *column)).filter(|text| !text.is_empty()).collect()
+            columns
+                .iter()
+                .map(|column| cell(cells, *column))
+                .filter(|text| !text.is_empty())
+                .collect()
         };
         let first = |columns: &[usize]| values(columns).into_iter().next().unwrap_or_default();
         let name = match (first(&first_names), first(&last_names)) {
             _ if is_unnamed => values(&names).join(" "),
             (given_name, family_name)
-                if !first(&names).is_empty() && (given_name.is_empty() || family_name.is_empty()) =>
+                if !first(&names).is_empty()
+                    && (given_name.is_empty() || family_name.is_empty()) =>
             {
                 first(&names)
             }
-            (given_name, family_name) if family_name.starts_with(|ch| ('\u{3400}'..='\u{9fff}').contains(&ch)) => {
+            (given_name, family_name)
+                if family_name.starts_with(|ch| ('\u{3400}'..='\u{9fff}').contains(&ch)) =>
+            {
                 family_name + &given_name
             }
             (given_name, family_name) => format!("{given_name} {family_name}").trim().to_owned(),
         };
         // Cleaning would take the commas out of a formatted number.
-        let written_id =
-            |column: &usize| (!cell(cells, *column).is_empty()).then(|| pasted::without_codes(&cells[*column]));
-        let login = || accounts.iter().filter_map(written_id).find(|account| !account.contains('@'));
+        let written_id = |column: &usize| {
+            (!cell(cells, *column).is_empty()).then(|| pasted::without_codes(&cells[*column]))
+        };
+        let login =
+            || accounts.iter().filter_map(written_id).find(|account| !account.contains('@'));
         // Two columns of ids may count from 1 each, so a gap in the first is not filled from the second.
         let id = ids.first().map_or_else(login, written_id).unwrap_or_default().trim().to_owned();
         let addresses = values(&accounts).into_iter().filter(|account| account.contains('@'));
         let mail = values(&mails).into_iter().chain(addresses).next().unwrap_or_default();
         let participant = first(&participants);
-        let moodle_participant = participant_number(&participant).unwrap_or(&participant).to_owned();
+        let moodle_participant =
+            participant_number(&participant).unwrap_or(&participant).to_owned();
         let cells_where = |wanted: fn(Field) -> bool| {
-            let field = |column: usize| fields.get(column).map_or(Field::Answer, |(field, _)| *field);
-            cells.iter().enumerate().filter(move |(column, text)| wanted(field(*column)) && !text.is_empty())
+            let field =
+                |column: usize| fields.get(column).map_or(Field::Answer, |(field, _)| *field);
+            cells
+                .iter()
+                .enumerate()
+                .filter(move |(column, text)| wanted(field(*column)) && !text.is_empty())
         };
-        let answers: Vec<_> = cells_where(|field| !matches!(field, Field::Skipped | Field::ReadFailure))
-            .map(|(_, text)| text.clone())
-            .collect();
-        let read_error = cells_where(|field| field == Field::ReadFailure).next().map(|(_, text)| text.clone());
-        let aliases = ids.iter().chain(&accounts).filter_map(written_id).chain(values(&mails)).collect();
+        let answers: Vec<_> =
+            cells_where(|field| !matches!(field, Field::Skipped | Field::ReadFailure))
+                .map(|(_, text)| text.clone())
+                .collect();
+        let read_error =
+            cells_where(|field| field == Field::ReadFailure).next().map(|(_, text)| text.clone());
+        let aliases =
+            ids.iter().chain(&accounts).filter_map(written_id).chain(values(&mails)).collect();
         let student = Student { name, id, mail, moodle_participant, aliases };
         let is_summary = student.label().is_empty()
-            && !answers.iter().any(|cell| cell.contains("SY1.") || cell.contains('{') || is_answer(cell));
+            && !answers
+                .iter()
+                .any(|cell| cell.contains("SY1.") || cell.contains('{') || is_answer(cell));
         (!is_summary).then_some(Attempt { line: *line, student, origin, answers, read_error })
     };
     rows.iter().filter_map(attempt).collect()

@@ -28,7 +28,10 @@ const HEADINGS: [(Field, &str); 10] = [
     (Field::Name, "full name|student name|name|姓名|学生姓名|student|学生|名称|name1|name2"),
     (Field::FirstName, "first name|firstname|given name|名|名字"),
     (Field::LastName, "last name|lastname|surname|family name|姓|姓氏"),
-    (Field::Mail, "email address|email|e mail|mail|email1|email2|电子邮件地址|电子邮件|电子邮箱|邮箱|email地址"),
+    (
+        Field::Mail,
+        "email address|email|e mail|mail|email1|email2|电子邮件地址|电子邮件|电子邮箱|邮箱|email地址",
+    ),
     (Field::MoodleParticipant, "moodle participant|moodle 参与者编号"),
     (Field::ReadFailure, "not read"),
     (
@@ -41,15 +44,19 @@ const HEADINGS: [(Field, &str); 10] = [
 
 fn normalise(heading: &str) -> String {
     let heading = heading.split(['(', '（']).next().unwrap_or_default().to_lowercase();
-    heading.split(|ch: char| !ch.is_alphanumeric()).filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")
+    heading
+        .split(|ch: char| !ch.is_alphanumeric())
+        .filter(|word| !word.is_empty())
+        .collect::<Vec<_>>()
+        .join(" ")
 }
 
 /// Returns the field of a heading listed in `HEADINGS`, and its rank among that field's headings.
 pub fn exact_field(heading: &str) -> Option<(Field, usize)> {
     let heading = normalise(Some(heading).filter(|heading| heading.len() < 200)?);
-    HEADINGS
-        .iter()
-        .find_map(|(field, headings)| Some((*field, headings.split('|').position(|candidate| candidate == heading)?)))
+    HEADINGS.iter().find_map(|(field, headings)| {
+        Some((*field, headings.split('|').position(|candidate| candidate == heading)?))
+    })
 }
 
 /// Returns the field and rank of any heading. Falls back to keywords, because a form's heading is a question such as "What is your student ID?".
@@ -57,8 +64,11 @@ pub fn field(heading: &str) -> (Field, usize) {
     let text = normalise(heading);
     let has = |word: &str| text.split(' ').any(|token| token == word);
     // Moodle repeats each question and its model answer in every row.
-    let is_numbered = |start: &str| text.strip_prefix(start).is_some_and(|rest| rest.trim().parse::<u32>().is_ok());
-    let guessed = if ["question", "right answer", "题目", "正确答案"].into_iter().any(is_numbered) {
+    let is_numbered = |start: &str| {
+        text.strip_prefix(start).is_some_and(|rest| rest.trim().parse::<u32>().is_ok())
+    };
+    let guessed = if ["question", "right answer", "题目", "正确答案"].into_iter().any(is_numbered)
+    {
         Field::Skipped
     } else if has("code") || has("script") || text.contains("完成码") {
         Field::Answer
@@ -70,7 +80,8 @@ pub fn field(heading: &str) -> (Field, usize) {
         Field::FirstName
     } else if has("name") && has("last") && !has("first") {
         Field::LastName
-    } else if text.contains("姓名") || has("name") && (has("your") || has("full") || has("first")) {
+    } else if text.contains("姓名") || has("name") && (has("your") || has("full") || has("first"))
+    {
         Field::Name
     } else {
         Field::Answer

@@ -41,25 +41,32 @@ impl Id {
     /// Parses the IDs of a whole class. Some rounding can be detected only by comparing the IDs.
     pub fn parse_all(cells: &[&str]) -> Vec<Self> {
         let mut ids: Vec<_> = cells.iter().map(|cell| Self::parse(cell)).collect();
-        let numbers: BTreeSet<_> = ids.iter().filter_map(|id| id.digits(1)).map(comparison_key).gather();
+        let numbers: BTreeSet<_> =
+            ids.iter().filter_map(|id| id.digits(1)).map(comparison_key).gather();
         // A class may be numbered from 0, or from another round number.
-        let starts_sequence =
-            |digits: &str| numbers.contains(&comparison_key(&format!("{}1", &digits[..digits.len() - 1])));
+        let starts_sequence = |digits: &str| {
+            numbers.contains(&comparison_key(&format!("{}1", &digits[..digits.len() - 1])))
+        };
         // A rounded id that was saved again as a plain number ends in zeros. A few zeros also occur by chance, but not in all ids.
         for Precision { min_length, kept_digits } in EXCEL_PRECISIONS {
             let is_round = |digits: &str| is_zero(&digits[kept_digits..]);
             let are_all_round = ids.iter().filter_map(|id| id.digits(min_length)).all(is_round);
             for id in &mut ids {
-                let Some(digits) = id.digits(min_length).filter(|digits| is_round(digits)) else { continue };
+                let Some(digits) = id.digits(min_length).filter(|digits| is_round(digits)) else {
+                    continue;
+                };
                 let lost_digits = digits.len() - kept_digits;
-                if are_all_round || lost_digits > COINCIDENTAL_ZEROS_MAX && !starts_sequence(digits) {
+                if are_all_round || lost_digits > COINCIDENTAL_ZEROS_MAX && !starts_sequence(digits)
+                {
                     *id = Self::Rounded(rounded_key(&digits[..kept_digits], lost_digits));
                 }
             }
         }
         // A formula shows an empty cell as 0.
         if !starts_sequence("0") {
-            ids.iter_mut().filter(|id| id.digits(1).is_some_and(is_zero)).for_each(|id| *id = Self::Missing);
+            ids.iter_mut()
+                .filter(|id| id.digits(1).is_some_and(is_zero))
+                .for_each(|id| *id = Self::Missing);
         }
         ids
     }
@@ -87,7 +94,9 @@ pub fn roundings(id: &str) -> Vec<String> {
         let carry = u128::from(leading % 10 >= 5);
         leading /= 10;
         lost_digits += 1;
-        keys.extend([leading, leading + carry].map(|digits| rounded_key(&digits.to_string(), lost_digits)));
+        keys.extend(
+            [leading, leading + carry].map(|digits| rounded_key(&digits.to_string(), lost_digits)),
+        );
     }
     keys
 }
@@ -153,7 +162,9 @@ fn ungroup(text: &str) -> Option<String> {
     // India writes 20,27,001.
     let is_inner_group = |group: &&str| group.len() == 3 || group.len() == 2 && separator == ',';
     let is_grouped = match &groups[..] {
-        [first, inner @ .., last] => first.len() <= 3 && inner.iter().all(is_inner_group) && last.len() == 3,
+        [first, inner @ .., last] => {
+            first.len() <= 3 && inner.iter().all(is_inner_group) && last.len() == 3
+        }
         _ => true,
     };
     (is_grouped && groups.iter().copied().all(is_digits)).then(|| groups.concat())

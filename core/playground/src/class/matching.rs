@@ -14,7 +14,8 @@ const ALL_PARTS: u8 = (1 << PART_COUNT) - 1;
 
 /// Returns for each row the index of the first row of the same student.
 pub fn match_rows(rows: &[RosterRow]) -> Vec<usize> {
-    let identities: Vec<_> = rows.iter().map(|row| Identity::new(&row.student, row.origin)).collect();
+    let identities: Vec<_> =
+        rows.iter().map(|row| Identity::new(&row.student, row.origin)).collect();
     let mut linked = Partition::new(rows.len());
     for parts in NAME_ONLY + 1..=ALL_PARTS {
         for group in group_by_key(identities.iter().map(|identity| identity.key(parts))) {
@@ -32,7 +33,9 @@ pub fn match_rows(rows: &[RosterRow]) -> Vec<usize> {
     }
     let full_key = |(row, identity): (&RosterRow, &Identity)| match identity.present_parts() {
         0 => None,
-        NAME_ONLY => (row.origin != Origin::TableWithIds).then(|| comparison_key(&row.student.name)),
+        NAME_ONLY => {
+            (row.origin != Origin::TableWithIds).then(|| comparison_key(&row.student.name))
+        }
         _ => Some(identity.0.join("\n")),
     };
     for group in group_by_key(rows.iter().zip(&identities).map(full_key)) {
@@ -43,8 +46,11 @@ pub fn match_rows(rows: &[RosterRow]) -> Vec<usize> {
 
 /// Returns for each student the index of the first student who may be the same person.
 pub fn find_possible_duplicates(students: &[Student], origins: &[Origin]) -> Vec<usize> {
-    let identities: Vec<_> =
-        students.iter().zip(origins).map(|(student, origin)| Identity::new(student, *origin)).collect();
+    let identities: Vec<_> = students
+        .iter()
+        .zip(origins)
+        .map(|(student, origin)| Identity::new(student, *origin))
+        .collect();
     let mut duplicates = Partition::new(students.len());
     for parts in NAME_ONLY..=ALL_PARTS {
         let key = |(student, identity): (&Student, &Identity)| {
@@ -53,8 +59,9 @@ pub fn find_possible_duplicates(students: &[Student], origins: &[Origin]) -> Vec
             Some(if parts == NAME_ONLY { comparison_key(&student.name) } else { key })
         };
         for group in group_by_key(students.iter().zip(&identities).map(key)) {
-            let common_parts =
-                group.iter().fold(ALL_PARTS, |common, index| common & identities[*index].present_parts());
+            let common_parts = group
+                .iter()
+                .fold(ALL_PARTS, |common, index| common & identities[*index].present_parts());
             // Either no further part can distinguish them all, or they agree in too much for a coincidence.
             if common_parts == parts || parts.count_ones() > 1 {
                 duplicates.join(&group);
@@ -94,7 +101,9 @@ impl Identity {
 
     /// Returns the values of `parts`, unless one of them is missing.
     fn key(&self, parts: u8) -> Option<String> {
-        let values = (0..PART_COUNT).filter(|part| parts & (1 << part) != 0).flat_map(|part| [&self.0[part], "\n"]);
+        let values = (0..PART_COUNT)
+            .filter(|part| parts & (1 << part) != 0)
+            .flat_map(|part| [&self.0[part], "\n"]);
         (self.present_parts() & parts == parts).then(|| values.collect())
     }
 }
@@ -103,7 +112,8 @@ impl Identity {
 fn name_key(name: &str) -> String {
     let name = name.to_lowercase();
     if name.contains(|c: char| c.is_lowercase()) {
-        let words: BTreeSet<_> = name.split([' ', '-', '.', '_']).filter(|word| !word.is_empty()).gather();
+        let words: BTreeSet<_> =
+            name.split([' ', '-', '.', '_']).filter(|word| !word.is_empty()).gather();
         words.into_iter().collect::<Vec<_>>().join(" ")
     } else {
         name.replace(' ', "")
@@ -112,7 +122,8 @@ fn name_key(name: &str) -> String {
 
 fn has_conflict(identities: &[Identity], group: &[usize]) -> bool {
     (0..PART_COUNT).any(|part| {
-        let mut values = group.iter().map(|index| &identities[*index].0[part]).filter(|value| !value.is_empty());
+        let mut values =
+            group.iter().map(|index| &identities[*index].0[part]).filter(|value| !value.is_empty());
         values.next().is_some_and(|first| values.any(|value| value != first))
     })
 }

@@ -40,7 +40,8 @@ impl Notes {
         let subject = cut(&subject.replace(char::is_control, " "), SUBJECT_LENGTH_MAX);
         match self.subjects.iter_mut().find(|(existing, _)| *existing == note) {
             None => self.subjects.push((note, vec![subject])),
-            Some((_, subjects)) if subjects.len() > SUBJECTS_MAX || subjects.contains(&subject) => {}
+            Some((_, subjects)) if subjects.len() > SUBJECTS_MAX || subjects.contains(&subject) => {
+            }
             Some((_, subjects)) if subjects.len() == SUBJECTS_MAX => subjects.push("…".to_owned()),
             Some((_, subjects)) => subjects.push(subject),
         }
@@ -49,7 +50,10 @@ impl Notes {
     /// Returns the text of each note.
     pub fn messages(&self, lang: Lang) -> Vec<String> {
         let separator = lang.pick(", ", "、");
-        self.subjects.iter().map(|(note, list)| note.template(lang).replace("{}", &list.join(separator))).collect()
+        self.subjects
+            .iter()
+            .map(|(note, list)| note.template(lang).replace("{}", &list.join(separator)))
+            .collect()
     }
 }
 

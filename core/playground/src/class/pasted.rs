@@ -29,7 +29,8 @@ pub struct PastedCode {
 /// Returns all codes and students in `text`, in order.
 pub fn read(text: &str) -> Vec<PastedCode> {
     let text = text.replace(INVISIBLE_CHARS, "").replace("\r\n", "\n");
-    let lines: Vec<_> = text.split(['\n', '\r']).map(|line| line.trim_start_matches(['>', ' '])).collect();
+    let lines: Vec<_> =
+        text.split(['\n', '\r']).map(|line| line.trim_start_matches(['>', ' '])).collect();
     let mut found = Vec::<PastedCode>::new();
     let mut in_mail = false;
     let mut next = 0;
@@ -41,24 +42,30 @@ pub fn read(text: &str) -> Vec<PastedCode> {
         let number = next;
         let (mut codes, rest) = split(line);
         let sender = sender(line);
-        let is_row = line.contains('\t') || line.trim_start_matches('"').starts_with([',', ';', '|']);
+        let is_row =
+            line.contains('\t') || line.trim_start_matches('"').starts_with([',', ';', '|']);
         in_mail = sender.is_some() || in_mail && (!is_row || codes.is_empty());
         if codes.is_empty() {
             let name = clean_name(sender.unwrap_or(line));
-            if !name.is_empty() && (sender.is_some() || !(in_mail || found.is_empty() && is_heading(line, &name))) {
+            if !name.is_empty()
+                && (sender.is_some() || !(in_mail || found.is_empty() && is_heading(line, &name)))
+            {
                 name_above.clone_from(&name);
                 found.push(PastedCode { line: number, name, code: String::new() });
             }
             continue;
         }
-        if let Some(last) = codes.last_mut().filter(|last| line.trim_end().trim_end_matches('=').ends_with(&**last)) {
+        if let Some(last) =
+            codes.last_mut().filter(|last| line.trim_end().trim_end_matches('=').ends_with(&**last))
+        {
             next += join_wrapped(last, &lines[next..]);
         }
         let is_label = |inline_name: &String| {
             name_in(&codes[0]).is_some_and(|exercise| exercise.eq_ignore_ascii_case(inline_name))
         };
-        let inline_name =
-            Some(clean_name(&rest)).filter(|inline_name| !in_mail && !is_label(inline_name)).unwrap_or_default();
+        let inline_name = Some(clean_name(&rest))
+            .filter(|inline_name| !in_mail && !is_label(inline_name))
+            .unwrap_or_default();
         // A row with an empty cell for the name does not belong to the row above.
         let is_named_above = inline_name.is_empty() && !is_row;
         let name = if is_named_above { name_above.clone() } else { inline_name };
@@ -66,7 +73,11 @@ pub fn read(text: &str) -> Vec<PastedCode> {
             name_above.clear();
         }
         found.pop_if(|last| is_named_above && last.code.is_empty() && last.name == name);
-        found.extend(codes.into_iter().map(|code| PastedCode { line: number, name: name.clone(), code }));
+        found.extend(codes.into_iter().map(|code| PastedCode {
+            line: number,
+            name: name.clone(),
+            code,
+        }));
     }
     found
 }
@@ -76,9 +87,16 @@ pub fn extract_codes(text: &str) -> Vec<String> {
     if !text.contains(CODE_PREFIX) {
         return Vec::new();
     }
-    let text = text.replace(INVISIBLE_CHARS, "").replace("<br>", " ").replace("<br />", " ").replace("</p><p>", " ");
-    let words: Vec<_> =
-        text.split_whitespace().map(|word| word.trim_start_matches('>')).filter(|word| !word.is_empty()).collect();
+    let text = text
+        .replace(INVISIBLE_CHARS, "")
+        .replace("<br>", " ")
+        .replace("<br />", " ")
+        .replace("</p><p>", " ");
+    let words: Vec<_> = text
+        .split_whitespace()
+        .map(|word| word.trim_start_matches('>'))
+        .filter(|word| !word.is_empty())
+        .collect();
     let codes_in_word = |(index, word): (usize, &&str)| {
         let mut codes = split(word).0;
         if let Some(last) = codes.last_mut() {
@@ -87,8 +105,15 @@ pub fn extract_codes(text: &str) -> Vec<String> {
         codes
     };
     // The question's text may mention the start of a code, which is not a submission.
-    let has_content = |code: &String| code.splitn(3, '.').nth(2).is_some_and(|content| !content.is_empty());
-    words.iter().enumerate().flat_map(codes_in_word).filter(has_content).take(super::ENTRIES_MAX + 1).collect()
+    let has_content =
+        |code: &String| code.splitn(3, '.').nth(2).is_some_and(|content| !content.is_empty());
+    words
+        .iter()
+        .enumerate()
+        .flat_map(codes_in_word)
+        .filter(has_content)
+        .take(super::ENTRIES_MAX + 1)
+        .collect()
 }
 
 /// Returns whether a cell or a file holds a code.
@@ -119,8 +144,12 @@ fn split(line: &str) -> (Vec<String>, String) {
     let mut rest = line;
     while let Some(start) = rest.find(CODE_PREFIX) {
         before.get_or_insert(&rest[..start]);
-        let exercise = start + CODE_PREFIX.len() + base64_prefix(&rest[start + CODE_PREFIX.len()..]).len();
-        let end = exercise + rest[exercise..].strip_prefix('.').map_or(0, |content| 1 + base64_prefix(content).len());
+        let exercise =
+            start + CODE_PREFIX.len() + base64_prefix(&rest[start + CODE_PREFIX.len()..]).len();
+        let end = exercise
+            + rest[exercise..]
+                .strip_prefix('.')
+                .map_or(0, |content| 1 + base64_prefix(content).len());
         codes.push(rest[start..end.min(start + CODE_MAX)].to_owned());
         rest = &rest[end..];
     }
@@ -142,7 +171,9 @@ fn join_wrapped(code: &mut String, below: &[&str]) -> usize {
             return taken;
         }
         match below.get(taken).map(|line| base64_prefix(line)) {
-            Some(continuation) if !continuation.is_empty() && joined.len() + continuation.len() <= CODE_MAX => {
+            Some(continuation)
+                if !continuation.is_empty() && joined.len() + continuation.len() <= CODE_MAX =>
+            {
                 joined += continuation
             }
             _ => break,
@@ -154,24 +185,31 @@ fn join_wrapped(code: &mut String, below: &[&str]) -> usize {
 fn sender(line: &str) -> Option<&str> {
     SENDER
         .iter()
-        .find_map(|header| line.split_at_checked(header.len()).filter(|(start, _)| start.eq_ignore_ascii_case(header)))
+        .find_map(|header| {
+            line.split_at_checked(header.len())
+                .filter(|(start, _)| start.eq_ignore_ascii_case(header))
+        })
         .map(|(_, rest)| rest)
 }
 
 fn is_heading(line: &str, name: &str) -> bool {
     let is_known = |word: &str| HEADINGS.iter().any(|heading| word.eq_ignore_ascii_case(heading));
-    line.starts_with("sep=") || name.eq_ignore_ascii_case("student") || name.split(' ').any(is_known)
+    line.starts_with("sep=")
+        || name.eq_ignore_ascii_case("student")
+        || name.split(' ').any(is_known)
 }
 
 /// Joins the cells of `text` into one name, without separators, quotes, bullets or form timestamps.
 pub fn clean_name(text: &str) -> String {
     let is_timestamp = |cell: &str| {
-        let digits = cell.split(" GMT").next().unwrap_or(cell).trim().trim_end_matches(['A', 'P', 'M']);
+        let digits =
+            cell.split(" GMT").next().unwrap_or(cell).trim().trim_end_matches(['A', 'P', 'M']);
         digits.contains(':')
             && digits.contains(['/', '-', '.'])
             && digits.chars().all(|ch| ch.is_ascii_digit() || " :/-.T".contains(ch))
     };
-    let cells = text.split(['\t', ',', ';', '|', '"', '，', '；']).filter(|cell| !is_timestamp(cell));
+    let cells =
+        text.split(['\t', ',', ';', '|', '"', '，', '；']).filter(|cell| !is_timestamp(cell));
     let words: Vec<_> = cells.flat_map(str::split_whitespace).collect();
     let name = words.join(" ");
     let name = name.trim_start_matches(['*', '•', '-', '.', ':', '：', '`', ' ']);

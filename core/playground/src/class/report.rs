@@ -14,7 +14,8 @@ type Column = (&'static str, &'static str, fn(&ClassEntry) -> &str);
 
 const CODE: Column = ("Code", "完成码", |entry| &entry.code);
 const ID: Column = ("ID", "学号", |entry| &entry.id);
-const PARTICIPANT: Column = ("Moodle participant", "Moodle 参与者编号", |entry| &entry.moodle_participant);
+const PARTICIPANT: Column =
+    ("Moodle participant", "Moodle 参与者编号", |entry| &entry.moodle_participant);
 const MAIL: Column = ("Email", "邮箱", |entry| &entry.mail);
 const CODE_OWNER: Column = ("Code given to", "完成码所属", |entry| &entry.given_to);
 
@@ -22,7 +23,9 @@ impl Class {
     /// Returns a short summary with the numbers of students and codes.
     pub fn summary(&self) -> String {
         let students = self.entries.iter().map(|entry| entry.student).gather::<BTreeSet<_>>().len();
-        let count = |predicate: fn(&ClassEntry) -> bool| self.entries.iter().filter(|entry| predicate(entry)).count();
+        let count = |predicate: fn(&ClassEntry) -> bool| {
+            self.entries.iter().filter(|entry| predicate(entry)).count()
+        };
         let codes = count(|entry| !entry.code.is_empty());
         let solved = count(|entry| entry.verdict.is_solved());
         let identical = count(|entry| entry.identical.is_some());
@@ -32,7 +35,12 @@ impl Class {
         );
         match self.unchecked_count() {
             0 => counts,
-            unread => counts + &self.lang.pick(format!(" Not read: {unread}."), format!("无法读取 {unread} 项。")),
+            unread => {
+                counts
+                    + &self
+                        .lang
+                        .pick(format!(" Not read: {unread}."), format!("无法读取 {unread} 项。"))
+            }
         }
     }
 
@@ -42,11 +50,20 @@ impl Class {
     }
 
     /// Returns the headings of the `columns` that are not empty, and a function that yields an entry's cells for them. These columns come last, so that the others keep their positions.
-    fn extra_columns(&self, columns: &[Column]) -> (Vec<String>, impl Fn(&ClassEntry) -> Vec<String> + use<>) {
-        let is_used = |(.., cell): &Column| self.entries.iter().any(|entry| !cell(entry).is_empty());
+    fn extra_columns(
+        &self,
+        columns: &[Column],
+    ) -> (Vec<String>, impl Fn(&ClassEntry) -> Vec<String> + use<>) {
+        let is_used =
+            |(.., cell): &Column| self.entries.iter().any(|entry| !cell(entry).is_empty());
         let used: Vec<_> = columns.iter().copied().filter(is_used).collect();
-        let head = used.iter().map(|(english, chinese, _)| self.lang.pick(*english, *chinese).to_owned()).collect();
-        (head, move |entry: &ClassEntry| used.iter().map(|(.., cell)| cell(entry).to_owned()).collect())
+        let head = used
+            .iter()
+            .map(|(english, chinese, _)| self.lang.pick(*english, *chinese).to_owned())
+            .collect();
+        (head, move |entry: &ClassEntry| {
+            used.iter().map(|(.., cell)| cell(entry).to_owned()).collect()
+        })
     }
 
     /// Returns the column of ids, or that of participant numbers if the class has no ids.
@@ -62,23 +79,30 @@ impl Class {
     fn rows_with(&self, columns: &[Column]) -> Vec<Vec<String>> {
         let (extra_headings, extra_cells) = self.extra_columns(columns);
         let lang = self.lang;
-        let head = lang
-            .pick(["Student", "Exercise", "Result", "Identical", "Line"], ["学生", "练习", "结果", "相同的码", "行"]);
+        let head = lang.pick(
+            ["Student", "Exercise", "Result", "Identical", "Line"],
+            ["学生", "练习", "结果", "相同的码", "行"],
+        );
         let row = |entry: &ClassEntry| {
             let result = match entry.verdict {
                 CodeVerdict::Solved => lang.pick("solved", "通过"),
-                CodeVerdict::SolvedEarlier => lang.pick("solved (earlier version)", "通过（旧版本）"),
+                CodeVerdict::SolvedEarlier => {
+                    lang.pick("solved (earlier version)", "通过（旧版本）")
+                }
                 CodeVerdict::Unsolved => lang.pick("not solved", "未通过"),
                 CodeVerdict::Damaged => lang.pick("code cut or changed", "完成码不完整或被改动"),
-                CodeVerdict::UnknownExercise => {
-                    lang.pick("unknown exercise: add its link or file", "未知练习，请提供其链接或文件")
-                }
+                CodeVerdict::UnknownExercise => lang
+                    .pick("unknown exercise: add its link or file", "未知练习，请提供其链接或文件"),
                 CodeVerdict::NoCode => lang.pick("no code", "没有完成码"),
                 CodeVerdict::OtherStudent => lang.pick("another student's code", "他人的完成码"),
-                CodeVerdict::NotRead if entry.code.is_empty() => lang.pick("file not read", "文件无法读取"),
+                CodeVerdict::NotRead if entry.code.is_empty() => {
+                    lang.pick("file not read", "文件无法读取")
+                }
                 CodeVerdict::NotRead => lang.pick("not read: owner unclear", "归属不明，暂不记分"),
             };
-            let group = entry.identical.map(|group| lang.pick(format!("group {group}"), format!("第 {group} 组")));
+            let group = entry
+                .identical
+                .map(|group| lang.pick(format!("group {group}"), format!("第 {group} 组")));
             let cells = vec![
                 entry.name.clone(),
                 entry.label().to_owned(),
@@ -98,10 +122,18 @@ impl Class {
     pub fn table(&self) -> Markup {
         let rows = self.rows();
         let styled_row = |(entry, cells): (&ClassEntry, &Vec<String>)| {
-            if entry.verdict.is_solved() { row("tr.solved", cells) } else { row("tr.refused", cells) }
+            if entry.verdict.is_solved() {
+                row("tr.solved", cells)
+            } else {
+                row("tr.refused", cells)
+            }
         };
         let head: Vec<_> = rows[0].iter().map(String::as_str).collect();
-        let codes = table("table.codes", &head, self.entries.iter().zip(&rows[1..]).map(styled_row).collect());
+        let codes = table(
+            "table.codes",
+            &head,
+            self.entries.iter().zip(&rows[1..]).map(styled_row).collect(),
+        );
         let notes: Vec<_> = self.notes.iter().map(|note| text("li", note)).collect();
         let notes = (!notes.is_empty()).then(|| element("ul.guesses", notes));
         element("div", notes.into_iter().chain(self.identical()).chain([codes]).collect())
@@ -110,7 +142,9 @@ impl Class {
     /// Lists the students in each group of identical codes.
     fn identical(&self) -> Option<Markup> {
         let mut groups: BTreeMap<usize, Vec<&ClassEntry>> = BTreeMap::new();
-        for (group, entry) in self.entries.iter().filter_map(|entry| Some((entry.identical?, entry))) {
+        for (group, entry) in
+            self.entries.iter().filter_map(|entry| Some((entry.identical?, entry)))
+        {
             groups.entry(group).or_default().push(entry);
         }
         let line = |(group, entries): (&usize, &Vec<&ClassEntry>)| {
@@ -153,21 +187,29 @@ impl Class {
         }
         let (extra_headings, extra_cells) = self.extra_columns(&[self.id_column(), MAIL]);
         let labels = exercises.iter().map(|entry| entry.label());
-        let head =
-            [self.lang.pick("Student", "学生")].into_iter().chain(labels).chain([self.lang.pick("Solved", "通过数")]);
+        let head = [self.lang.pick("Student", "学生")]
+            .into_iter()
+            .chain(labels)
+            .chain([self.lang.pick("Solved", "通过数")]);
         let row = |entries: &Vec<&ClassEntry>| {
             let mark = |column: &&ClassEntry| {
-                let mut attempts =
-                    entries.iter().filter(|entry| entry.exercise == column.exercise || entry.exercise.is_empty());
+                let mut attempts = entries
+                    .iter()
+                    .filter(|entry| entry.exercise == column.exercise || entry.exercise.is_empty());
                 let is_undecided = attempts.clone().any(|entry| entry.is_unreadable())
-                    || solved_by_group[self.duplicate_groups[entries[0].student]].contains(&*column.exercise);
+                    || solved_by_group[self.duplicate_groups[entries[0].student]]
+                        .contains(&*column.exercise);
                 let otherwise = if is_undecided { "" } else { "0" };
-                if attempts.any(|entry| entry.verdict.is_solved()) { "1" } else { otherwise }.to_owned()
+                if attempts.any(|entry| entry.verdict.is_solved()) { "1" } else { otherwise }
+                    .to_owned()
             };
             let marks: Vec<_> = exercises.iter().map(mark).collect();
             let solved = marks.iter().filter(|mark| *mark == "1").count();
-            let sum =
-                if solved == 0 && marks.iter().any(String::is_empty) { String::new() } else { solved.to_string() };
+            let sum = if solved == 0 && marks.iter().any(String::is_empty) {
+                String::new()
+            } else {
+                solved.to_string()
+            };
             [vec![entries[0].name.clone()], marks, vec![sum], extra_cells(entries[0])].concat()
         };
         let head = head.map(str::to_owned).chain(extra_headings).collect();
@@ -177,7 +219,10 @@ impl Class {
 
 impl ClassEntry {
     fn is_unreadable(&self) -> bool {
-        matches!(self.verdict, CodeVerdict::NotRead | CodeVerdict::Damaged | CodeVerdict::UnknownExercise)
+        matches!(
+            self.verdict,
+            CodeVerdict::NotRead | CodeVerdict::Damaged | CodeVerdict::UnknownExercise
+        )
     }
 
     /// Returns the exercise's title, or else its name.

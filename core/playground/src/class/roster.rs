@@ -38,11 +38,13 @@ impl Roster {
     /// Finds the students in `rows`, and adds every guess to `notes`.
     pub fn new(mut rows: Vec<RosterRow>, notes: &mut Notes) -> Self {
         let ids = Id::parse_all(&rows.iter().map(|row| &*row.student.id).collect::<Vec<_>>());
-        let rounded_ids: Vec<_> = rows.iter_mut().zip(ids).map(|(row, id)| row.clean(id, notes)).collect();
+        let rounded_ids: Vec<_> =
+            rows.iter_mut().zip(ids).map(|(row, id)| row.clean(id, notes)).collect();
         let mut roster = Self::default();
         let mut origins = Vec::new();
         for (row, first_row) in rows.iter().zip(match_rows(&rows)) {
-            let student = roster.student_of_row.get(first_row).copied().unwrap_or(roster.students.len());
+            let student =
+                roster.student_of_row.get(first_row).copied().unwrap_or(roster.students.len());
             if student == roster.students.len() {
                 roster.students.push(Student::default());
                 origins.push(row.origin);
@@ -86,10 +88,14 @@ impl Roster {
         let owners = self.owners.get(&key);
         let mut rivals = self.claimants.get(&key).iter().filter(|claimant| **claimant != student);
         let is_unclear = if owners.contains(&student) {
-            !self.shared_identifiers.get(&key).is_empty() || rivals.any(|rival| owners.contains(rival))
+            !self.shared_identifiers.get(&key).is_empty()
+                || rivals.any(|rival| owners.contains(rival))
         } else if owners.is_empty() {
             rivals.next().is_some() || self.may_be_lost_id_of_classmate(student, &key)
-        } else if owners.iter().any(|owner| self.duplicate_groups[*owner] == self.duplicate_groups[student]) {
+        } else if owners
+            .iter()
+            .any(|owner| self.duplicate_groups[*owner] == self.duplicate_groups[student])
+        {
             true
         } else {
             return Ownership::Classmate;
@@ -99,7 +105,8 @@ impl Roster {
 
     /// Returns whether an id that is not in the class may be one that the table has lost. Otherwise it is only mistyped.
     fn may_be_lost_id_of_classmate(&self, student: usize, key: &str) -> bool {
-        let has_classmate = |rounded: &String| self.rounded_ids.get(rounded).iter().any(|other| *other != student);
+        let has_classmate =
+            |rounded: &String| self.rounded_ids.get(rounded).iter().any(|other| *other != student);
         let resembles_listed_id = comparison_key(&self.students[student].id).len() == key.len();
         id::roundings(key).iter().any(has_classmate) || self.has_missing_ids && resembles_listed_id
     }
@@ -125,19 +132,33 @@ impl Roster {
             } else if is_path || row.origin == Origin::NameList {
                 merged_counts[number] += if is_path { row.answer_count } else { 1 };
                 if merged_counts[number] > 1 {
-                    notes.add(if is_path { Note::MergedByPath } else { Note::MergedByName }, student.label());
+                    notes.add(
+                        if is_path { Note::MergedByPath } else { Note::MergedByName },
+                        student.label(),
+                    );
                 }
             }
             if self.duplicate_groups[number] != number {
-                notes.add(Note::PossibleDuplicate, self.students[self.duplicate_groups[number]].label());
+                notes.add(
+                    Note::PossibleDuplicate,
+                    self.students[self.duplicate_groups[number]].label(),
+                );
                 notes.add(Note::PossibleDuplicate, student.label());
             }
         }
     }
 
     /// Empties a part wherever several students have the same value, because a course system imports grades by that value.
-    fn remove_shared(&mut self, part: fn(&mut Student) -> &mut String, to_key: fn(&str) -> String, notes: &mut Notes) {
-        let keys = self.students.iter_mut().map(|student| Some(to_key(part(student))).filter(|key| !key.is_empty()));
+    fn remove_shared(
+        &mut self,
+        part: fn(&mut Student) -> &mut String,
+        to_key: fn(&str) -> String,
+        notes: &mut Notes,
+    ) {
+        let keys = self
+            .students
+            .iter_mut()
+            .map(|student| Some(to_key(part(student))).filter(|key| !key.is_empty()));
         for number in group_by_key(keys).into_iter().flatten() {
             let student = &mut self.students[number];
             student.name = student.label().to_owned();

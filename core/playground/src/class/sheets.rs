@@ -14,11 +14,13 @@ pub fn read_attempts(text: &str, is_answer: IsAnswer, notes: &mut Notes) -> Vec<
     let mut attempts = if text.starts_with(SHEET_MARKER) {
         read_workbook(text, is_answer, notes)
     } else {
-        Table::parse(text, is_answer).map_or_else(|| read_list(text), |table| table.attempts(is_answer))
+        Table::parse(text, is_answer)
+            .map_or_else(|| read_list(text), |table| table.attempts(is_answer))
     };
     let mut follows_summary = false;
     attempts.retain(|attempt| {
-        let label = totals::summary_label(attempt, follows_summary).filter(|_| !attempt.has_answer(is_answer));
+        let label = totals::summary_label(attempt, follows_summary)
+            .filter(|_| !attempt.has_answer(is_answer));
         if let Some(label) = label {
             notes.add(Note::SummaryRow, label);
         }
@@ -35,8 +37,10 @@ pub fn is_table(text: &str, is_answer: IsAnswer) -> bool {
 
 /// Returns whether a text has a header for students, answers, and several students. It cannot be one student's submission.
 pub fn is_class_table(text: &str, is_answer: IsAnswer) -> bool {
-    let tables = split_sheets(text).into_iter().filter_map(|sheet| Table::parse(&sheet.csv, is_answer));
-    let attempts: Vec<_> = tables.filter(Table::names_students).flat_map(|table| table.attempts(is_answer)).collect();
+    let tables =
+        split_sheets(text).into_iter().filter_map(|sheet| Table::parse(&sheet.csv, is_answer));
+    let attempts: Vec<_> =
+        tables.filter(Table::names_students).flat_map(|table| table.attempts(is_answer)).collect();
     // One student may write "Name, …" and "Code, …" on lines of their own.
     let is_form = attempts.iter().any(|attempt| exact_field(attempt.student.label()).is_some());
     !is_form
@@ -56,7 +60,10 @@ fn split_sheets(text: &str) -> Vec<Sheet<'_>> {
     let mut is_in_quotes = false;
     for line in text.split_inclusive('\n') {
         if let Some(name) = line.strip_prefix(SHEET_MARKER).filter(|_| !is_in_quotes) {
-            sheets.push(std::mem::replace(&mut current, Sheet { name: name.trim(), csv: String::new() }));
+            sheets.push(std::mem::replace(
+                &mut current,
+                Sheet { name: name.trim(), csv: String::new() },
+            ));
         } else {
             is_in_quotes ^= line.matches('"').count() % 2 == 1;
             current.csv += line;
@@ -74,12 +81,16 @@ fn read_workbook(text: &str, is_answer: IsAnswer, notes: &mut Notes) -> Vec<Atte
     for Sheet { name, csv } in split_sheets(text) {
         let continued = previous.as_ref().and_then(|table| table.continue_with(&csv, is_answer));
         let table = continued.or_else(|| Table::parse(&csv, is_answer));
-        let attempts = table.as_ref().map_or_else(|| read_list(&csv), |table| table.attempts(is_answer));
+        let attempts =
+            table.as_ref().map_or_else(|| read_list(&csv), |table| table.attempts(is_answer));
         let has_answers = attempts.iter().any(|attempt| attempt.has_answer(is_answer));
         if has_answers || table.as_ref().is_some_and(|table| table.is_roster(previous.as_ref())) {
             notes.add(Note::ReadSheet, name);
-            all_attempts
-                .extend(attempts.into_iter().map(|attempt| Attempt { line: lines_above + attempt.line, ..attempt }));
+            all_attempts.extend(
+                attempts
+                    .into_iter()
+                    .map(|attempt| Attempt { line: lines_above + attempt.line, ..attempt }),
+            );
             previous = table;
         } else {
             notes.add(Note::SkippedSheet, name);

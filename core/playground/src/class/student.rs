@@ -50,13 +50,17 @@ pub struct RosterRow {
 impl Student {
     /// Returns the name, or else the first other part that is present.
     pub fn label(&self) -> &str {
-        [&self.name, &self.mail, &self.id].into_iter().find(|part| !part.is_empty()).unwrap_or(&self.moodle_participant)
+        [&self.name, &self.mail, &self.id]
+            .into_iter()
+            .find(|part| !part.is_empty())
+            .unwrap_or(&self.moodle_participant)
     }
 
     /// Returns everything that the student may have entered in an exercise as an id.
     pub(super) fn keys(&self) -> Vec<String> {
         let name_parts = self.name_parts();
-        let parts = [&self.name, &self.id, &self.mail].into_iter().chain(&self.aliases).chain(&name_parts);
+        let parts =
+            [&self.name, &self.id, &self.mail].into_iter().chain(&self.aliases).chain(&name_parts);
         let with_accounts = parts.flat_map(|part| [part, part.split('@').next().unwrap_or(part)]);
         with_accounts.map(id::comparison_key).filter(|key| !key.is_empty()).collect()
     }
@@ -80,8 +84,13 @@ impl Student {
     fn name_parts(&self) -> Vec<String> {
         let words: Vec<_> = self.name.split([' ', '<', '>', '(', ')']).collect();
         let is_numeric = |word: &str| word.starts_with(|c: char| c.is_ascii_digit());
-        let numbers = words.chunk_by(|left, right| is_numeric(left) && is_numeric(right)).filter(|run| run.len() > 1);
-        numbers.map(|run| run.join(",")).chain(words.iter().map(|word| (*word).to_owned())).collect()
+        let numbers = words
+            .chunk_by(|left, right| is_numeric(left) && is_numeric(right))
+            .filter(|run| run.len() > 1);
+        numbers
+            .map(|run| run.join(","))
+            .chain(words.iter().map(|word| (*word).to_owned()))
+            .collect()
     }
 }
 

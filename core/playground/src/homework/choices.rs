@@ -27,8 +27,11 @@ impl Method {
         for bar in &schedule.bars {
             let mut next_time = Some(bar.start);
             while let Some(at) = next_time {
-                let ready = (0..jobs.len()).filter(|job| jobs[*job].arrival <= at && at < schedule.times[*job].end);
-                let ready = ready.map(|job| (job, self.rank(&jobs[job], at, run_time_before(schedule, job, at))));
+                let ready = (0..jobs.len())
+                    .filter(|job| jobs[*job].arrival <= at && at < schedule.times[*job].end);
+                let ready = ready.map(|job| {
+                    (job, self.rank(&jobs[job], at, run_time_before(schedule, job, at)))
+                });
                 choices.push(Choice { at, chosen: bar.job, ready: ready.collect() });
                 next_time = jobs
                     .iter()
@@ -45,11 +48,18 @@ impl Method {
     fn rank(self, job: &Job, at: Time, run: u64) -> Fraction {
         let integer = |numerator| Fraction { numerator, denominator: 1 };
         match self {
-            Self::Hrrn => Fraction { numerator: at.since(job.arrival).0 + job.burst.0, denominator: job.burst.0 },
-            Self::Feedback | Self::Basic(Discipline::Fcfs | Discipline::RoundRobin) => integer(job.arrival.0),
+            Self::Hrrn => Fraction {
+                numerator: at.since(job.arrival).0 + job.burst.0,
+                denominator: job.burst.0,
+            },
+            Self::Feedback | Self::Basic(Discipline::Fcfs | Discipline::RoundRobin) => {
+                integer(job.arrival.0)
+            }
             Self::Basic(Discipline::Sjf | Discipline::Srtf) => integer(job.burst.0 - run),
             Self::Basic(Discipline::Edf) => integer(job.deadline.unwrap_or(Time::NEVER).0),
-            Self::Basic(_) => integer(job.priority.map_or(u64::MAX, |priority| u64::from(priority.cast_unsigned()))),
+            Self::Basic(_) => integer(
+                job.priority.map_or(u64::MAX, |priority| u64::from(priority.cast_unsigned())),
+            ),
         }
     }
 
@@ -64,7 +74,8 @@ impl Method {
         let ends_a_quantum = |at: Time| {
             let bar = schedule.bars.iter().find(|bar| bar.start < at && at <= bar.end);
             bar.is_some_and(|bar| {
-                at < schedule.times[bar.job].end && at.since(bar.start).0.is_multiple_of(rules.quantum.0)
+                at < schedule.times[bar.job].end
+                    && at.since(bar.start).0.is_multiple_of(rules.quantum.0)
             })
         };
         jobs.iter().filter(|job| ends_a_quantum(job.arrival)).count()
@@ -73,11 +84,14 @@ impl Method {
 
 impl Choice {
     fn is_tie(&self) -> bool {
-        let Some((_, chosen)) = self.ready.iter().find(|(job, _)| *job == self.chosen) else { return false };
-        let cross_product = |a: &Fraction, b: &Fraction| u128::from(a.numerator) * u128::from(b.denominator);
-        self.ready
-            .iter()
-            .any(|(job, other)| *job != self.chosen && cross_product(chosen, other) == cross_product(other, chosen))
+        let Some((_, chosen)) = self.ready.iter().find(|(job, _)| *job == self.chosen) else {
+            return false;
+        };
+        let cross_product =
+            |a: &Fraction, b: &Fraction| u128::from(a.numerator) * u128::from(b.denominator);
+        self.ready.iter().any(|(job, other)| {
+            *job != self.chosen && cross_product(chosen, other) == cross_product(other, chosen)
+        })
     }
 }
 

@@ -38,7 +38,10 @@ struct Shape {
 impl Difficulty {
     /// Measures the difficulty of `set`. Returns `None` if a Gantt chart is too long to draw by hand.
     pub fn new(set: &JobSet, methods: &[Method]) -> Option<Self> {
-        let parts = methods.iter().map(|method| PolicyDifficulty::new(*method, set)).collect::<Option<_>>()?;
+        let parts = methods
+            .iter()
+            .map(|method| PolicyDifficulty::new(*method, set))
+            .collect::<Option<_>>()?;
         Some(Self { parts })
     }
 
@@ -53,7 +56,8 @@ impl Difficulty {
         for original in &self.parts {
             let part = PolicyDifficulty::new(original.method, set)?;
             let loses_distinction = self.parts.iter().zip(&solutions).any(|(earlier, solution)| {
-                is_same_order(solution, &part.solution) && !is_same_order(&earlier.solution, &original.solution)
+                is_same_order(solution, &part.solution)
+                    && !is_same_order(&earlier.solution, &original.solution)
             });
             if part.shape != original.shape || part.ties > original.ties || loses_distinction {
                 return None;
@@ -68,17 +72,25 @@ impl PolicyDifficulty {
     fn new(method: Method, set: &JobSet) -> Option<Self> {
         let jobs = &set.jobs;
         let rules = set.settings.rules;
-        let solution = set.solve(method).ok()?.filter(|solution| solution.schedule.bars.len() <= BARS_MAX)?;
+        let solution =
+            set.solve(method).ok()?.filter(|solution| solution.schedule.bars.len() <= BARS_MAX)?;
         let schedule = &solution.schedule;
-        let is_idle = |pair: &&[Bar]| solution.idle_until(jobs, pair[0].end).min(pair[1].start) > pair[0].end;
+        let is_idle =
+            |pair: &&[Bar]| solution.idle_until(jobs, pair[0].end).min(pair[1].start) > pair[0].end;
         let end = |job: usize| schedule.times[job].end;
-        let overtakes = |a: usize, b: usize| (jobs[a].arrival, a) > (jobs[b].arrival, b) && end(a) < end(b);
-        let is_late = |job: &usize| jobs[*job].deadline.is_some_and(|deadline| end(*job) > deadline);
+        let overtakes =
+            |a: usize, b: usize| (jobs[a].arrival, a) > (jobs[b].arrival, b) && end(a) < end(b);
+        let is_late =
+            |job: &usize| jobs[*job].deadline.is_some_and(|deadline| end(*job) > deadline);
         let shape = Shape {
             bars: schedule.bars.len(),
             gaps: schedule.bars.windows(2).filter(is_idle).count(),
             overtakes: (0..jobs.len()).any(|a| (0..jobs.len()).any(|b| overtakes(a, b))),
-            late: if method == Method::Basic(Discipline::Edf) { (0..jobs.len()).filter(is_late).count() } else { 0 },
+            late: if method == Method::Basic(Discipline::Edf) {
+                (0..jobs.len()).filter(is_late).count()
+            } else {
+                0
+            },
         };
         Some(Self { method, shape, ties: method.tie_count(jobs, rules, schedule), solution })
     }

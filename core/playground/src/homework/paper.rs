@@ -30,11 +30,16 @@ pub fn questions(homework: &Homework, sheet: &Sheet) -> Markup {
     let formulas = formulas(lang, &sheet.set);
     let section = |method: &Method| {
         let blank = |name: &str| [name, "", "", "", ""].map(str::to_owned);
-        let mut rows: Vec<_> = sheet.set.jobs.iter().map(|job| row("tr", &blank(&job.name))).collect();
+        let mut rows: Vec<_> =
+            sheet.set.jobs.iter().map(|job| row("tr", &blank(&job.name))).collect();
         let mut means = blank(lang.pick("Mean", "平均"));
         means[1] = "–".to_owned();
         rows.push(row("tr.means", &means));
-        policy_section(homework, *method, vec![element("div.blank", Vec::new()), results(lang, rows)])
+        policy_section(
+            homework,
+            *method,
+            vec![element("div.blank", Vec::new()), results(lang, rows)],
+        )
     };
     page(
         homework,
@@ -91,7 +96,11 @@ fn instructions(lang: Lang, set: &JobSet) -> String {
             "条件相同时，先到达者优先；同时到达时，表中靠上者优先。",
         ),
     ];
-    sentences.into_iter().chain(set.has_io().then_some(io)).collect::<Vec<_>>().join(lang.pick(" ", ""))
+    sentences
+        .into_iter()
+        .chain(set.has_io().then_some(io))
+        .collect::<Vec<_>>()
+        .join(lang.pick(" ", ""))
 }
 
 fn formulas(lang: Lang, set: &JobSet) -> String {
@@ -106,7 +115,13 @@ fn formulas(lang: Lang, set: &JobSet) -> String {
     )
 }
 
-fn page(homework: &Homework, sheet: &Sheet, title: &str, intro: &str, parts: Vec<Markup>) -> Markup {
+fn page(
+    homework: &Homework,
+    sheet: &Sheet,
+    title: &str,
+    intro: &str,
+    parts: Vec<Markup>,
+) -> Markup {
     let lang = homework.lang;
     let number = sheet.number;
     let seed = homework.seed;
@@ -114,7 +129,8 @@ fn page(homework: &Homework, sheet: &Sheet, title: &str, intro: &str, parts: Vec
         "" => text("p.unnamed", lang.pick("Name", "姓名")),
         name => text("p.student", name),
     };
-    let sheet_label = lang.pick(format!("Sheet {number} · seed {seed}"), format!("第 {number} 份 · 种子 {seed}"));
+    let sheet_label =
+        lang.pick(format!("Sheet {number} · seed {seed}"), format!("第 {number} 份 · 种子 {seed}"));
     let head = element("div.head", vec![text("h2", title), student, text("p.mark", &sheet_label)]);
     let problem = element("div.given", vec![jobs(lang, &sheet.set), text("p", intro)]);
     element("article.paper", [head, problem].into_iter().chain(parts).collect())
@@ -126,7 +142,9 @@ fn jobs(lang: Lang, set: &JobSet) -> Markup {
     let is_used = |column: &Column| rows.iter().any(|row| !row[column.index()].is_empty());
     let columns: Vec<_> = Column::ALL.into_iter().filter(is_used).collect();
     let head: Vec<_> = columns.iter().map(|column| heading(*column, lang)).collect();
-    let cells = |cells: &[String; 5]| columns.iter().map(|column| cells[column.index()].clone()).collect::<Vec<_>>();
+    let cells = |cells: &[String; 5]| {
+        columns.iter().map(|column| cells[column.index()].clone()).collect::<Vec<_>>()
+    };
     table("table", &head, rows.iter().map(|values| row("tr", &cells(values))).collect())
 }
 
@@ -138,29 +156,42 @@ fn policy_section(homework: &Homework, method: Method, content: Vec<Markup>) -> 
     let rule = match method {
         Method::Basic(Discipline::RoundRobin) => {
             let quantum = number(rules.quantum.0);
-            let [english, chinese] = if rules.arrival_first { ["before", "前"] } else { ["after", "后"] };
+            let [english, chinese] =
+                if rules.arrival_first { ["before", "前"] } else { ["after", "后"] };
             Some(lang.pick(
                 format!("Quantum {quantum}. A job that arrives as a quantum ends queues {english} the preempted job."),
                 format!("时间片为 {quantum}。时间片用完时恰好到达的作业，排在被中断的作业之{chinese}。"),
             ))
         }
         _ if method.has_priorities() => {
-            let [english, chinese] = if rules.larger_first { ["larger", "大"] } else { ["smaller", "小"] };
-            let goes_back = settings.preempted_to_back && method == Method::Basic(Discipline::PreemptivePriority);
+            let [english, chinese] =
+                if rules.larger_first { ["larger", "大"] } else { ["smaller", "小"] };
+            let goes_back = settings.preempted_to_back
+                && method == Method::Basic(Discipline::PreemptivePriority);
             let back = lang.pick(
                 " A job that was preempted or did I/O goes behind the others of its priority.",
                 "被抢占或做完 I/O 的作业排在同优先级的作业之后。",
             );
-            let first = lang.pick(format!("The {english} number goes first."), format!("数值{chinese}者优先。"));
+            let first = lang.pick(
+                format!("The {english} number goes first."),
+                format!("数值{chinese}者优先。"),
+            );
             Some(first + if goes_back { back } else { "" })
         }
         Method::Basic(Discipline::Sjf | Discipline::Srtf) if settings.next_burst => Some(
-            lang.pick("Jobs are compared by their next CPU burst.", "按下一段 CPU 时间比较作业的长短。").to_owned(),
+            lang.pick(
+                "Jobs are compared by their next CPU burst.",
+                "按下一段 CPU 时间比较作业的长短。",
+            )
+            .to_owned(),
         ),
         Method::Feedback => {
             let levels = Level::format_all(&settings.levels).replace(' ', lang.pick(", ", "、"));
             let [english, chinese] = if settings.preempted_to_back {
-                ["goes to the back of its level, and gets a fresh quantum", "回到本级队尾，下次得到完整的时间片"]
+                [
+                    "goes to the back of its level, and gets a fresh quantum",
+                    "回到本级队尾，下次得到完整的时间片",
+                ]
             } else {
                 [
                     "stays at the front of its level, and keeps the rest of its quantum",
@@ -209,16 +240,21 @@ fn gantt(lang: Lang, jobs: &[Job], solution: &Solution) -> Markup {
     let mut items = Vec::new();
     let mut previous_end = 0;
     let mut add = |name: Markup, start: u64, end: u64| {
-        let width = ((end - start) * BARS.len() as u64).div_ceil(longest).clamp(1, BARS.len() as u64);
+        let width =
+            ((end - start) * BARS.len() as u64).div_ceil(longest).clamp(1, BARS.len() as u64);
         let mut content = vec![text("span", &number(start)), name];
-        content
-            .extend((Some(end) == schedule.bars.last().map(|bar| bar.end.0)).then(|| text("span.end", &number(end))));
+        content.extend(
+            (Some(end) == schedule.bars.last().map(|bar| bar.end.0))
+                .then(|| text("span.end", &number(end))),
+        );
         items.push(element(BARS[width as usize - 1], content));
     };
     for bar in &schedule.bars {
         let ready = solution.idle_until(jobs, Time(previous_end)).min(bar.start).0;
-        let gaps =
-            [(lang.pick("idle", "空闲"), previous_end, ready), (lang.pick("switch", "切换"), ready, bar.start.0)];
+        let gaps = [
+            (lang.pick("idle", "空闲"), previous_end, ready),
+            (lang.pick("switch", "切换"), ready, bar.start.0),
+        ];
         for (name, start, end) in gaps.into_iter().filter(|(_, start, end)| start < end) {
             add(text("i", name), start, end);
         }
@@ -235,15 +271,20 @@ fn choices(lang: Lang, method: Method, jobs: &[Job], schedule: &Schedule) -> Opt
         Method::Basic(Discipline::Srtf) => lang.pick("remaining times", "剩余时间"),
         _ => return None,
     };
-    let format_value = |&(job, Fraction { numerator, denominator }): &(usize, Fraction)| match method {
-        Method::Hrrn => {
-            let waited = number(numerator - denominator);
-            let burst = number(denominator);
-            let ratio = numerator as f64 / denominator as f64;
-            format!("{} ({waited} + {burst}) ÷ {burst} {}", jobs[job].name, format_result(ratio, HUNDREDTH))
-        }
-        _ => format!("{} = {}", jobs[job].name, number(numerator)),
-    };
+    let format_value =
+        |&(job, Fraction { numerator, denominator }): &(usize, Fraction)| match method {
+            Method::Hrrn => {
+                let waited = number(numerator - denominator);
+                let burst = number(denominator);
+                let ratio = numerator as f64 / denominator as f64;
+                format!(
+                    "{} ({waited} + {burst}) ÷ {burst} {}",
+                    jobs[job].name,
+                    format_result(ratio, HUNDREDTH)
+                )
+            }
+            _ => format!("{} = {}", jobs[job].name, number(numerator)),
+        };
     let line = |choice: &Choice| {
         let values: Vec<_> = choice.ready.iter().map(format_value).collect();
         let at = number(choice.at.0);
@@ -263,12 +304,16 @@ fn worked_solution(lang: Lang, set: &JobSet, schedule: &Schedule) -> Vec<Markup>
     let jobs = &set.jobs;
     let job_row = |(job, times): (&Job, &Times)| {
         let [arrival, burst, end, turnaround, wait] =
-            [job.arrival.0, job.burst.0, times.end.0, times.turnaround.0, times.waiting.0].map(number);
+            [job.arrival.0, job.burst.0, times.end.0, times.turnaround.0, times.waiting.0]
+                .map(number);
         let io = times.turnaround.saturating_sub(job.burst + times.waiting);
         let io = if io.is_zero() { String::new() } else { format!(" − {}", number(io.0)) };
         let calculations = [
             format!("{end} − {arrival} = {turnaround}"),
-            format!("{turnaround} ÷ {burst} {}", format_result(weighted_turnaround(job, times), HUNDREDTH)),
+            format!(
+                "{turnaround} ÷ {burst} {}",
+                format_result(weighted_turnaround(job, times), HUNDREDTH)
+            ),
             format!("{turnaround} − {burst}{io} = {wait}"),
         ];
         row("tr", &[&[job.name.clone(), end][..], &calculations].concat())
@@ -298,7 +343,11 @@ fn worked_solution(lang: Lang, set: &JobSet, schedule: &Schedule) -> Vec<Markup>
 /// Formats `value` as `= 2.5` or `≈ 2.33`, rounded to `unit` millionths.
 fn format_result(value: f64, unit: u64) -> String {
     let shown = rounded(value, unit);
-    format!("{} {}", if (shown as f64 - value * 1e6).abs() < 1e-3 { '=' } else { '≈' }, number(shown))
+    format!(
+        "{} {}",
+        if (shown as f64 - value * 1e6).abs() < 1e-3 { '=' } else { '≈' },
+        number(shown)
+    )
 }
 
 /// Returns `value` in millionths, rounded to a multiple of `unit`. Halves round up, even if the float is slightly below the half.

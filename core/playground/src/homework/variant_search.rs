@@ -82,7 +82,8 @@ impl VariantSearch {
         let work = jobs.iter().map(|job| job.burst.0).sum::<u64>() / self.ranges.step;
         if jobs != self.jobs
             && self.ranges.work.contains(&work)
-            && let Some(solutions) = self.with_io(&jobs).and_then(|set| self.difficulty.matched_by(&set))
+            && let Some(solutions) =
+                self.with_io(&jobs).and_then(|set| self.difficulty.matched_by(&set))
         {
             self.jobs = jobs;
             self.solutions = solutions;
@@ -91,11 +92,16 @@ impl VariantSearch {
 
     /// Adds the table's I/O bursts to `jobs`, at scaled positions. Returns `None` if a CPU burst would vanish.
     fn with_io(&self, jobs: &[Job]) -> Option<JobSet> {
-        let mut set = JobSet { jobs: jobs.to_vec(), io: self.table.io.clone(), settings: self.table.settings.clone() };
+        let mut set = JobSet {
+            jobs: jobs.to_vec(),
+            io: self.table.io.clone(),
+            settings: self.table.settings.clone(),
+        };
         let step = self.ranges.step;
         for ((bursts, original), job) in set.io.iter_mut().zip(&self.table.jobs).zip(jobs) {
             for burst in bursts {
-                let steps = u128::from(burst.after.0) * u128::from(job.burst.0 / step) / u128::from(original.burst.0);
+                let steps = u128::from(burst.after.0) * u128::from(job.burst.0 / step)
+                    / u128::from(original.burst.0);
                 let after = Duration(steps as u64 * step);
                 (after.is_zero() == burst.after.is_zero()).then(|| burst.after = after)?;
             }
@@ -107,9 +113,11 @@ impl VariantSearch {
         let Self { rng, ranges, jobs: before, .. } = self;
         let mut jobs = before.clone();
         // Pick two jobs and a kind of mutation. A kind that does not apply redraws the burst of job `a`.
-        let [a, b, kind] = [jobs.len(), jobs.len(), 6].map(|count| rng.below(count as u64) as usize);
-        let mut draw =
-            |range: &RangeInclusive<u64>| (range.start() + rng.below(range.end() - range.start() + 1)) * ranges.step;
+        let [a, b, kind] =
+            [jobs.len(), jobs.len(), 6].map(|count| rng.below(count as u64) as usize);
+        let mut draw = |range: &RangeInclusive<u64>| {
+            (range.start() + rng.below(range.end() - range.start() + 1)) * ranges.step
+        };
         match kind {
             0 => {
                 jobs[a].burst = before[b].burst;
@@ -164,15 +172,28 @@ impl Ranges {
     fn between_neighbours(&self, jobs: &[Job], job: usize) -> RangeInclusive<u64> {
         let current = jobs[job].arrival.0 / self.step;
         let values = jobs.iter().map(|job| job.arrival.0 / self.step);
-        let earliest = values.clone().filter(|other| *other < current).max().map_or(current, |before| before + 1);
-        earliest..=values.filter(|other| *other > current).min().map_or(*self.arrival.end(), |after| after - 1)
+        let earliest = values
+            .clone()
+            .filter(|other| *other < current)
+            .max()
+            .map_or(current, |before| before + 1);
+        earliest
+            ..=values
+                .filter(|other| *other > current)
+                .min()
+                .map_or(*self.arrival.end(), |after| after - 1)
     }
 }
 
 /// Returns the largest of 1, 0.5, 0.1, 0.05 and so on that divides all times of the table, in microseconds.
 pub fn time_step(set: &JobSet) -> u64 {
     let job_times = |job: &Job| [job.arrival.0, job.burst.0, job.deadline.unwrap_or_default().0];
-    let times = || set.jobs.iter().flat_map(job_times).chain(set.io.iter().flatten().map(|burst| burst.after.0));
+    let times = || {
+        set.jobs
+            .iter()
+            .flat_map(job_times)
+            .chain(set.io.iter().flatten().map(|burst| burst.after.0))
+    };
     let mut steps = (1..=6).rev().flat_map(|power| [10_u64.pow(power), 10_u64.pow(power) / 2]);
     steps.find(|step| times().all(|time| time.is_multiple_of(*step))).unwrap_or(1)
 }

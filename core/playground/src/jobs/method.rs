@@ -53,7 +53,13 @@ pub struct Settings {
 impl From<Rules> for Settings {
     fn from(rules: Rules) -> Self {
         let levels = [1, 2, 4].map(|quantum| Level::Quantum(Duration::from_secs(quantum))).into();
-        Self { rules, context_switch: Duration::ZERO, next_burst: false, preempted_to_back: false, levels }
+        Self {
+            rules,
+            context_switch: Duration::ZERO,
+            next_burst: false,
+            preempted_to_back: false,
+            levels,
+        }
     }
 }
 
@@ -63,10 +69,15 @@ impl Level {
         let level = |word: &str| match word.to_ascii_lowercase().as_str() {
             "fcfs" => Some(Self::Fcfs),
             "sjf" => Some(Self::Sjf),
-            _ => micros(word).filter(|quantum| *quantum > 0).map(|quantum| Self::Quantum(Duration(quantum))),
+            _ => micros(word)
+                .filter(|quantum| *quantum > 0)
+                .map(|quantum| Self::Quantum(Duration(quantum))),
         };
         let words = text.split([' ', ',', '，', '、']).filter(|word| !word.is_empty());
-        words.map(level).collect::<Option<Vec<_>>>().filter(|levels| (1..=LEVELS_MAX).contains(&levels.len()))
+        words
+            .map(level)
+            .collect::<Option<Vec<_>>>()
+            .filter(|levels| (1..=LEVELS_MAX).contains(&levels.len()))
     }
 
     /// Formats `levels` in the syntax of [`Self::parse_all`].
@@ -85,16 +96,25 @@ impl Settings {
     pub fn to_link_word(&self) -> String {
         let flags = [(self.next_burst, ";burst"), (self.preempted_to_back, ";back")];
         let word = table::rules_text(&self.rules)
-            + &flags.iter().filter(|(is_set, _)| *is_set).map(|(_, suffix)| *suffix).collect::<String>();
+            + &flags
+                .iter()
+                .filter(|(is_set, _)| *is_set)
+                .map(|(_, suffix)| *suffix)
+                .collect::<String>();
         let with_levels = format!("{word};levels={}", Level::format_all(&self.levels));
-        if with_levels.len() > WORD_MAX || self.levels == Self::from(self.rules).levels { word } else { with_levels }
+        if with_levels.len() > WORD_MAX || self.levels == Self::from(self.rules).levels {
+            word
+        } else {
+            with_levels
+        }
     }
 
     /// Decodes the output of [`Self::to_link_word`]. Unrecognised parts leave the defaults unchanged.
     pub fn from_link_word(word: &str) -> Self {
         let defaults = Self::from(table::rules_of(word));
         let has = |flag| word.split(';').any(|part| part == flag);
-        let levels = word.split(';').find_map(|part| Level::parse_all(part.strip_prefix("levels=")?));
+        let levels =
+            word.split(';').find_map(|part| Level::parse_all(part.strip_prefix("levels=")?));
         Self {
             next_burst: has("burst"),
             preempted_to_back: has("back"),
@@ -112,15 +132,20 @@ impl Settings {
                 self.rules.arrival_first = values.flag("arrival_first");
             }
             "sjf" | "srtf" => self.next_burst = values.flag("next_burst"),
-            "priority" if values.flag("preemptive") => self.preempted_to_back = values.flag("preempted_to_back"),
+            "priority" if values.flag("preemptive") => {
+                self.preempted_to_back = values.flag("preempted_to_back")
+            }
             "mlfq" => {
-                let level =
-                    |(quantum, level): (&Duration, usize)| match LevelDiscipline::for_level(level, values.as_slice()) {
-                        LevelDiscipline::RoundRobin => Level::Quantum(*quantum),
-                        LevelDiscipline::Fcfs => Level::Fcfs,
-                        LevelDiscipline::Sjf => Level::Sjf,
-                    };
-                let levels: Vec<_> = values.durations("quantum").iter().zip(0..LEVELS_MAX).map(level).collect();
+                let level = |(quantum, level): (&Duration, usize)| match LevelDiscipline::for_level(
+                    level,
+                    values.as_slice(),
+                ) {
+                    LevelDiscipline::RoundRobin => Level::Quantum(*quantum),
+                    LevelDiscipline::Fcfs => Level::Fcfs,
+                    LevelDiscipline::Sjf => Level::Sjf,
+                };
+                let levels: Vec<_> =
+                    values.durations("quantum").iter().zip(0..LEVELS_MAX).map(level).collect();
                 if !levels.is_empty() {
                     self.levels = levels;
                     self.preempted_to_back = values.flag("preempted_to_back");
@@ -131,10 +156,16 @@ impl Settings {
     }
 
     fn feedback_params(&self) -> Vec<(&'static str, Value)> {
-        let quantum = |level: &Level| if let Level::Quantum(quantum) = level { *quantum } else { Duration::SECOND };
+        let quantum = |level: &Level| {
+            if let Level::Quantum(quantum) = level { *quantum } else { Duration::SECOND }
+        };
         let numbers = |kind| {
             Value::Integers(
-                (1..).zip(&self.levels).filter(|(_, level)| **level == kind).map(|(number, _)| number).collect(),
+                (1..)
+                    .zip(&self.levels)
+                    .filter(|(_, level)| **level == kind)
+                    .map(|(number, _)| number)
+                    .collect(),
             )
         };
         vec![
@@ -172,14 +203,19 @@ impl Method {
 
     /// Returns the method whose [`Self::key`] is `key`, or abbreviates the scenario policy name `key`.
     pub fn from_key(key: &str) -> Option<Self> {
-        let key = Queue::ABBREVIATIONS.iter().find(|(_, name)| *name == key).map_or(key, |(short, _)| short);
+        let key = Queue::ABBREVIATIONS
+            .iter()
+            .find(|(_, name)| *name == key)
+            .map_or(key, |(short, _)| short);
         Self::ALL.into_iter().find(|method| method.key() == key)
     }
 
     /// Returns the method's full name for printed sheets.
     pub fn name(self, lang: Lang) -> &'static str {
         match self {
-            Self::Basic(Discipline::Fcfs) => lang.pick("First come, first served (FCFS)", "先来先服务（FCFS）"),
+            Self::Basic(Discipline::Fcfs) => {
+                lang.pick("First come, first served (FCFS)", "先来先服务（FCFS）")
+            }
             Self::Basic(Discipline::Sjf) => {
                 lang.pick("Shortest job first (SJF), not preemptive", "短作业优先（SJF，非抢占）")
             }
@@ -188,12 +224,17 @@ impl Method {
             }
             Self::Feedback => lang.pick("Multilevel feedback queue (MLFQ)", "多级反馈队列（MLFQ）"),
             Self::Hrrn => lang.pick("Highest response ratio next (HRRN)", "高响应比优先（HRRN）"),
-            Self::Basic(Discipline::RoundRobin) => lang.pick("Round robin (RR)", "时间片轮转（RR）"),
-            Self::Basic(Discipline::Priority) => lang.pick("Priority, not preemptive", "非抢占式优先级调度"),
-            Self::Basic(Discipline::PreemptivePriority) => lang.pick("Priority, preemptive", "抢占式优先级调度"),
-            Self::Basic(Discipline::Edf) => {
-                lang.pick("Earliest deadline first (EDF), preemptive", "最早截止时间优先（EDF，抢占）")
+            Self::Basic(Discipline::RoundRobin) => {
+                lang.pick("Round robin (RR)", "时间片轮转（RR）")
             }
+            Self::Basic(Discipline::Priority) => {
+                lang.pick("Priority, not preemptive", "非抢占式优先级调度")
+            }
+            Self::Basic(Discipline::PreemptivePriority) => {
+                lang.pick("Priority, preemptive", "抢占式优先级调度")
+            }
+            Self::Basic(Discipline::Edf) => lang
+                .pick("Earliest deadline first (EDF), preemptive", "最早截止时间优先（EDF，抢占）"),
         }
     }
 
@@ -210,7 +251,8 @@ impl Method {
     pub(crate) fn preempts(self) -> bool {
         matches!(
             self,
-            Self::Feedback | Self::Basic(Discipline::Srtf | Discipline::PreemptivePriority | Discipline::Edf)
+            Self::Feedback
+                | Self::Basic(Discipline::Srtf | Discipline::PreemptivePriority | Discipline::Edf)
         )
     }
 
@@ -230,11 +272,17 @@ impl Method {
             }
             Self::Basic(Discipline::RoundRobin) => (
                 "round_robin",
-                vec![("quantum", Value::Duration(rules.quantum)), ("arrival_first", Value::Flag(rules.arrival_first))],
+                vec![
+                    ("quantum", Value::Duration(rules.quantum)),
+                    ("arrival_first", Value::Flag(rules.arrival_first)),
+                ],
             ),
             Self::Basic(Discipline::PreemptivePriority) => (
                 "priority",
-                vec![("preemptive", Value::Flag(true)), ("preempted_to_back", Value::Flag(preempted_to_back))],
+                vec![
+                    ("preemptive", Value::Flag(true)),
+                    ("preempted_to_back", Value::Flag(preempted_to_back)),
+                ],
             ),
             Self::Feedback => (self.key(), settings.feedback_params()),
         };

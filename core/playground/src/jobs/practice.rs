@@ -33,9 +33,11 @@ pub fn table(seed: u32, has_io: bool, method: Method) -> Vec<Row> {
         };
         let priority = priorities.swap_remove(rng.below(priorities.len() as u64) as usize);
         let deadline = arrival + burst + 1 + rng.below(10);
-        let [priority, deadline] =
-            [(method.has_priorities(), priority as u64), (method == Method::Basic(Discipline::Edf), deadline)]
-                .map(|(is_read, number)| if is_read { number.to_string() } else { String::new() });
+        let [priority, deadline] = [
+            (method.has_priorities(), priority as u64),
+            (method == Method::Basic(Discipline::Edf), deadline),
+        ]
+        .map(|(is_read, number)| if is_read { number.to_string() } else { String::new() });
         let row = [format!("P{}", job + 1), arrival.to_string(), bursts, priority, deadline];
         work += burst;
         arrival = (arrival + 1 + rng.below(3)).min(work - 1);
@@ -57,10 +59,16 @@ impl Slots {
     /// Divides the Gantt chart of `solution` into slots. Returns `None` if that needs too many or too short slots.
     pub fn from_solution(solution: &Solution) -> Option<Self> {
         let bars = &solution.schedule.bars;
-        let divides = |length: &u64| bars.iter().all(|bar| [bar.start, bar.end].iter().all(|at| at.0 % length == 0));
+        let divides = |length: &u64| {
+            bars.iter().all(|bar| [bar.start, bar.end].iter().all(|at| at.0 % length == 0))
+        };
         let length = [1, 2, 4, 5].map(|parts| SECOND / parts).into_iter().find(divides)?;
         let count = Some(bars.last()?.end.0 / length).filter(|count| *count <= SLOTS_MAX)?;
-        let job = |slot| bars.iter().find(|bar| (bar.start.0..bar.end.0).contains(&(slot * length))).map(|bar| bar.job);
+        let job = |slot| {
+            bars.iter()
+                .find(|bar| (bar.start.0..bar.end.0).contains(&(slot * length)))
+                .map(|bar| bar.job)
+        };
         Some(Self { length: Duration(length), jobs: (0..count).map(job).collect() })
     }
 
@@ -105,18 +113,28 @@ impl QueueSnapshot {
             let job = order[task.index()];
             (job, key.and_then(|key| value(set, method, job, key)))
         };
-        let mut ready: Vec<_> = worker.queue.tasks.iter().map(|task| (key(task.id), task.id)).collect();
+        let mut ready: Vec<_> =
+            worker.queue.tasks.iter().map(|task| (key(task.id), task.id)).collect();
         if !matches!(method, Method::Basic(Discipline::Fcfs | Discipline::RoundRobin)) {
             ready.order_by_key(|entry| *entry);
         }
         // Without preemption, the running job's value matters only at the time when it is chosen.
         let running = worker.running.first().map(|task| {
-            if method.preempts() { ranked(task.id, key(task.id)) } else { ranked(task.id, chosen_key(&session, at)) }
+            if method.preempts() {
+                ranked(task.id, key(task.id))
+            } else {
+                ranked(task.id, chosen_key(&session, at))
+            }
         });
         Some(Self {
             running,
             ready: ready.into_iter().map(|(key, task)| ranked(task, key)).collect(),
-            in_io: worker.queue.blocked.iter().map(|blocked| order[blocked.task.id.index()]).collect(),
+            in_io: worker
+                .queue
+                .blocked
+                .iter()
+                .map(|blocked| order[blocked.task.id.index()])
+                .collect(),
         })
     }
 }
@@ -124,7 +142,9 @@ impl QueueSnapshot {
 /// Returns the sort key of the job that started exactly at the time `at`.
 fn chosen_key(session: &Session, at: Time) -> Option<i64> {
     let trace = session.trace();
-    let started = trace.iter().rfind(|event| event.at == at && matches!(event.kind, EventKind::TaskStarted { .. }))?;
+    let started = trace
+        .iter()
+        .rfind(|event| event.at == at && matches!(event.kind, EventKind::TaskStarted { .. }))?;
     Candidate::chosen_score(trace.candidates(started.seq))
 }
 
@@ -132,8 +152,12 @@ fn chosen_key(session: &Session, at: Time) -> Option<i64> {
 fn value(set: &JobSet, method: Method, job: usize, key: i64) -> Option<f64> {
     match method {
         Method::Basic(Discipline::Fcfs | Discipline::RoundRobin) => None,
-        Method::Basic(Discipline::Sjf | Discipline::Srtf | Discipline::Edf) => Some(key as f64 / SECOND as f64),
-        Method::Basic(Discipline::Priority | Discipline::PreemptivePriority) => set.jobs[job].priority.map(f64::from),
+        Method::Basic(Discipline::Sjf | Discipline::Srtf | Discipline::Edf) => {
+            Some(key as f64 / SECOND as f64)
+        }
+        Method::Basic(Discipline::Priority | Discipline::PreemptivePriority) => {
+            set.jobs[job].priority.map(f64::from)
+        }
         Method::Hrrn => Some(-key as f64 / 1_000.0),
         Method::Feedback => Some((level_of(key) + 1) as f64),
     }

@@ -37,7 +37,8 @@ impl Solution {
     pub fn idle_until(&self, jobs: &[Job], from: Time) -> Time {
         let ready_at = |(index, (job, times)): (usize, (&Job, &Times))| {
             let at = from.max(job.arrival);
-            let io = self.io.iter().find(|bar| bar.job == index && (bar.start..bar.end).contains(&at));
+            let io =
+                self.io.iter().find(|bar| bar.job == index && (bar.start..bar.end).contains(&at));
             Some(io.map_or(at, |bar| bar.end)).filter(|at| *at < times.end)
         };
         jobs.iter().zip(&self.schedule.times).enumerate().filter_map(ready_at).min().unwrap_or(from)
@@ -62,7 +63,9 @@ impl JobSet {
             arrival: job.arrival,
             work: job.burst,
             // Negate the priority here instead of using the policy's `larger_first`, to match links from earlier releases.
-            priority: Some(job.priority.map_or(LOWEST_PRIORITY, |priority| self.signed_priority(priority))),
+            priority: Some(
+                job.priority.map_or(LOWEST_PRIORITY, |priority| self.signed_priority(priority)),
+            ),
             deadline: job.deadline.map(|deadline| deadline.since(job.arrival)),
             ..TaskSpec::default()
         };
@@ -76,7 +79,10 @@ impl JobSet {
         };
         let mut additions = Additions::default();
         additions.context_switch = self.settings.context_switch;
-        self.io.iter().enumerate().for_each(|(job, bursts)| additions.set_io_bursts(0, job, bursts.clone()));
+        self.io
+            .iter()
+            .enumerate()
+            .for_each(|(job, bursts)| additions.set_io_bursts(0, job, bursts.clone()));
         RunConfig::new(scenario, additions)
     }
 
@@ -86,16 +92,27 @@ impl JobSet {
 
     /// Recovers the jobs and the method from which `config` was built, if any. Settings that `config` does not record come from `settings`.
     pub fn from_config(config: &RunConfig, mut settings: Settings) -> Option<(Self, Method)> {
-        let ([source], queue) = (&config.scenario.workload[..], &config.scenario.policies.queue) else { return None };
+        let ([source], queue) = (&config.scenario.workload[..], &config.scenario.policies.queue)
+        else {
+            return None;
+        };
         settings.adopt_policy(queue);
         settings.context_switch = config.additions.context_switch;
         let method = Method::ALL.into_iter().find(|method| method.policy(&settings) == *queue)?;
-        let io = (0..source.tasks.len()).map(|task| config.additions.io_bursts(0, task).to_vec()).collect();
+        let io = (0..source.tasks.len())
+            .map(|task| config.additions.io_bursts(0, task).to_vec())
+            .collect();
         let mut set = Self { jobs: Vec::new(), io, settings };
         let priority = |task: &TaskSpec| {
-            task.priority.filter(|priority| *priority != LOWEST_PRIORITY).map(|priority| set.signed_priority(priority))
+            task.priority
+                .filter(|priority| *priority != LOWEST_PRIORITY)
+                .map(|priority| set.signed_priority(priority))
         };
-        set.jobs = source.tasks.iter().map(|task| Job { priority: priority(task), ..Job::from_task(task) }).collect();
+        set.jobs = source
+            .tasks
+            .iter()
+            .map(|task| Job { priority: priority(task), ..Job::from_task(task) })
+            .collect();
         // Require an exact round trip, or the scenario's other settings would be lost.
         (set.config(method) == *config).then_some((set, method))
     }
@@ -120,7 +137,9 @@ impl JobSet {
         let mut bars = Vec::<Bar>::new();
         let mut io = Vec::new();
         for span in session.spans() {
-            let (Some(&job), Some(end)) = (order.get(span.task.index()), span.end) else { continue };
+            let (Some(&job), Some(end)) = (order.get(span.task.index()), span.end) else {
+                continue;
+            };
             let bar = Bar { job, start: span.start, end };
             match bars.last_mut() {
                 _ if end == span.start => {}
@@ -130,7 +149,8 @@ impl JobSet {
             }
         }
         let times = self.jobs.iter().enumerate().map(|(index, job)| {
-            let [runs, ios] = [&bars, &io].map(|bars| bars.iter().filter(move |bar| bar.job == index));
+            let [runs, ios] =
+                [&bars, &io].map(|bars| bars.iter().filter(move |bar| bar.job == index));
             let start = runs.clone().next().map_or(job.arrival, |bar| bar.start);
             let end = runs.chain(ios.clone()).map(|bar| bar.end).max().unwrap_or(job.arrival);
             let turnaround = end.since(job.arrival);

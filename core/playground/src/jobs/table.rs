@@ -45,7 +45,8 @@ pub type Row = [String; 5];
 
 impl Column {
     /// All columns, from left to right.
-    pub const ALL: [Self; 5] = [Self::Name, Self::Arrival, Self::Burst, Self::Priority, Self::Deadline];
+    pub const ALL: [Self; 5] =
+        [Self::Name, Self::Arrival, Self::Burst, Self::Priority, Self::Deadline];
 
     /// Returns the column's index in a [`Row`].
     pub fn index(self) -> usize {
@@ -75,10 +76,15 @@ pub fn read(rows: &[Row]) -> Reading {
 /// Parses a job table in which a burst may be a list such as `3 (2) 2`. Also returns the I/O bursts of each job that can run.
 #[doc(hidden)]
 pub fn read_with_io(rows: &[Row]) -> (Reading, Vec<Vec<IoBurst>>) {
-    read_rows(rows, |text| parse_burst_list(text, |time| micros(time).map(Duration)).filter(|_| !text.is_empty()))
+    read_rows(rows, |text| {
+        parse_burst_list(text, |time| micros(time).map(Duration)).filter(|_| !text.is_empty())
+    })
 }
 
-fn read_rows(rows: &[Row], parse_bursts: fn(&str) -> Option<Bursts>) -> (Reading, Vec<Vec<IoBurst>>) {
+fn read_rows(
+    rows: &[Row],
+    parse_bursts: fn(&str) -> Option<Bursts>,
+) -> (Reading, Vec<Vec<IoBurst>>) {
     let mut jobs = Vec::new();
     let mut faults = Vec::new();
     let mut io = Vec::new();
@@ -95,7 +101,8 @@ fn read_rows(rows: &[Row], parse_bursts: fn(&str) -> Option<Bursts>) -> (Reading
         };
         let arrival = time(Column::Arrival);
         let bursts = parse_bursts(text(Column::Burst));
-        let burst = bursts.as_ref().map_or_else(|| time(Column::Burst), |bursts| Some(bursts.work.0));
+        let burst =
+            bursts.as_ref().map_or_else(|| time(Column::Burst), |bursts| Some(bursts.work.0));
         let deadline = time(Column::Deadline);
         let arrival = Time(arrival.unwrap_or(0));
         let priority = match parse_priority(text(Column::Priority)) {
@@ -158,7 +165,8 @@ pub fn micros(text: &str) -> Option<u64> {
     /// The largest number allowed in a table. Simulating this many seconds takes no longer than simulating ten.
     const NUMBER_MAX: f64 = 1e9;
     let text = text.trim().replace(',', ".");
-    let is_decimal = !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
+    let is_decimal =
+        !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
     let value: f64 = text.parse().ok().filter(|_| is_decimal)?;
     (value <= NUMBER_MAX).then_some((value * 1e6 + 0.5) as u64)
 }

@@ -5,12 +5,18 @@ use switchyard_playground::markup::Lang;
 use switchyard_scenario::{Step, from_text};
 use switchyard_session::exercise::{Assignment, puzzle};
 
-const LOG: &str = "SY1.log.dI16pi3JIQoAIAwF0Lv8vCKCwauIYYhgMmxr4t11sPh47YANFUlBGMK6PnbGpYjiIVONxaL6A7WnBnk";
-const ELECTION: &str = "SY1.election.THGV5nXJKxIAEBRA0b3crPgkWzGCIAgISObt3VjAi2dOupRNxC4Mu_U6z-dwiFHK6xWQ_AC8ehjH";
+const LOG: &str =
+    "SY1.log.dI16pi3JIQoAIAwF0Lv8vCKCwauIYYhgMmxr4t11sPh47YANFUlBGMK6PnbGpYjiIVONxaL6A7WnBnk";
+const ELECTION: &str =
+    "SY1.election.THGV5nXJKxIAEBRA0b3crPgkWzGCIAgISObt3VjAi2dOupRNxC4Mu_U6z-dwiFHK6xWQ_AC8ehjH";
 
 /// Grades `text` after replacing `@L` with `LOG`, `@E` with `ELECTION`, and `@1` and `@2` with the two parts of `LOG`.
 fn class(text: &str, custom: &[Assignment]) -> Class {
-    let text = text.replace("@L", LOG).replace("@E", ELECTION).replace("@1", &LOG[..60]).replace("@2", &LOG[60..]);
+    let text = text
+        .replace("@L", LOG)
+        .replace("@E", ELECTION)
+        .replace("@1", &LOG[..60])
+        .replace("@2", &LOG[60..]);
     Class::new(&text, custom, Lang::En).unwrap()
 }
 
@@ -27,10 +33,16 @@ fn names_and_codes_are_found_as_they_are_pasted() {
         ("s1,student,\ns2,student,@L", "s1 student//NoCode s2 student/log/Solved"),
         ("Name,Code\nStudent 1,\nStudent 2,@L", "Student 1//NoCode Student 2/log/Solved"),
         ("sep=;\nWeek 3;;\n\nSection;Code;Name\nMon;@L;A\nMon;;B", "A/log/Solved B//NoCode"),
-        ("A,\"@L\n@E\"\nB,\"Here:\n@1\n@2\nThanks\"", "A/log/Solved A/election/Solved B/log/Solved"),
+        (
+            "A,\"@L\n@E\"\nB,\"Here:\n@1\n@2\nThanks\"",
+            "A/log/Solved A/election/Solved B/log/Solved",
+        ),
         ("Name,Code\nA,\"none\nB,@L", "A//NoCode B/log/Solved"),
         ("Name,Code (begins with SY1.)\nA,@L\nCode,Name\n@E,B", "A/log/Solved B/election/Solved"),
-        ("Timestamp,Wer,Was\n1.3.2027 10:00,A,@L\n2.3.2027 10:00,A,@E", "A/log/Solved A/election/Solved"),
+        (
+            "Timestamp,Wer,Was\n1.3.2027 10:00,A,@L\n2.3.2027 10:00,A,@E",
+            "A/log/Solved A/election/Solved",
+        ),
         ("- A: @L.\n@E (B)", "A/log/Solved (B)/election/Solved"),
         ("A\n@L\nelection: @E\n\nB:\n@E", "A/log/Solved A/election/Solved B/election/Solved"),
         (
@@ -41,10 +53,9 @@ fn names_and_codes_are_found_as_they_are_pasted() {
         ("A @1\u{200b}@2\nB @1\nC @E", "A/log/Solved B/log/Damaged C/election/Solved"),
     ] {
         let class = class(text, &[]);
-        let entries = class
-            .entries()
-            .iter()
-            .map(|entry| format!("{}/{}/{:?}", entry.name, entry.exercise, entry.verdict).replace("Earlier", ""));
+        let entries = class.entries().iter().map(|entry| {
+            format!("{}/{}/{:?}", entry.name, entry.exercise, entry.verdict).replace("Earlier", "")
+        });
         assert_eq!(entries.collect::<Vec<_>>().join(" "), expected, "{text}");
     }
 }
@@ -57,7 +68,11 @@ fn each_export_format_gives_one_row_per_student_with_id_and_email() {
             "L#,F#,70#,s#@example.org,Finished,% March 2027  1:00 PM,Not yet graded,Paste SY1.log.xyz,$",
             "F# L#,70#,s#@example.org",
         ),
-        ("姓,名,学号,电子邮件地址,状态,作答1", "学,生#,70#,s#@example.org,完成,$", "学生#,70#,s#@example.org"),
+        (
+            "姓,名,学号,电子邮件地址,状态,作答1",
+            "学,生#,70#,s#@example.org,完成,$",
+            "学生#,70#,s#@example.org",
+        ),
         (
             "name,id,sis_id,section,section_id,submitted,attempt,\"4711: Your code, please\",1.0,score",
             "\"L#, F#\",#,70#,A,9,2027-03-0% 10:00:00 UTC,%,$,0.0,0.0",
@@ -74,7 +89,8 @@ fn each_export_format_gives_one_row_per_student_with_id_and_email() {
             "70#,70#,",
         ),
     ] {
-        let attempts = [("1", ""), ("2", "@L"), ("1", "@L"), ("3", ""), ("1", "@E")].into_iter().zip(1..);
+        let attempts =
+            [("1", ""), ("2", "@L"), ("1", "@L"), ("3", ""), ("1", "@E")].into_iter().zip(1..);
         let rows = attempts.map(|((student, code), time)| {
             row.replace('#', student).replace('%', &time.to_string()).replace('$', code)
         });
@@ -86,7 +102,8 @@ fn each_export_format_gives_one_row_per_student_with_id_and_email() {
         let expected_entries = [("2", "log"), ("1", "log"), ("3", ""), ("1", "election")];
         assert_eq!(
             found.collect::<Vec<_>>(),
-            expected_entries.map(|(student, key)| format!("{} {key}", expected.replace('#', student))),
+            expected_entries
+                .map(|(student, key)| format!("{} {key}", expected.replace('#', student))),
             "{head}"
         );
         assert_eq!(class.gradebook().lines().count(), 4, "{head}");
@@ -102,12 +119,21 @@ fn namesakes_stay_separate_and_unread_submissions_have_no_score() {
 
 #[test]
 fn a_code_with_the_id_of_a_classmate_does_not_count() {
-    let inputs = from_text::<Vec<Step>>("[{at: 5s, pause: server}, {at: 16s, resume: server}]").unwrap();
-    let [valid, typo] =
-        ["007", "70"].map(|id| Assignment::builtin("queues").unwrap().for_student(id).code(&inputs).unwrap());
+    let inputs =
+        from_text::<Vec<Step>>("[{at: 5s, pause: server}, {at: 16s, resume: server}]").unwrap();
+    let [valid, typo] = ["007", "70"]
+        .map(|id| Assignment::builtin("queues").unwrap().for_student(id).code(&inputs).unwrap());
     let class = class(&format!("ID,Code\n8,{valid}\n7,{valid}\n9,{typo}"), &[]);
-    let found: Vec<_> = class.entries().iter().map(|entry| (entry.verdict, &*entry.given_to)).collect();
-    assert_eq!(found, [(CodeVerdict::OtherStudent, "007"), (CodeVerdict::Solved, "007"), (CodeVerdict::Solved, "70")]);
+    let found: Vec<_> =
+        class.entries().iter().map(|entry| (entry.verdict, &*entry.given_to)).collect();
+    assert_eq!(
+        found,
+        [
+            (CodeVerdict::OtherStudent, "007"),
+            (CodeVerdict::Solved, "007"),
+            (CodeVerdict::Solved, "70")
+        ]
+    );
 }
 
 #[test]
@@ -130,7 +156,8 @@ fn a_custom_exercise_counts_once_it_is_supplied() {
     let file = "title: Mine\ntask: Fill the queue.\nscenario: single-queue\nset: [until=60s, 'expect={}']\n\
                 may: [pause]\ninputs_max: 1\nreach: [{when: queue of server >= 10, say: Full}]";
     let custom = [Assignment::parse(file).unwrap()];
-    let code = custom[0].code(&from_text::<Vec<Step>>("[{at: 1s, pause: server}]").unwrap()).unwrap();
+    let code =
+        custom[0].code(&from_text::<Vec<Step>>("[{at: 1s, pause: server}]").unwrap()).unwrap();
     let verdict = |custom: &[Assignment]| {
         let entry = class(&format!("A {code}"), custom).entries()[0].clone();
         (entry.verdict, entry.title)
@@ -159,14 +186,15 @@ fn gradebook_rows(class: &Class) -> String {
 }
 
 fn code_for(id: &str) -> String {
-    let inputs = from_text::<Vec<Step>>("[{at: 5s, pause: server}, {at: 16s, resume: server}]").unwrap();
+    let inputs =
+        from_text::<Vec<Step>>("[{at: 5s, pause: server}, {at: 16s, resume: server}]").unwrap();
     Assignment::builtin("queues").unwrap().for_student(id).code(&inputs).unwrap()
 }
 
 #[test]
 fn rounded_and_placeholder_ids_do_not_merge_students() {
-    let rounded =
-        ["2.02701E+11", "2,02701E+11", "2E+11", "202701000000", "202701123456789000"].map(|id| (id, "rounded"));
+    let rounded = ["2.02701E+11", "2,02701E+11", "2E+11", "202701000000", "202701123456789000"]
+        .map(|id| (id, "rounded"));
     let placeholders = ["n/a", "None", "#N/A", "?", "0", "无"].map(|id| (id, "placeholders"));
     for (id, note) in rounded.into_iter().chain(placeholders) {
         let named = class(&format!("Name;ID;Code\nA;{id};@L\nB;{id};@E\nC;{id};"), &[]);
@@ -182,13 +210,21 @@ fn each_guess_about_a_row_has_a_note() {
     for (rows, expected, note) in [
         ("A,7,,@L\nB,7,,@E\nA,7,,@E", "A,1,1,2 B,0,1,1", "A (7), B (7)"),
         ("A,,x@example.org,@L\nB,,x@example.org,", "A,1,1 B,0,0", "share an id or a mail"),
-        ("A,7,a@example.org,@L\nA,7,b@example.org,", "A,1,1,a@example.org A,,,b@example.org", "one student or several"),
+        (
+            "A,7,a@example.org,@L\nA,7,b@example.org,",
+            "A,1,1,a@example.org A,,,b@example.org",
+            "one student or several",
+        ),
         (",7,,@L\nA,7,,\nB,7,,", "7,1,1 A,, B,,", "one student or several"),
         ("A,n/a,,@L\nA,n/a,,@E", "A,1,,1 A,,1,1", "one student or several"),
         ("A,7,,\nA,,,@L", "A,,,7 A,1,1,", "one student or several"),
         ("A,,,@L\nA,,,@E", "A,1,1,2", "the same name"),
         ("A B,7.0,,@L\nb a,007,,@E", "A B,1,1,2,7", "7.0 → 7"),
-        ("A,7,,@L\nMax,,,\nTotal,2,,1\nMin,,,0\n2,合计,,", "A,1,1,7 Max,0,0,", "skipped: Total, Min, 合计"),
+        (
+            "A,7,,@L\nMax,,,\nTotal,2,,1\nMin,,,0\n2,合计,,",
+            "A,1,1,7 Max,0,0,",
+            "skipped: Total, Min, 合计",
+        ),
     ] {
         let class = class(&format!("Name,ID,Email,Code\n{rows}"), &[]);
         assert_eq!(gradebook_rows(&class), expected, "{rows}");
@@ -218,8 +254,13 @@ fn a_copied_code_does_not_count_however_the_ids_are_formatted() {
         "２０２７００#",
     ] {
         for header in ["Name\tID\tCode\n", ""] {
-            let text = format!("{header}A\t{}\t{code}\nB\t{}\t{code}", id.replace('#', "1"), id.replace('#', "2"));
-            let verdicts: Vec<_> = class(&text, &[]).entries().iter().map(|entry| entry.verdict).collect();
+            let text = format!(
+                "{header}A\t{}\t{code}\nB\t{}\t{code}",
+                id.replace('#', "1"),
+                id.replace('#', "2")
+            );
+            let verdicts: Vec<_> =
+                class(&text, &[]).entries().iter().map(|entry| entry.verdict).collect();
             assert_eq!(verdicts, [CodeVerdict::Solved, CodeVerdict::OtherStudent], "{text}");
         }
     }

@@ -36,9 +36,17 @@ fn completion_times(text: &str, settings: &str, method: Method) -> Vec<u64> {
 #[test]
 fn the_feedback_queue_of_the_408_exam() {
     assert_eq!(completion_times("A 0 8, B 1 4, C 5 1", "1;back", Method::Feedback), [13, 8, 6]);
-    assert_eq!(completion_times("A 0 8, B 1 4, C 5 1", "1", Method::Feedback), [13, 12, 6], "OSTEP's rule");
+    assert_eq!(
+        completion_times("A 0 8, B 1 4, C 5 1", "1", Method::Feedback),
+        [13, 12, 6],
+        "OSTEP's rule"
+    );
     // 2019, question 27.
-    assert_eq!(schedule("P1 0 30, P2 0 20", "1;levels=10 sjf", Method::Feedback).mean(|times| times.waiting), 15.0);
+    assert_eq!(
+        schedule("P1 0 30, P2 0 20", "1;levels=10 sjf", Method::Feedback)
+            .mean(|times| times.waiting),
+        15.0
+    );
 }
 
 #[test]
@@ -73,18 +81,24 @@ fn homework_varies_jobs_with_io_and_states_its_rules() {
     options.preempted_to_back = true;
     let homework = Homework::new(&options).unwrap();
     for sheet in homework.json().as_array().unwrap() {
-        let line = |job: &serde_json::Value| format!("{}\t{}\t{}\n", job["name"], job["arrival"], job["bursts"]);
-        let rows = table::pasted(&sheet["jobs"].as_array().unwrap().iter().map(line).collect::<String>());
+        let line = |job: &serde_json::Value| {
+            format!("{}\t{}\t{}\n", job["name"], job["arrival"], job["bursts"])
+        };
+        let rows =
+            table::pasted(&sheet["jobs"].as_array().unwrap().iter().map(line).collect::<String>());
         assert!(rows[3][2].ends_with("(disk 1)"), "{rows:?}");
         assert!(!rows[0][2].ends_with(')'), "{rows:?}");
         let mut set = job_set(&rows, "1;back");
         set.settings.context_switch = Duration::SECOND;
-        let wait = set.solve(Method::Feedback).unwrap().unwrap().schedule.mean(|times| times.waiting);
+        let wait =
+            set.solve(Method::Feedback).unwrap().unwrap().schedule.mean(|times| times.waiting);
         assert_eq!(sheet["answers"][1]["mean"]["wait"], wait);
     }
     let page = homework.html(&homework.sheets());
     assert!(
-        ["another job takes 1", "goes to the back", "in parentheses is I/O"].iter().all(|rule| page.contains(rule))
+        ["another job takes 1", "goes to the back", "in parentheses is I/O"]
+            .iter()
+            .all(|rule| page.contains(rule))
     );
 }
 
@@ -100,7 +114,10 @@ fn practice_finds_any_wrong_slot_and_knows_who_runs_there() {
             let mut answer = correct.clone();
             answer[slot] = Some(Some(job.map_or(0, |job| (job + 1) % practice::JOB_COUNT)));
             assert_eq!(slots.first_wrong(&answer), Some(slot));
-            let running = QueueSnapshot::new(&set, method, slots.start(slot)).unwrap().running.map(|(job, _)| job);
+            let running = QueueSnapshot::new(&set, method, slots.start(slot))
+                .unwrap()
+                .running
+                .map(|(job, _)| job);
             assert!(running == *job || job.is_none() && seed > 18, "seed {seed}, slot {slot}");
         }
     }
@@ -111,10 +128,14 @@ fn practice_finds_any_wrong_slot_and_knows_who_runs_there() {
 fn queue_snapshot_lists_ready_jobs_in_order_with_their_values() {
     let set = job_set(&table::pasted("P1 0 8, P2 1 4, P3 2 9, P4 3 5"), "2");
     let snapshot = |method, at: u64| {
-        QueueSnapshot::new(&set, method, Time(at * SECOND)).map(|state| (state.running.unwrap(), state.ready))
+        QueueSnapshot::new(&set, method, Time(at * SECOND))
+            .map(|state| (state.running.unwrap(), state.ready))
     };
     assert_eq!(snapshot(SRTF, 5), Some(((3, Some(5.0)), vec![(0, Some(7.0)), (2, Some(9.0))])));
-    assert_eq!(snapshot(Method::Hrrn, 8), Some(((1, Some(2.75)), vec![(3, Some(2.0)), (2, Some(1.666))])));
+    assert_eq!(
+        snapshot(Method::Hrrn, 8),
+        Some(((1, Some(2.75)), vec![(3, Some(2.0)), (2, Some(1.666))]))
+    );
     assert_eq!(
         snapshot(Method::Basic(Discipline::RoundRobin), 4),
         Some(((2, None), vec![(0, None), (3, None), (1, None)]))
@@ -126,7 +147,8 @@ fn a_gap_in_the_chart_is_idle_only_while_no_job_is_ready() {
     let mut set = job_set(&table::pasted("A\t0\t2 (4) 1\nB\t0\t1\nC\t20\t1"), "");
     set.settings.context_switch = Duration::SECOND;
     let solution = set.solve(Method::Basic(Discipline::Fcfs)).unwrap().unwrap();
-    let idle_until = |bar: &switchyard_playground::jobs::Bar| solution.idle_until(&set.jobs, bar.end).0 / SECOND;
+    let idle_until =
+        |bar: &switchyard_playground::jobs::Bar| solution.idle_until(&set.jobs, bar.end).0 / SECOND;
     // B is ready when A leaves at 2, A is back at 6, and C arrives at 20.
     assert_eq!(solution.schedule.bars[..3].iter().map(idle_until).collect::<Vec<_>>(), [2, 6, 20]);
 }

@@ -26,8 +26,10 @@ fn column(sheet: &Value, name: &str) -> Vec<f64> {
 /// Teachers print the answers of sheets that an earlier version generated, so never update the expected values.
 #[test]
 fn sheets_never_change() {
-    let generated = sheets(&options(TABLE, "fcfs sjf srtf hrrn rr priority priority-preemptive edf", 3));
-    let numbers = ["arrival", "burst", "priority", "deadline"].map(|name| column(&generated[2], name));
+    let generated =
+        sheets(&options(TABLE, "fcfs sjf srtf hrrn rr priority priority-preemptive edf", 3));
+    let numbers =
+        ["arrival", "burst", "priority", "deadline"].map(|name| column(&generated[2], name));
     assert_eq!(
         format!("{numbers:?}"),
         "[[0.0, 1.0, 2.0, 4.0, 7.0], [8.0, 10.0, 4.0, 5.0, 3.0], [2.0, 4.0, 1.0, 3.0, 5.0], [25.0, 27.0, 31.0, 16.0, 36.0]]"
@@ -58,7 +60,10 @@ fn every_sheet_has_the_tables_preemptions_ranges_and_no_tie() {
         assert!(arrivals[0] == 0.0, "{sheet}");
         assert!(arrivals.is_sorted_by(|a, b| a < b), "{sheet}");
         assert!(arrivals[3] <= 30.0, "{sheet}");
-        assert!(bursts.iter().all(|burst| (3.0..=12.0).contains(burst) && burst.fract() == 0.0), "{sheet}");
+        assert!(
+            bursts.iter().all(|burst| (3.0..=12.0).contains(burst) && burst.fract() == 0.0),
+            "{sheet}"
+        );
         assert!((20.0..=32.0).contains(&bursts.iter().sum::<f64>()), "{sheet}");
     }
     // All are ready at once, so equal bursts would be a tie.
@@ -95,7 +100,12 @@ fn invalid_options_are_rejected_with_a_specific_error() {
         ("A 0 3\nB x 4", "fcfs", 1, "row 2, Arrival: expected a number such as 3 or 2.5"),
         ("A 0 3\nB 1\nC 2 2", "fcfs", 1, "row 2, Burst: expected a number above 0"),
         ("", "fcfs", 1, "expected a table of 2 to 12 jobs"),
-        ("A 0 3\nB 1 4", "edf", 1, "Earliest deadline first (EDF), preemptive needs the column Deadline"),
+        (
+            "A 0 3\nB 1 4",
+            "edf",
+            1,
+            "Earliest deadline first (EDF), preemptive needs the column Deadline",
+        ),
         ("A 0 3\nB 1 4", "lifo", 1, "there is no policy \"lifo\""),
         ("A 0 3\nB 1 4", "", 1, "choose at least one policy"),
         ("A 0 3\nB 1 4", "fcfs", usize::MAX, "expected 1 to 500 sheets"),

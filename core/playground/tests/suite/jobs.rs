@@ -29,7 +29,11 @@ fn five_jobs() -> Vec<Job> {
 /// Returns the mean waiting, turnaround and response times.
 fn means(plan: &Plan) -> [f64; 3] {
     let schedule = plan.schedule().ok().flatten().expect("these jobs end soon");
-    [schedule.mean(|job| job.waiting), schedule.mean(|job| job.turnaround), schedule.mean(|job| job.response)]
+    [
+        schedule.mean(|job| job.waiting),
+        schedule.mean(|job| job.turnaround),
+        schedule.mean(|job| job.response),
+    ]
 }
 
 #[test]
@@ -40,7 +44,10 @@ fn mean_times_match_a_manual_calculation() {
     assert_eq!(means_under(Discipline::Sjf, rules), [8.2, 13.8, 8.2]);
     assert_eq!(means_under(Discipline::Srtf, rules), [6.6, 12.2, 4.4]);
     assert_eq!(means_under(Discipline::RoundRobin, rules), [14.6, 20.2, 4.6]);
-    assert_eq!(means_under(Discipline::RoundRobin, Rules { arrival_first: false, ..rules })[2], 5.2);
+    assert_eq!(
+        means_under(Discipline::RoundRobin, Rules { arrival_first: false, ..rules })[2],
+        5.2
+    );
     assert_eq!(means_under(Discipline::Priority, rules), [10.6, 16.2, 10.6]);
     // The largest number first: after P1 come P5, P3, P4 and P2, which have waited 4, 8, 16 and 23.
     assert_eq!(means_under(Discipline::Priority, Rules { larger_first: true, ..rules })[0], 10.2);
@@ -50,15 +57,20 @@ fn mean_times_match_a_manual_calculation() {
 fn the_bars_are_the_gantt_chart_of_the_book() {
     let plan = Plan { jobs: five_jobs(), discipline: Discipline::Srtf, rules: Rules::default() };
     let schedule = plan.schedule().unwrap().unwrap();
-    let bars: Vec<_> =
-        schedule.bars.iter().map(|bar| (bar.job + 1, bar.start.0 / 1_000_000, bar.end.0 / 1_000_000)).collect();
+    let bars: Vec<_> = schedule
+        .bars
+        .iter()
+        .map(|bar| (bar.job + 1, bar.start.0 / 1_000_000, bar.end.0 / 1_000_000))
+        .collect();
     assert_eq!(bars, [(1, 0, 1), (2, 1, 5), (5, 5, 7), (4, 7, 12), (1, 12, 19), (3, 19, 28)]);
 }
 
 #[test]
 fn results_are_in_table_order_regardless_of_arrival() {
-    let plan =
-        Plan { jobs: jobs(&[("late", 5, 1, None), ("early", 0, 3, None), ("twin", 0, 2, None)]), ..Plan::default() };
+    let plan = Plan {
+        jobs: jobs(&[("late", 5, 1, None), ("early", 0, 3, None), ("twin", 0, 2, None)]),
+        ..Plan::default()
+    };
     let schedule = plan.schedule().unwrap().unwrap();
     let ends: Vec<_> = schedule.times.iter().map(|times| times.end.0 / 1_000_000).collect();
     assert_eq!(ends, [6, 3, 5]);
@@ -68,14 +80,19 @@ fn results_are_in_table_order_regardless_of_arrival() {
 fn a_scenario_carries_its_jobs() {
     for discipline in Discipline::ALL {
         for larger_first in [false, true] {
-            let rules = Rules { quantum: Duration::from_secs(3), arrival_first: false, larger_first };
+            let rules =
+                Rules { quantum: Duration::from_secs(3), arrival_first: false, larger_first };
             let mut jobs = five_jobs();
             jobs[1].priority = None;
             jobs[2].deadline = Some(Time(20_000_000));
             let plan = Plan { jobs, discipline, rules };
             let scenario = plan.scenario();
             assert_eq!(scenario.check(), Ok(()), "{discipline:?}");
-            assert_eq!(Plan::from_scenario(&scenario, rules).as_ref(), Some(&plan), "{discipline:?}");
+            assert_eq!(
+                Plan::from_scenario(&scenario, rules).as_ref(),
+                Some(&plan),
+                "{discipline:?}"
+            );
         }
     }
     let other = switchyard_session::builtin::scenario("convoy-fcfs").unwrap();
@@ -117,8 +134,10 @@ fn invalid_cells_are_reported_and_the_other_jobs_run() {
         row(["", "", "", "", ""]),
     ];
     let table::Reading { jobs, faults } = table::read(&rows);
-    let names: Vec<_> =
-        jobs.iter().map(|(index, job)| (*index, job.name.as_str(), job.burst.0, job.priority)).collect();
+    let names: Vec<_> = jobs
+        .iter()
+        .map(|(index, job)| (*index, job.name.as_str(), job.burst.0, job.priority))
+        .collect();
     assert_eq!(names, [(0, "P1", 2_500_000, Some(2)), (1, "b", 1_000_000, None)]);
     let expected = [
         (1, Column::Arrival, Fault::NoNumber),
@@ -131,7 +150,10 @@ fn invalid_cells_are_reported_and_the_other_jobs_run() {
 
 #[test]
 fn rules_round_trip_through_a_short_link_value() {
-    for rules in [Rules::default(), Rules { quantum: Duration(2_500_000), arrival_first: false, larger_first: true }] {
+    for rules in [
+        Rules::default(),
+        Rules { quantum: Duration(2_500_000), arrival_first: false, larger_first: true },
+    ] {
         let text = table::rules_text(&rules);
         assert!(text.len() < 64);
         assert_eq!(table::rules_of(&text), rules);
@@ -142,5 +164,8 @@ fn rules_round_trip_through_a_short_link_value() {
 #[test]
 fn a_tiny_quantum_exceeds_the_step_limit() {
     let rules = Rules { quantum: Duration(1), ..Rules::default() };
-    assert_eq!(Plan { jobs: five_jobs(), discipline: Discipline::RoundRobin, rules }.schedule(), Ok(None));
+    assert_eq!(
+        Plan { jobs: five_jobs(), discipline: Discipline::RoundRobin, rules }.schedule(),
+        Ok(None)
+    );
 }

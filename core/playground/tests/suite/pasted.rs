@@ -17,7 +17,10 @@ fn times_in_one_unit_keep_their_numbers() {
 
 #[test]
 fn different_units_are_never_dropped() {
-    assert_eq!(PastedTable::read("Process Arrival Burst\nP0 1 s 9 ms", TimeUnit::AsWritten).rows[0][2], "0.009");
+    assert_eq!(
+        PastedTable::read("Process Arrival Burst\nP0 1 s 9 ms", TimeUnit::AsWritten).rows[0][2],
+        "0.009"
+    );
     assert_eq!(table::read(&table::pasted("P0 1 s 9 ms")).faults.len(), 2);
 }
 

@@ -52,10 +52,14 @@ impl Model<'_> {
     fn key(&self, job: usize) -> i64 {
         match self.method.discipline() {
             _ if self.method == Method::Feedback => self.jobs[job].level as i64,
-            Discipline::Sjf | Discipline::Srtf if self.settings.next_burst => self.remaining_cpu(job, 1),
+            Discipline::Sjf | Discipline::Srtf if self.settings.next_burst => {
+                self.remaining_cpu(job, 1)
+            }
             Discipline::Sjf => self.jobs[job].work as i64,
             Discipline::Srtf => self.remaining_cpu(job, usize::MAX),
-            _ if self.method.has_priorities() && self.settings.rules.larger_first => -self.jobs[job].priority,
+            _ if self.method.has_priorities() && self.settings.rules.larger_first => {
+                -self.jobs[job].priority
+            }
             _ if self.method.has_priorities() => self.jobs[job].priority,
             _ => 0,
         }
@@ -88,7 +92,8 @@ impl Model<'_> {
             None => self.jobs[job].end = self.now,
             Some(Burst::Cpu(_)) => self.ready.push(job),
             Some(Burst::Io(ticks, device)) => {
-                self.devices[device] = ticks + if device == 0 { self.now } else { self.now.max(self.devices[device]) };
+                self.devices[device] =
+                    ticks + if device == 0 { self.now } else { self.now.max(self.devices[device]) };
                 self.io.push((job, self.devices[device]));
             }
         }
@@ -129,18 +134,22 @@ impl Model<'_> {
             if self.settings.preempted_to_back {
                 self.jobs[job].used = 0;
             }
-            self.ready.insert(if self.settings.preempted_to_back { self.ready.len() } else { 0 }, job);
+            self.ready
+                .insert(if self.settings.preempted_to_back { self.ready.len() } else { 0 }, job);
         }
         self.ready.retain(|job| *job != head);
         let switches = self.last.replace(head).is_some_and(|last| last != head);
-        self.running = Some((head, if switches { self.settings.context_switch.0 / SECOND } else { 0 }));
+        self.running =
+            Some((head, if switches { self.settings.context_switch.0 / SECOND } else { 0 }));
     }
 
     /// Advances the model by one tick, and returns the job that ran.
     fn tick(&mut self) -> Option<usize> {
         let expires_first = self.method == Method::Feedback || !self.settings.rules.arrival_first;
         if expires_first
-            && self.running.is_some_and(|(job, _)| self.level(job) != Level::Fcfs && self.level(job) != Level::Sjf)
+            && self.running.is_some_and(|(job, _)| {
+                self.level(job) != Level::Fcfs && self.level(job) != Level::Sjf
+            })
         {
             self.end_turn();
         }
@@ -183,7 +192,8 @@ fn draw_job(rng: &mut Rng) -> (Job, Row) {
         Burst::Cpu(ticks) => ticks.to_string(),
         Burst::Io(ticks, device) => format!("({} {ticks})", ["", "disk", "tape"][*device]),
     };
-    let work = bursts.iter().map(|burst| if let Burst::Cpu(ticks) = burst { *ticks } else { 0 }).sum();
+    let work =
+        bursts.iter().map(|burst| if let Burst::Cpu(ticks) = burst { *ticks } else { 0 }).sum();
     let arrival = rng.below(10);
     let priority = rng.below(3) as i64;
     let row = [
@@ -198,36 +208,64 @@ fn draw_job(rng: &mut Rng) -> (Job, Row) {
 
 #[test]
 fn a_thousand_random_tables_with_bursts_devices_and_switches_equal_the_model() {
-    let is_modelled = |method: &Method| ![Method::Hrrn, Method::Basic(Discipline::Edf)].contains(method);
+    let is_modelled =
+        |method: &Method| ![Method::Hrrn, Method::Basic(Discipline::Edf)].contains(method);
     let methods: Vec<_> = Method::ALL.into_iter().filter(is_modelled).collect();
     let mut differences = Vec::new();
     for seed in 0..1_000 {
         let mut rng = Rng::stream(seed, "ticks");
-        let (jobs, rows): (Vec<_>, Vec<_>) = (0..2 + rng.below(4)).map(|_| draw_job(&mut rng)).unzip();
-        let [arrival_first, larger_first, next_burst, preempted_to_back] = [(); 4].map(|()| rng.below(2) == 0);
-        let levels = Level::parse_all(["1 2 4", "2 fcfs", "1 3 sjf", "2"][rng.below(4) as usize]).unwrap();
-        let rules = Rules { quantum: Duration::from_secs(1 + rng.below(3)), arrival_first, larger_first };
+        let (jobs, rows): (Vec<_>, Vec<_>) =
+            (0..2 + rng.below(4)).map(|_| draw_job(&mut rng)).unzip();
+        let [arrival_first, larger_first, next_burst, preempted_to_back] =
+            [(); 4].map(|()| rng.below(2) == 0);
+        let levels =
+            Level::parse_all(["1 2 4", "2 fcfs", "1 3 sjf", "2"][rng.below(4) as usize]).unwrap();
+        let rules =
+            Rules { quantum: Duration::from_secs(1 + rng.below(3)), arrival_first, larger_first };
         let context_switch = Duration::from_secs(rng.below(3));
         let settings = Settings { rules, context_switch, next_burst, preempted_to_back, levels };
         let (reading, io) = table::read_with_io(&rows);
-        let set = JobSet { jobs: reading.jobs.into_iter().map(|(_, job)| job).collect(), io, settings };
+        let set =
+            JobSet { jobs: reading.jobs.into_iter().map(|(_, job)| job).collect(), io, settings };
         let method = methods[seed as usize % methods.len()];
         let schedule = set.solve(method).unwrap().unwrap().schedule;
 
         let ready = Vec::new();
         let io = Vec::new();
         let settings = &set.settings;
-        let mut model = Model { method, settings, jobs, ready, running: None, last: None, io, devices: [0; 3], now: 0 };
+        let mut model = Model {
+            method,
+            settings,
+            jobs,
+            ready,
+            running: None,
+            last: None,
+            io,
+            devices: [0; 3],
+            now: 0,
+        };
         let ticks = 0..=schedule.end().0 / SECOND;
         let ran = |tick| {
-            schedule.bars.iter().find(|bar| (bar.start.0..bar.end.0).contains(&(tick * SECOND))).map(|bar| bar.job)
+            schedule
+                .bars
+                .iter()
+                .find(|bar| (bar.start.0..bar.end.0).contains(&(tick * SECOND)))
+                .map(|bar| bar.job)
         };
-        let (actual, expected): (Vec<_>, Vec<_>) = ticks.map(|tick| (ran(tick), model.tick())).unzip();
+        let (actual, expected): (Vec<_>, Vec<_>) =
+            ticks.map(|tick| (ran(tick), model.tick())).unzip();
         if actual != expected
-            || !schedule.times.iter().map(|times| times.end.0 / SECOND).eq(model.jobs.iter().map(|job| job.end))
+            || !schedule
+                .times
+                .iter()
+                .map(|times| times.end.0 / SECOND)
+                .eq(model.jobs.iter().map(|job| job.end))
         {
             let [actual, expected] = [actual, expected].map(|timeline| {
-                timeline.iter().map(|job| job.map_or(".".to_owned(), |job| job.to_string())).collect::<String>()
+                timeline
+                    .iter()
+                    .map(|job| job.map_or(".".to_owned(), |job| job.to_string()))
+                    .collect::<String>()
             });
             differences.push(format!(
                 "seed {seed}, {} {} {context_switch}: {rows:?}\n{actual}\n{expected}",

@@ -19,7 +19,11 @@ pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     ],
     build: |values| {
         let values = values.by_key(ENTRY.params);
-        Box::new(Codel { target: values.duration("target"), interval: values.duration("interval"), queues: Vec::new() })
+        Box::new(Codel {
+            target: values.duration("target"),
+            interval: values.duration("interval"),
+            queues: Vec::new(),
+        })
     },
 };
 
@@ -90,8 +94,12 @@ mod tests {
     #[test]
     fn drop_gaps_shrink_with_the_square_root_and_the_count_resumes() {
         let mut codel = Codel { target: Duration(5), interval: Duration(100), queues: Vec::new() };
-        let head =
-            |now| Head { now: Time(now), queue: 0, sojourn: Duration(if now == 400 { 0 } else { 9 }), behind: 9 };
+        let head = |now| Head {
+            now: Time(now),
+            queue: 0,
+            sojourn: Duration(if now == 400 { 0 } else { 9 }),
+            behind: 9,
+        };
         let drops: Vec<_> = (0..560).filter(|now| codel.drops(&head(*now))).collect();
         assert_eq!(drops, [100, 200, 271, 329, 379, 501, 551]);
     }

@@ -12,7 +12,10 @@ pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     summary: "Holds attempts back and lets them through evenly: the workers see no burst, and the clients see a delay.",
     source: "Turner: New Directions in Communications (1986)",
     measure: Measure::Count,
-    params: &[RATE, Param::integer("queue", 0, 1_000_000, 10, "Maximum number of delayed attempts.")],
+    params: &[
+        RATE,
+        Param::integer("queue", 0, 1_000_000, 10, "Maximum number of delayed attempts."),
+    ],
     build: |values| {
         let values = values.by_key(ENTRY.params);
         Box::new(Bucket {
@@ -56,7 +59,10 @@ mod tests {
     #[test]
     fn queue_slot_is_freed_when_an_attempt_leaves() {
         assert_eq!(
-            admission_pattern("leaky_bucket: {rate: 10, queue: 1}", &[0, 0, 99, 100].map(|ms| (ms, 0, 0))),
+            admission_pattern(
+                "leaky_bucket: {rate: 10, queue: 1}",
+                &[0, 0, 99, 100].map(|ms| (ms, 0, 0))
+            ),
             "++-+"
         );
     }

@@ -52,7 +52,9 @@ impl Admitter for Red {
         }
         self.count += 1.0;
         let p = self.max_p * (self.average - self.band.start) / (self.band.end - self.band.start);
-        let drops = self.average >= self.band.end || self.count * p >= 1.0 || arrival.draw < p / (1.0 - self.count * p);
+        let drops = self.average >= self.band.end
+            || self.count * p >= 1.0
+            || arrival.draw < p / (1.0 - self.count * p);
         if drops {
             self.count = 0.0;
         }
@@ -70,6 +72,9 @@ mod tests {
 
     #[test]
     fn the_count_spaces_drops_evenly() {
-        assert_eq!(admission_pattern("red: {weight: 1, max_p: 0.5}", &[(0, 10, 0); 10]), "+++-++-++-");
+        assert_eq!(
+            admission_pattern("red: {weight: 1, max_p: 0.5}", &[(0, 10, 0); 10]),
+            "+++-++-++-"
+        );
     }
 }

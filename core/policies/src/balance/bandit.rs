@@ -51,7 +51,10 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
         Param {
             key: "algorithm",
             help: "Selection rule: upper confidence bound, Thompson sampling or epsilon-greedy.",
-            kind: ParamKind::Choice { options: &["ucb1", "thompson", "epsilon_greedy"], default: 0 },
+            kind: ParamKind::Choice {
+                options: &["ucb1", "thompson", "epsilon_greedy"],
+                default: 0,
+            },
         },
         arm("first", 1),
         arm("second", 5),
@@ -70,7 +73,8 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     ],
     build: |values| {
         let values = values.by_key(ENTRY.params);
-        let chosen = ["first", "second", "third", "fourth"].into_iter().map(|key| ARMS[values.choice(key)]);
+        let chosen =
+            ["first", "second", "third", "fourth"].into_iter().map(|key| ARMS[values.choice(key)]);
         let policies = chosen.filter_map(BalancePolicy::new).map(|policy| policy.build());
         let mut balancers: Vec<_> = policies.collect();
         if balancers.is_empty() {
@@ -211,8 +215,13 @@ impl Bandit {
 impl Balancer for Bandit {
     fn pick(&mut self, cx: &mut Context, request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
         let arm = self.next(cx.rng);
-        let mut arm_cx =
-            Context { now: cx.now, rng: &mut *cx.rng, distance: cx.distance, kilometres: cx.kilometres, why: None };
+        let mut arm_cx = Context {
+            now: cx.now,
+            rng: &mut *cx.rng,
+            distance: cx.distance,
+            kilometres: cx.kilometres,
+            why: None,
+        };
         let node = self.balancers[arm].pick(&mut arm_cx, request, nodes)?;
         cx.note(node, arm as i64 + 1);
         self.decision_counts[arm] += 1;
@@ -302,8 +311,18 @@ mod tests {
             }
             late_plays
         };
-        assert!(plays_after_change(0.98) > 300, "{} {}", plays_after_change(0.98), plays_after_change(1.0));
-        assert!(plays_after_change(1.0) < 150, "{} {}", plays_after_change(0.98), plays_after_change(1.0));
+        assert!(
+            plays_after_change(0.98) > 300,
+            "{} {}",
+            plays_after_change(0.98),
+            plays_after_change(1.0)
+        );
+        assert!(
+            plays_after_change(1.0) < 150,
+            "{} {}",
+            plays_after_change(0.98),
+            plays_after_change(1.0)
+        );
     }
 
     #[test]
@@ -312,7 +331,8 @@ mod tests {
         for shape in [1.0, 2.5, 40.0] {
             let draws: Vec<f64> = (0..40_000).map(|_| gamma(shape, &mut rng)).collect();
             let mean = draws.iter().sum::<f64>() / 40_000.0;
-            let variance = draws.iter().map(|draw| (draw - mean) * (draw - mean)).sum::<f64>() / 40_000.0;
+            let variance =
+                draws.iter().map(|draw| (draw - mean) * (draw - mean)).sum::<f64>() / 40_000.0;
             assert!((mean / shape - 1.0).abs() < 0.03, "{shape}: {mean} {variance}");
             assert!((variance / shape - 1.0).abs() < 0.06, "{shape}: {mean} {variance}");
         }
@@ -320,7 +340,8 @@ mod tests {
 
     #[test]
     fn arms_without_a_reward_are_played_in_turn() {
-        let mut driver = Driver::new("bandit: {first: round_robin, second: least_connections, third: none}");
+        let mut driver =
+            Driver::new("bandit: {first: round_robin, second: least_connections, third: none}");
         let mut nodes = nodes(&[1, 1]);
         nodes[0].active = 3;
         // The first arm alternates between the nodes, and the second always picks the idle node 1.

@@ -25,8 +25,10 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     ],
     build: |values| {
         let values = values.by_key(ENTRY.params);
-        let ring =
-            RingHashing::new(RingHash::from_index(values.choice("hash")), values.integer("minimum_ring_size") as u64);
+        let ring = RingHashing::new(
+            RingHash::from_index(values.choice("hash")),
+            values.integer("minimum_ring_size") as u64,
+        );
         Box::new(BoundedLoad { factor: factor(values), ring })
     },
 };
@@ -96,7 +98,10 @@ mod tests {
             assert_eq!(load_bound(factor, tasks, 1, n), expected, "{factor} {tasks} {n}");
         }
         assert_eq!(load_bound(1_000, 9, 2, 3), 6);
-        assert_eq!(load_bound(1_000_000, u64::from(u32::MAX) * 5_000, 1_000_000, 1_000_000), 21_474_836_475_000_000);
+        assert_eq!(
+            load_bound(1_000_000, u64::from(u32::MAX) * 5_000, 1_000_000, 1_000_000),
+            21_474_836_475_000_000
+        );
     }
 
     /// However popular one key is, no node ever exceeds its bound.
@@ -106,7 +111,9 @@ mod tests {
             let mut driver = Driver::new(&format!("bounded_load: {{load_factor: {factor}}}"));
             let mut nodes = nodes(&[1; 8]);
             for tasks in 1..=400_u64 {
-                let chosen = driver.pick(&keyed_request(if tasks % 4 == 0 { "cold" } else { "hot" }), &nodes).unwrap();
+                let chosen = driver
+                    .pick(&keyed_request(if tasks % 4 == 0 { "cold" } else { "hot" }), &nodes)
+                    .unwrap();
                 nodes[chosen.index()].active += 1;
                 let max_active = nodes.iter().map(|node| u64::from(node.active)).max().unwrap();
                 let bound = ((factor * 1_000.0) as u64 * tasks).div_ceil(8_000);

@@ -28,8 +28,12 @@ impl Circle {
         }
         let hash = RingHash::from_index(values.choice(ring_hash::HASH.key));
         let minimum = values.integer(ring_hash::MINIMUM_RING_SIZE.key);
-        let hosts: Vec<_> = members.iter().map(|node| (node.id, &*node.name, node.weight)).collect();
-        Some(Self { ring: ring_hash::ring(hash, &hosts, minimum as u64, POINTS_MAX), hash: Some(hash) })
+        let hosts: Vec<_> =
+            members.iter().map(|node| (node.id, &*node.name, node.weight)).collect();
+        Some(Self {
+            ring: ring_hash::ring(hash, &hosts, minimum as u64, POINTS_MAX),
+            hash: Some(hash),
+        })
     }
 
     /// Returns the position and node of each point, clockwise.
@@ -41,9 +45,10 @@ impl Circle {
     /// Returns the position of `key`, as a fraction of the circle.
     pub fn key_position(&self, key: Key) -> f64 {
         let key = key.to_string();
-        turn_fraction(
-            self.hash.map_or_else(|| u64::from(CRC32.checksum(key.as_bytes())) << 32, |hash| hash.hash(key.as_bytes())),
-        )
+        turn_fraction(self.hash.map_or_else(
+            || u64::from(CRC32.checksum(key.as_bytes())) << 32,
+            |hash| hash.hash(key.as_bytes()),
+        ))
     }
 }
 
@@ -54,6 +59,7 @@ pub fn turn_fraction(hash: u64) -> f64 {
 
 /// Returns the task limit of a node with `weight`, when nodes of the `total` weight have `tasks` tasks. Returns `None` unless `policy` is `bounded_load` and `total` is positive.
 pub fn task_limit(policy: &BalancePolicy, tasks: u64, weight: u32, total: u64) -> Option<u64> {
-    (policy.key() == bounded_load::ENTRY.key && total > 0)
-        .then(|| bounded_load::load_bound(bounded_load::factor(policy.keyed_values()), tasks, weight, total))
+    (policy.key() == bounded_load::ENTRY.key && total > 0).then(|| {
+        bounded_load::load_bound(bounded_load::factor(policy.keyed_values()), tasks, weight, total)
+    })
 }

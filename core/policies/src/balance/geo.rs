@@ -52,8 +52,9 @@ mod tests {
         for (node, region) in nodes.iter_mut().zip([0, 4, 4, 9]) {
             node.region = RegionId(region);
         }
-        let mut pick_from =
-            |region, nodes: &[_]| driver.pick(&Request { region: RegionId(region), ..request(1) }, nodes);
+        let mut pick_from = |region, nodes: &[_]| {
+            driver.pick(&Request { region: RegionId(region), ..request(1) }, nodes)
+        };
         assert_eq!([1, 2, 3, 7].map(|region| pick_from(region, &nodes).unwrap().0), [0, 0, 1, 3]);
         nodes[1].active = 1;
         assert_eq!(pick_from(3, &nodes).unwrap().0, 2);

@@ -29,8 +29,11 @@ impl Balancer for Geoproximity {
     fn pick(&mut self, cx: &mut Context, request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
         let mut best: Option<((f64, u32), NodeId)> = None;
         for node in nodes.iter().filter(|node| node.eligible) {
-            let km =
-                if node.region == request.region { Some(0.0) } else { (cx.kilometres)(request.region, node.region) };
+            let km = if node.region == request.region {
+                Some(0.0)
+            } else {
+                (cx.kilometres)(request.region, node.region)
+            };
             let km = km.unwrap_or(UNKNOWN_KM);
             cx.note(node.id, (km + 0.5) as i64);
             if best.is_none_or(|(best, _)| (km, node.active) < best) {
@@ -52,8 +55,8 @@ pub fn central_angle(a: [f64; 2], b: [f64; 2]) -> f64 {
     let half_sine = |angle: f64| libm::sin(angle / 2.0);
     let latitude_term = half_sine(b_latitude - a_latitude);
     let longitude_term = half_sine(b_longitude - a_longitude);
-    let haversine =
-        latitude_term * latitude_term + libm::cos(a_latitude) * libm::cos(b_latitude) * longitude_term * longitude_term;
+    let haversine = latitude_term * latitude_term
+        + libm::cos(a_latitude) * libm::cos(b_latitude) * longitude_term * longitude_term;
     2.0 * libm::asin(haversine.sqrt().min(1.0))
 }
 
@@ -86,9 +89,13 @@ mod tests {
         for (node, region) in nodes.iter_mut().zip([0, 2, 2, 5]) {
             node.region = RegionId(region);
         }
-        let mut pick_from =
-            |region, nodes: &[_]| driver.pick(&Request { region: RegionId(region), ..request(1) }, nodes);
-        assert_eq!([0, 1, 2, 5, 7].map(|region| pick_from(region, &nodes).unwrap().0), [0, 0, 1, 3, 0]);
+        let mut pick_from = |region, nodes: &[_]| {
+            driver.pick(&Request { region: RegionId(region), ..request(1) }, nodes)
+        };
+        assert_eq!(
+            [0, 1, 2, 5, 7].map(|region| pick_from(region, &nodes).unwrap().0),
+            [0, 0, 1, 3, 0]
+        );
         nodes[1].active = 1;
         assert_eq!(pick_from(2, &nodes).unwrap().0, 2);
     }

@@ -28,10 +28,16 @@ impl LoadedBalancer {
         let task = TaskId(self.next_task);
         let now = self.now();
         self.next_task += 1;
-        let mut cx =
-            Context { now, rng: &mut self.rng, distance: &|_, _| Duration::ZERO, kilometres: &|_, _| None, why: None };
+        let mut cx = Context {
+            now,
+            rng: &mut self.rng,
+            distance: &|_, _| Duration::ZERO,
+            kilometres: &|_, _| None,
+            why: None,
+        };
         let request = Request { task, key: Key::Task(task), ..request(1_000) };
-        let node = self.balancer.pick(&mut cx, &request, &self.nodes).expect("all nodes are eligible");
+        let node =
+            self.balancer.pick(&mut cx, &request, &self.nodes).expect("all nodes are eligible");
         self.nodes[node.index()].active += 1;
         self.assigned.push_back((node, task));
     }
@@ -52,11 +58,17 @@ fn decides() {
         let balancer = BalancePolicy::new(entry.key).expect("it is in the table").build();
         let nodes = nodes(&[1, 2, 3]);
         let rng = Rng::stream(1, "growth");
-        let mut busy = LoadedBalancer { balancer, nodes, assigned: VecDeque::new(), rng, next_task: 0 };
+        let mut busy =
+            LoadedBalancer { balancer, nodes, assigned: VecDeque::new(), rng, next_task: 0 };
         for &size in sizes() {
             (busy.assigned.len()..size as usize).for_each(|_| busy.arrive());
             counted(STEPS, &mut || busy.step());
-            assert_eq!(busy.nodes.iter().map(|node| node.active).sum::<u32>(), size, "{}", entry.key);
+            assert_eq!(
+                busy.nodes.iter().map(|node| node.active).sum::<u32>(),
+                size,
+                "{}",
+                entry.key
+            );
         }
     }
 }
@@ -64,6 +76,9 @@ fn decides() {
 /// Checks that the cost of a decision does not rise sharply with the size. `cargo xtask test` selects this test by its name.
 #[test]
 fn no_cost_bends_upwards() {
-    let rows: Vec<_> = Balance::TABLE.iter().map(|entry| Row { policy: entry.key.to_owned(), window: 1 }).collect();
+    let rows: Vec<_> = Balance::TABLE
+        .iter()
+        .map(|entry| Row { policy: entry.key.to_owned(), window: 1 })
+        .collect();
     assert_cost_scales("balance", &rows, STEPS);
 }

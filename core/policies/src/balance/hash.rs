@@ -56,11 +56,15 @@ mod tests {
         assert_eq!(xxhash64(b"", 0), 0xef46_db37_51d8_e999);
         assert_eq!(murmur3(b"6666"), 1_361_238_019);
         assert_eq!(
-            RingHash::from_index(0).hash(b"127.0.0.1:94_0").min(RingHash::from_index(0).hash(b"127.0.0.1:94_1")),
+            RingHash::from_index(0)
+                .hash(b"127.0.0.1:94_0")
+                .min(RingHash::from_index(0).hash(b"127.0.0.1:94_1")),
             833_437_586_790_550_860
         );
         assert_eq!(
-            RingHash::from_index(1).hash(b"127.0.0.1:85_0").min(RingHash::from_index(1).hash(b"127.0.0.1:85_1")),
+            RingHash::from_index(1)
+                .hash(b"127.0.0.1:85_0")
+                .min(RingHash::from_index(1).hash(b"127.0.0.1:85_1")),
             1_358_027_074_129_602_068
         );
     }

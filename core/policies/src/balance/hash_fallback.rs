@@ -15,7 +15,8 @@ pub(super) struct MemberSnapshot(Vec<(NodeId, u32)>);
 impl MemberSnapshot {
     /// Stores `nodes`, and returns whether they or their weights have changed since the last call.
     pub fn update_if_changed(&mut self, nodes: &[&NodeState]) -> bool {
-        let same = |(stored, node): (&(NodeId, u32), &&NodeState)| *stored == (node.id, node.weight);
+        let same =
+            |(stored, node): (&(NodeId, u32), &&NodeState)| *stored == (node.id, node.weight);
         if self.0.len() == nodes.len() && self.0.iter().zip(nodes).all(same) {
             return false;
         }
@@ -37,7 +38,8 @@ pub(super) fn first_eligible(
 ) -> Option<NodeId> {
     let mut order = order.enumerate();
     let found = order.find(|(_, node)| nodes[node.index()].eligible);
-    let (position, chosen) = found.or_else(|| nodes.iter().find(|node| node.eligible).map(|node| (0, node.id)))?;
+    let (position, chosen) =
+        found.or_else(|| nodes.iter().find(|node| node.eligible).map(|node| (0, node.id)))?;
     cx.note(chosen, position as i64);
     if cx.why.is_some() {
         let mut seen = vec![chosen];

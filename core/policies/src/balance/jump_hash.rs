@@ -62,7 +62,9 @@ mod tests {
     /// The test vectors come from go-jump, which generated them with the paper's C++ code, and from ClickHouse.
     #[test]
     fn jump_matches_reference_vectors() {
-        let up_to = |key: u64, max_buckets: u32| (1..=max_buckets).map(|n| jump(key, n)).collect::<Vec<_>>();
+        let up_to = |key: u64, max_buckets: u32| {
+            (1..=max_buckets).map(|n| jump(key, n)).collect::<Vec<_>>()
+        };
         assert_eq!(up_to(0, 20), [0; 20]);
         assert_eq!(up_to(1, 19), [0, 0, 0, 0, 0, 0, 6, 6, 6, 6, 6, 6, 6, 6, 6, 6, 6, 17, 17]);
         for (key, buckets, expected) in [
@@ -84,7 +86,9 @@ mod tests {
         let mut nodes = nodes(&[1; 5]);
         let keys: Vec<_> = (0..1_000).map(|key| format!("key-{key}")).collect();
         let mut picks = |nodes: &[NodeState]| {
-            keys.iter().map(|key| driver.pick(&keyed_request(key), nodes).unwrap().0).collect::<Vec<_>>()
+            keys.iter()
+                .map(|key| driver.pick(&keyed_request(key), nodes).unwrap().0)
+                .collect::<Vec<_>>()
         };
         let before = picks(&nodes);
         let others_moved = |node: u16, after: Vec<u16>| {

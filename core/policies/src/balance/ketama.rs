@@ -34,7 +34,11 @@ impl Balancer for Ketama {
         if self.members.update_if_changed(&members) {
             self.ring = ring(&members);
         }
-        first_eligible(cx, nodes, self.ring.walk(CRC32.checksum(request.key.to_string().as_bytes()).into()))
+        first_eligible(
+            cx,
+            nodes,
+            self.ring.walk(CRC32.checksum(request.key.to_string().as_bytes()).into()),
+        )
     }
 
     fn boxed_clone(&self) -> Box<dyn Balancer> {
@@ -47,8 +51,11 @@ pub(super) fn ring(members: &[&NodeState]) -> Ring {
     let total_points: u64 = members.iter().map(|node| points(node)).sum();
     let mut ring = Vec::new();
     for node in members {
-        let count =
-            if total_points <= POINTS_MAX { points(node) } else { (points(node) * POINTS_MAX / total_points).max(1) };
+        let count = if total_points <= POINTS_MAX {
+            points(node)
+        } else {
+            (points(node) * POINTS_MAX / total_points).max(1)
+        };
         ring.extend(point_hashes(&node.name, count).map(|at| Point { at, node: node.id }));
     }
     Ring::without_collisions(ring)
@@ -96,7 +103,9 @@ mod tests {
 
     fn picks(nodes: &[NodeState]) -> Vec<u16> {
         let mut driver = Driver::new("ketama");
-        (0..200).map(|key| driver.pick(&keyed_request(&format!("key-{key:03}")), nodes).unwrap().0).collect()
+        (0..200)
+            .map(|key| driver.pick(&keyed_request(&format!("key-{key:03}")), nodes).unwrap().0)
+            .collect()
     }
 
     /// The expected values were recorded from nginx: the first picks of 200 keys on three servers, and the number of keys that move from four servers to three or five.
@@ -143,7 +152,8 @@ mod tests {
     #[test]
     fn enormous_weights_share_a_ring_of_bounded_size() {
         let ring = ring(&nodes(&[1_000_000, 1_000_000, 1]).iter().collect::<Vec<_>>());
-        let point_count = |node| ring.points().iter().filter(|point| point.node.0 == node).count() as u64;
+        let point_count =
+            |node| ring.points().iter().filter(|point| point.node.0 == node).count() as u64;
         assert!(ring.points().len() as u64 <= POINTS_MAX + 1);
         assert!(
             (POINTS_MAX / 2 - 1_000..=POINTS_MAX / 2).contains(&point_count(0)),

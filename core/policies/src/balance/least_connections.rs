@@ -59,7 +59,12 @@ impl LeastConnections {
 }
 
 impl Balancer for LeastConnections {
-    fn pick(&mut self, cx: &mut Context, _request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
+    fn pick(
+        &mut self,
+        cx: &mut Context,
+        _request: &Request,
+        nodes: &[NodeState],
+    ) -> Option<NodeId> {
         self.scan_count = 0;
         if let Some(index) = self.index.take() {
             self.round_robin.credits = index.into_credits();
@@ -67,17 +72,26 @@ impl Balancer for LeastConnections {
         self.pick_by_scan(cx, nodes)
     }
 
-    fn pick_after(&mut self, cx: &mut Context, _: &Request, nodes: &[NodeState], changed: &[NodeId]) -> Option<NodeId> {
+    fn pick_after(
+        &mut self,
+        cx: &mut Context,
+        _: &Request,
+        nodes: &[NodeState],
+        changed: &[NodeId],
+    ) -> Option<NodeId> {
         if self.scan_count < INDEX_AFTER {
             self.scan_count += 1;
             return self.pick_by_scan(cx, nodes);
         }
-        let index = self.index.get_or_insert_with(|| LoadTiers::new(nodes, &self.round_robin.credits));
+        let index =
+            self.index.get_or_insert_with(|| LoadTiers::new(nodes, &self.round_robin.credits));
         changed.iter().for_each(|node| index.update(&nodes[node.index()]));
         let chosen = &nodes[index.pick()?.index()];
         // A trace event keeps only the first few candidates and the chosen one, so record just those.
         let first = nodes.iter().filter(|node| node.eligible).take(CANDIDATES);
-        let is_chosen_noted = first.inspect(|node| note_load(cx, node)).filter(|node| node.id == chosen.id).count() > 0;
+        let is_chosen_noted =
+            first.inspect(|node| note_load(cx, node)).filter(|node| node.id == chosen.id).count()
+                > 0;
         if !is_chosen_noted {
             note_load(cx, chosen);
         }
@@ -106,7 +120,10 @@ mod tests {
     fn held_requests_go_where_nginx_sends_them() {
         // `r` starts a request, and `- k` finishes request number k.
         let script = "r - 0 r r - 2 r r r r - 5 - 3 - 4 r r r - 7 - 9 r - 10 r r r - 13 r - 12 r";
-        assert_eq!(Driver::new("least_connections").run_script(&[1, 1, 1], script), "abccaacabcaaacca");
+        assert_eq!(
+            Driver::new("least_connections").run_script(&[1, 1, 1], script),
+            "abccaacabcaaacca"
+        );
     }
 
     #[test]

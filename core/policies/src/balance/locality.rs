@@ -38,10 +38,12 @@ pub(super) struct Locality {
 pub(super) fn localities(nodes: &[NodeState]) -> Vec<Locality> {
     let mut regions: Vec<Locality> = Vec::new();
     for node in nodes.iter().filter(|node| !node.removed) {
-        let index = regions.binary_search_by_key(&node.region, |locality| locality.region).unwrap_or_else(|index| {
-            regions.insert(index, Locality { region: node.region, ..Locality::default() });
-            index
-        });
+        let index = regions
+            .binary_search_by_key(&node.region, |locality| locality.region)
+            .unwrap_or_else(|index| {
+                regions.insert(index, Locality { region: node.region, ..Locality::default() });
+                index
+            });
         let locality = &mut regions[index];
         locality.node_count += 1;
         locality.up_count += u64::from(node.up);
@@ -65,10 +67,12 @@ pub fn health(up: u64, nodes: u64, factor: u64) -> u64 {
 pub fn percents(shares: &[u64]) -> Vec<u64> {
     let total = shares.iter().map(|share| u128::from(*share)).sum::<u128>().max(1);
     let exact = |index: usize| 100 * u128::from(shares[index]);
-    let mut rounded: Vec<u64> = (0..shares.len()).map(|index| (exact(index) / total) as u64).collect();
+    let mut rounded: Vec<u64> =
+        (0..shares.len()).map(|index| (exact(index) / total) as u64).collect();
     let mut missing = 100 - rounded.iter().sum::<u64>();
     while missing > 0 && !shares.is_empty() {
-        let remainder = |index: &usize| exact(*index) as i128 - i128::from(rounded[*index]) * total as i128;
+        let remainder =
+            |index: &usize| exact(*index) as i128 - i128::from(rounded[*index]) * total as i128;
         let largest_remainder = (0..shares.len()).rev().max_by_key(remainder).unwrap_or(0);
         rounded[largest_remainder] += 1;
         missing -= 1;

@@ -5,7 +5,8 @@
 //! In that panic mode Envoy also sends to nodes that are down, which the scheduler's ledger would reject. Envoy configures a region's weight separately; here it is the sum of the weights of its nodes in service.
 
 use super::locality::{
-    HEALTHY_PANIC_THRESHOLD, Locality, OVERPROVISIONING_FACTOR, health, least_loaded, localities, percent,
+    HEALTHY_PANIC_THRESHOLD, Locality, OVERPROVISIONING_FACTOR, health, least_loaded, localities,
+    percent,
 };
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::{NodeId, RegionId};
@@ -46,7 +47,9 @@ impl LocalityWeighted {
     /// Draws a region among those with free capacity, in proportion to their shares.
     fn draw(&self, cx: &mut Context, localities: &[Locality]) -> Option<RegionId> {
         let with_capacity = || localities.iter().filter(|locality| locality.has_capacity);
-        let share = |region: &Locality| region.weight * health(region.up_count, region.node_count, self.factor);
+        let share = |region: &Locality| {
+            region.weight * health(region.up_count, region.node_count, self.factor)
+        };
         let total: u64 = with_capacity().map(share).sum();
         let mut remaining = if total > 0 { cx.rng.below(total) } else { 0 };
         let drawn = with_capacity().find(|locality| match remaining.checked_sub(share(locality)) {
@@ -61,7 +64,12 @@ impl LocalityWeighted {
 }
 
 impl Balancer for LocalityWeighted {
-    fn pick(&mut self, cx: &mut Context, _request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
+    fn pick(
+        &mut self,
+        cx: &mut Context,
+        _request: &Request,
+        nodes: &[NodeState],
+    ) -> Option<NodeId> {
         let localities = localities(nodes);
         if self.is_in_panic_mode(&localities) {
             return least_loaded(cx, nodes, |_| true);
@@ -99,7 +107,9 @@ mod tests {
     /// The expected shares come from Envoy's table for weights 1 and 2.
     #[test]
     fn region_keeps_its_share_until_its_health_drops() {
-        for (up, expected) in [(100, 0.333), (72, 0.333), (69, 0.325), (50, 0.26), (25, 0.15), (0, 0.0)] {
+        for (up, expected) in
+            [(100, 0.333), (72, 0.333), (69, 0.325), (50, 0.26), (25, 0.15), (0, 0.0)]
+        {
             let observed = share_of_x("locality_weighted", &two_regions(up));
             assert!((observed - expected).abs() < 0.03, "{up}: {observed}");
         }

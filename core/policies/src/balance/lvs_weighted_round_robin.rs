@@ -25,7 +25,12 @@ struct LvsWeightedRoundRobin {
 }
 
 impl Balancer for LvsWeightedRoundRobin {
-    fn pick(&mut self, cx: &mut Context, _request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
+    fn pick(
+        &mut self,
+        cx: &mut Context,
+        _request: &Request,
+        nodes: &[NodeState],
+    ) -> Option<NodeId> {
         let weights = || nodes.iter().filter(|node| node.eligible).map(|node| node.weight);
         let max_weight = weights().max().filter(|max_weight| *max_weight > 0)?;
         let step = weights().fold(0, greatest_common_divisor);
@@ -41,7 +46,10 @@ impl Balancer for LvsWeightedRoundRobin {
             let node = &nodes[self.next];
             self.next = (self.next + 1) % nodes.len();
             if node.eligible && node.weight >= self.threshold {
-                nodes.iter().filter(|node| node.eligible).for_each(|node| cx.note(node.id, node.weight.into()));
+                nodes
+                    .iter()
+                    .filter(|node| node.eligible)
+                    .for_each(|node| cx.note(node.id, node.weight.into()));
                 return Some(node.id);
             }
         }
@@ -62,9 +70,13 @@ mod tests {
 
     #[test]
     fn rounds_go_as_in_linux_virtual_server() {
-        for (weights, cycle) in
-            [(&[4, 3, 2][..], "aababcabc"), (&[5, 1, 1], "aaaaabc"), (&[3, 3], "ab"), (&[4, 2], "aab"), (&[0, 7], "b")]
-        {
+        for (weights, cycle) in [
+            (&[4, 3, 2][..], "aababcabc"),
+            (&[5, 1, 1], "aaaaabc"),
+            (&[3, 3], "ab"),
+            (&[4, 2], "aab"),
+            (&[0, 7], "b"),
+        ] {
             let mut driver = Driver::new("lvs_weighted_round_robin");
             let nodes = nodes(weights);
             assert_eq!(driver.picks(&nodes, 2 * cycle.len()), cycle.repeat(2));

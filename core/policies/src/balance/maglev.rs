@@ -43,8 +43,10 @@ impl Balancer for Maglev {
         let members: Vec<_> = nodes.iter().filter(|node| node.up).collect();
         if self.members.update_if_changed(&members) {
             let hosts: Vec<_> = members.iter().map(|node| (&*node.name, node.weight)).collect();
-            self.table =
-                table(&table_members(&hosts, self.slots), self.slots).iter().map(|host| members[*host].id).collect();
+            self.table = table(&table_members(&hosts, self.slots), self.slots)
+                .iter()
+                .map(|host| members[*host].id)
+                .collect();
         }
         if self.table.is_empty() {
             return None;
@@ -60,7 +62,9 @@ impl Balancer for Maglev {
 
 pub fn is_prime(number: u64) -> bool {
     number >= 2
-        && (2..).take_while(|divisor| divisor * divisor <= number).all(|divisor| !number.is_multiple_of(divisor))
+        && (2..)
+            .take_while(|divisor| divisor * divisor <= number)
+            .all(|divisor| !number.is_multiple_of(divisor))
 }
 
 /// A host that takes part in filling the lookup table.
@@ -87,7 +91,9 @@ pub fn table_members(hosts: &[(&str, u32)], slots: u64) -> Vec<TableMember> {
 
 /// Returns the host index for each slot, or an empty table if there are no members. `slots` must be prime, offsets below it and skips at least 1, so that every host's permutation covers all slots.
 pub fn table(members: &[TableMember], slots: u64) -> Vec<usize> {
-    let Some(heaviest) = members.iter().map(|member| u64::from(member.weight)).max() else { return Vec::new() };
+    let Some(heaviest) = members.iter().map(|member| u64::from(member.weight)).max() else {
+        return Vec::new();
+    };
     const FREE: usize = usize::MAX;
     let mut table = vec![FREE; slots as usize];
     let mut preferred_slot: Vec<u64> = members.iter().map(|member| member.offset).collect();
@@ -102,7 +108,11 @@ pub fn table(members: &[TableMember], slots: u64) -> Vec<usize> {
         }
         table[preferred_slot[index] as usize] = host;
         let claims: u64 = claims + 1;
-        turns.push(Reverse(((claims * heaviest).div_ceil(weight.into()).max(round + 1), index, claims)));
+        turns.push(Reverse((
+            (claims * heaviest).div_ceil(weight.into()).max(round + 1),
+            index,
+            claims,
+        )));
     }
     table
 }
@@ -124,7 +134,9 @@ mod tests {
             offset: *offset,
             skip: *skip,
         };
-        let fill = |rows: &[(u64, u64)]| table(&rows.iter().enumerate().map(member).collect::<Vec<_>>(), 7);
+        let fill = |rows: &[(u64, u64)]| {
+            table(&rows.iter().enumerate().map(member).collect::<Vec<_>>(), 7)
+        };
         assert_eq!(fill(&[(3, 4), (0, 2), (3, 1)]), [1, 0, 1, 0, 2, 2, 0]);
         assert_eq!(fill(&[(3, 4), (3, 1)]), [0, 0, 0, 0, 1, 1, 1]);
     }
@@ -141,7 +153,11 @@ mod tests {
         assert_eq!(filled(&different, 17), [1, 0, 0, 0, 0, 0, 1, 0, 0, 1, 0, 1, 0, 0, 0, 0, 0]);
         let ports: Vec<_> = (0..1_024).map(|port| format!("127.0.0.1:{port}")).collect();
         let lopsided = |index| if index == 0 { 127 * 1_023 } else { 1 };
-        let lopsided: Vec<_> = ports.iter().enumerate().map(|(index, name)| (name.as_str(), lopsided(index))).collect();
+        let lopsided: Vec<_> = ports
+            .iter()
+            .enumerate()
+            .map(|(index, name)| (name.as_str(), lopsided(index)))
+            .collect();
         let table = filled(&lopsided, 65_537);
         let count = |host| table.iter().filter(|slot| **slot == host).count();
         assert_eq!(count(0), 65_537 - 1_023);
@@ -171,7 +187,9 @@ mod tests {
         let mut nodes = nodes(&[1; 5]);
         let keys: Vec<_> = (0..500).map(|key| format!("key-{key}")).collect();
         let mut picks = |nodes: &[NodeState]| {
-            keys.iter().map(|key| driver.pick(&keyed_request(key), nodes).unwrap().0).collect::<Vec<_>>()
+            keys.iter()
+                .map(|key| driver.pick(&keyed_request(key), nodes).unwrap().0)
+                .collect::<Vec<_>>()
         };
         let before = picks(&nodes);
         nodes[2].eligible = false;

@@ -43,7 +43,11 @@ impl Balancer for ModuloHash {
                 return Some(chosen.id);
             }
         }
-        self.round_robin.pick(nodes, |node| node.eligible, |node, _| cx.note(node, (TRIES + 1).into()))
+        self.round_robin.pick(
+            nodes,
+            |node| node.eligible,
+            |node, _| cx.note(node, (TRIES + 1).into()),
+        )
     }
 
     fn boxed_clone(&self) -> Box<dyn Balancer> {
@@ -79,7 +83,8 @@ mod tests {
 
     fn picks(nodes: &[NodeState]) -> String {
         let mut driver = Driver::new("modulo_hash");
-        let pick = |key| driver.pick(&keyed_request(&format!("key-{key:03}")), nodes).unwrap().0 as u8;
+        let pick =
+            |key| driver.pick(&keyed_request(&format!("key-{key:03}")), nodes).unwrap().0 as u8;
         (0..200).map(pick).map(|node| char::from(b'a' + node)).collect()
     }
 
@@ -100,8 +105,9 @@ mod tests {
         let after = picks(&four);
         let pairs = || before.chars().zip(after.chars());
         assert!(pairs().all(|(a, b)| if a == 'c' { b != 'c' } else { a == b }));
-        let moved_counts: Vec<_> =
-            ['a', 'b', 'd'].map(|node| pairs().filter(|(a, b)| *a == 'c' && *b == node).count()).into();
+        let moved_counts: Vec<_> = ['a', 'b', 'd']
+            .map(|node| pairs().filter(|(a, b)| *a == 'c' && *b == node).count())
+            .into();
         assert!(moved_counts.iter().all(|count| *count > 5), "{moved_counts:?}");
     }
 

@@ -105,7 +105,12 @@ impl PeakEwma {
 }
 
 impl Balancer for PeakEwma {
-    fn pick(&mut self, cx: &mut Context, _request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
+    fn pick(
+        &mut self,
+        cx: &mut Context,
+        _request: &Request,
+        nodes: &[NodeState],
+    ) -> Option<NodeId> {
         let indices = match self.choices {
             0 => (0..nodes.len()).filter(|index| nodes[*index].eligible).collect(),
             choices => sample_distinct(cx.rng, nodes, choices),
@@ -155,16 +160,28 @@ mod tests {
     /// e^-1 = 0.367879, e^-2 = 0.135335.
     #[test]
     fn a_peak_counts_at_once_and_fades_with_the_decay() {
-        let assert_near = |actual: f64, expected: f64| assert!((actual - expected).abs() < 1e-3, "{actual} {expected}");
+        let assert_near = |actual: f64, expected: f64| {
+            assert!((actual - expected).abs() < 1e-3, "{actual} {expected}")
+        };
         assert_near(average_after(&[(0, 100.0), (10, 500.0)], true), 500.0);
-        assert_near(average_after(&[(0, 500.0), (10, 100.0)], true), 500.0 * 0.367_879_441 + 100.0 * 0.632_120_559);
+        assert_near(
+            average_after(&[(0, 500.0), (10, 100.0)], true),
+            500.0 * 0.367_879_441 + 100.0 * 0.632_120_559,
+        );
         assert_near(average_after(&[(0, 500.0), (20, 0.0)], true), 500.0 * 0.135_335_283);
-        assert_near(average_after(&[(0, 100.0), (10, 500.0)], false), 100.0 * 0.367_879_441 + 500.0 * 0.632_120_559);
+        assert_near(
+            average_after(&[(0, 100.0), (10, 500.0)], false),
+            100.0 * 0.367_879_441 + 500.0 * 0.632_120_559,
+        );
     }
 
     #[test]
     fn cost_is_the_average_times_active_tasks_plus_one() {
-        for policy in ["peak_ewma: {choices: 0}", "peak_ewma: {choices: 0, peak: false}", "peak_ewma: {choices: 3}"] {
+        for policy in [
+            "peak_ewma: {choices: 0}",
+            "peak_ewma: {choices: 0, peak: false}",
+            "peak_ewma: {choices: 3}",
+        ] {
             let mut driver = Driver::new(policy);
             let mut nodes = nodes(&[1, 1, 1]);
             for (node, millis) in [(0, 300), (1, 100), (2, 50)] {

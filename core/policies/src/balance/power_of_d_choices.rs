@@ -45,7 +45,12 @@ struct PowerOfDChoices {
 }
 
 impl Balancer for PowerOfDChoices {
-    fn pick(&mut self, cx: &mut Context, _request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
+    fn pick(
+        &mut self,
+        cx: &mut Context,
+        _request: &Request,
+        nodes: &[NodeState],
+    ) -> Option<NodeId> {
         let drawn = if self.replacement {
             sample_with_replacement(cx.rng, nodes, self.choices)
         } else {
@@ -85,7 +90,9 @@ fn sample_with_replacement(rng: &mut Rng, nodes: &[NodeState], choices: usize) -
     let count = eligible_count(nodes);
     match count {
         0 | 1 => nth_eligible(nodes, count, 0).into_iter().take(count).collect(),
-        _ => (0..choices).filter_map(|_| nth_eligible(nodes, count, rng.below(count as u64) as usize)).collect(),
+        _ => (0..choices)
+            .filter_map(|_| nth_eligible(nodes, count, rng.below(count as u64) as usize))
+            .collect(),
     }
 }
 
@@ -154,7 +161,8 @@ mod tests {
             (850..1_150).contains(n)
         }));
         let mut driver = Driver::new("power_of_d_choices: {choices: 100}");
-        let chosen: Vec<_> = (0..200).map(|_| driver.pick(&request(1), &nodes).unwrap().0).collect();
+        let chosen: Vec<_> =
+            (0..200).map(|_| driver.pick(&request(1), &nodes).unwrap().0).collect();
         assert!((0..9).all(|node| chosen.contains(&node) == (node != 4)), "{chosen:?}");
     }
 

@@ -5,8 +5,8 @@
 //! A level is drawn at random; if it has no free capacity, the nearest level that has some is used. Within the level, the node with the fewest unfinished tasks per unit of weight is chosen, and ties go to the lowest index. Sending to nodes that are down in panic mode is not modelled, because the scheduler's ledger would reject it.
 
 use super::locality::{
-    HEALTHY_PANIC_THRESHOLD, Locality, OVERPROVISIONING_FACTOR, health, least_loaded, localities, nearest_first,
-    percent, percents,
+    HEALTHY_PANIC_THRESHOLD, Locality, OVERPROVISIONING_FACTOR, health, least_loaded, localities,
+    nearest_first, percent, percents,
 };
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
@@ -39,9 +39,12 @@ struct PriorityFailover {
 impl PriorityFailover {
     /// Returns the percentage of tasks that each level gets.
     fn loads(&self, levels: &[Locality]) -> Vec<u64> {
-        let healths: Vec<_> =
-            levels.iter().map(|level| health(level.up_count, level.node_count, self.factor)).collect();
-        let is_in_panic_mode = |level: &Locality| 100 * level.up_count < self.threshold * level.node_count;
+        let healths: Vec<_> = levels
+            .iter()
+            .map(|level| health(level.up_count, level.node_count, self.factor))
+            .collect();
+        let is_in_panic_mode =
+            |level: &Locality| 100 * level.up_count < self.threshold * level.node_count;
         if healths.iter().sum::<u64>() < 100 && levels.iter().all(is_in_panic_mode) {
             percents(&levels.iter().map(|level| level.node_count).collect::<Vec<_>>())
         } else {
@@ -53,7 +56,9 @@ impl PriorityFailover {
 /// Returns the percentage of tasks that each level gets, given the levels' healths in percent.
 pub fn loads(healths: &[u64]) -> Vec<u64> {
     match healths.iter().sum() {
-        0 => healths.iter().enumerate().map(|(level, _)| if level == 0 { 100 } else { 0 }).collect(),
+        0 => {
+            healths.iter().enumerate().map(|(level, _)| if level == 0 { 100 } else { 0 }).collect()
+        }
         1..100 => percents(healths),
         100.. => {
             let mut remaining = 100;
@@ -132,7 +137,8 @@ mod tests {
         let mut driver = Driver::new(policy);
         let mut observed = [0.0; 3];
         for _ in 0..4_000 {
-            let chosen = driver.pick(&Request { region: RegionId(region), ..request(1) }, nodes).unwrap();
+            let chosen =
+                driver.pick(&Request { region: RegionId(region), ..request(1) }, nodes).unwrap();
             observed[nodes[chosen.index()].region.index()] += 1.0 / 4_000.0;
         }
         observed
@@ -149,7 +155,10 @@ mod tests {
             (0, [2, 3, 10], [0.28, 0.42, 0.3]),
         ] {
             let observed = shares("priority_failover", region, &regions(up));
-            assert!(observed.iter().zip(expected).all(|(a, b)| (a - b).abs() < 0.03), "{up:?}: {observed:?}");
+            assert!(
+                observed.iter().zip(expected).all(|(a, b)| (a - b).abs() < 0.03),
+                "{up:?}: {observed:?}"
+            );
         }
     }
 
@@ -158,10 +167,16 @@ mod tests {
         // Healths of 14, 28 and 14 are shares of 25, 50 and 25 percent; in panic each level is a third.
         let mostly_down = regions([1, 2, 1]);
         let assert_near = |observed: [f64; 3], expected: [f64; 3]| {
-            assert!(observed.iter().zip(expected).all(|(a, b)| (a - b).abs() < 0.03), "{observed:?}");
+            assert!(
+                observed.iter().zip(expected).all(|(a, b)| (a - b).abs() < 0.03),
+                "{observed:?}"
+            );
         };
         assert_near(shares("priority_failover", 0, &mostly_down), [0.34, 0.33, 0.33]);
-        assert_near(shares("priority_failover: {healthy_panic_threshold: 0}", 0, &mostly_down), [0.25, 0.5, 0.25]);
+        assert_near(
+            shares("priority_failover: {healthy_panic_threshold: 0}", 0, &mostly_down),
+            [0.25, 0.5, 0.25],
+        );
     }
 
     #[test]

@@ -22,7 +22,12 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
 struct Random;
 
 impl Balancer for Random {
-    fn pick(&mut self, cx: &mut Context, _request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
+    fn pick(
+        &mut self,
+        cx: &mut Context,
+        _request: &Request,
+        nodes: &[NodeState],
+    ) -> Option<NodeId> {
         let count = nodes.iter().filter(|node| node.eligible).count();
         let drawn = match count {
             0 => return None,

@@ -78,7 +78,11 @@ mod tests {
         let keys: Vec<_> = (0..1_000).map(|key: u32| key.to_string()).collect();
         let keys: Vec<_> = keys.iter().map(String::as_str).collect();
         let moved = |a: usize, b: usize| {
-            picks(&numbered(a), &keys).iter().zip(picks(&numbered(b), &keys)).filter(|(a, b)| *a != b).count()
+            picks(&numbered(a), &keys)
+                .iter()
+                .zip(picks(&numbered(b), &keys))
+                .filter(|(a, b)| *a != b)
+                .count()
         };
         assert_eq!(moved(10, 20), 531);
         assert_eq!(moved(10, 9), 101);
@@ -91,7 +95,10 @@ mod tests {
         let before = picks(&nodes(&[1, 2, 5]), &keys);
         for (node, share) in [(0, 1.0 / 8.0), (1, 2.0 / 8.0), (2, 5.0 / 8.0)] {
             let observed = before.iter().filter(|chosen| **chosen == node).count() as f64 / 4_000.0;
-            assert!((observed - share).abs() < 4.0 * (share * (1.0 - share) / 4_000.0).sqrt(), "{node}: {observed}");
+            assert!(
+                (observed - share).abs() < 4.0 * (share * (1.0 - share) / 4_000.0).sqrt(),
+                "{node}: {observed}"
+            );
         }
         let after = picks(&nodes(&[1, 4, 5]), &keys);
         assert!(before.iter().zip(&after).all(|(a, b)| a == b || *b == 1));

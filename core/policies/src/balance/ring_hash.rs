@@ -53,10 +53,15 @@ impl RingHashing {
     }
 
     /// Returns the nodes in ring order, starting at the request's key.
-    pub(super) fn walk(&mut self, request: &Request, nodes: &[NodeState]) -> impl Iterator<Item = NodeId> {
+    pub(super) fn walk(
+        &mut self,
+        request: &Request,
+        nodes: &[NodeState],
+    ) -> impl Iterator<Item = NodeId> {
         let members = in_service(nodes);
         if self.members.update_if_changed(&members) {
-            let hosts: Vec<_> = members.iter().map(|node| (node.id, &*node.name, node.weight)).collect();
+            let hosts: Vec<_> =
+                members.iter().map(|node| (node.id, &*node.name, node.weight)).collect();
             self.ring = ring(self.hash, &hosts, self.minimum, POINTS_MAX);
         }
         self.ring.walk(self.hash.hash(request.key.to_string().as_bytes()))
@@ -76,7 +81,8 @@ impl Balancer for RingHashing {
 /// Returns the number of points for the total weight, computed as in Envoy.
 pub fn ring_scale(weights: impl Iterator<Item = u32> + Clone, minimum: u64, maximum: u64) -> f64 {
     let total: f64 = weights.clone().map(f64::from).sum();
-    let min_share = weights.filter(|weight| *weight > 0).min().map_or(1.0, |weight| f64::from(weight) / total);
+    let min_share =
+        weights.filter(|weight| *weight > 0).min().map_or(1.0, |weight| f64::from(weight) / total);
     ((min_share * minimum as f64).ceil() / min_share).min(maximum as f64)
 }
 
@@ -105,8 +111,13 @@ mod tests {
     use crate::balance::test_driver::{Driver, keyed_request, nodes};
 
     fn ring_points(hash: RingHash, hosts: &[(&str, u32)], minimum: u64) -> Vec<(u64, u16)> {
-        let hosts: Vec<_> = (0..).map(NodeId).zip(hosts).map(|(id, (name, weight))| (id, *name, *weight)).collect();
-        ring(hash, &hosts, minimum, POINTS_MAX).points().iter().map(|point| (point.at, point.node.0)).collect()
+        let hosts: Vec<_> =
+            (0..).map(NodeId).zip(hosts).map(|(id, (name, weight))| (id, *name, *weight)).collect();
+        ring(hash, &hosts, minimum, POINTS_MAX)
+            .points()
+            .iter()
+            .map(|point| (point.at, point.node.0))
+            .collect()
     }
 
     /// Envoy, `ring_hash_lb_test`: BasicWithMurmur2, UnevenHosts, HostWeightedTinyRing.
@@ -115,7 +126,10 @@ mod tests {
         let hosts = [80, 81, 82, 83, 84, 85].map(|port| format!("127.0.0.1:{port}"));
         let hosts: Vec<_> = hosts.iter().map(|host| (host.as_str(), 1)).collect();
         let murmur = ring_points(RingHash::Murmur2, &hosts, 12);
-        assert_eq!(murmur.iter().map(|(_, node)| *node).collect::<Vec<_>>(), [5, 3, 4, 1, 2, 4, 1, 2, 3, 0, 5, 0]);
+        assert_eq!(
+            murmur.iter().map(|(_, node)| *node).collect::<Vec<_>>(),
+            [5, 3, 4, 1, 2, 4, 1, 2, 3, 0, 5, 0]
+        );
         assert_eq!(murmur[7].0, 10_150_910_876_324_007_731);
         assert_eq!(
             ring_points(RingHash::XxHash64, &hosts[..2], 3),
@@ -127,14 +141,20 @@ mod tests {
             ],
         );
         let weighted = [("127.0.0.1:90", 1), ("127.0.0.1:91", 2), ("127.0.0.1:92", 3)];
-        let weighted: Vec<_> =
-            ring_points(RingHash::XxHash64, &weighted, 6).into_iter().map(|(_, node)| node).collect();
+        let weighted: Vec<_> = ring_points(RingHash::XxHash64, &weighted, 6)
+            .into_iter()
+            .map(|(_, node)| node)
+            .collect();
         assert_eq!(weighted, [2, 2, 1, 1, 2, 0]);
     }
 
     #[test]
     fn a_node_of_weight_0_has_no_points_and_the_ring_is_no_larger_than_allowed() {
-        assert!(ring_points(RingHash::XxHash64, &[("a", 1), ("b", 0)], 9).iter().all(|(_, node)| *node == 0));
+        assert!(
+            ring_points(RingHash::XxHash64, &[("a", 1), ("b", 0)], 9)
+                .iter()
+                .all(|(_, node)| *node == 0)
+        );
         assert_eq!(ring_points(RingHash::XxHash64, &[], 9), []);
         assert_eq!(ring_points(RingHash::XxHash64, &[("a", 0)], 9), []);
         let lopsided = ring_points(RingHash::XxHash64, &[("a", 1), ("b", 4_000_000)], 1_024);
@@ -147,7 +167,9 @@ mod tests {
         let mut nodes = nodes(&[1; 5]);
         let keys: Vec<_> = (0..500).map(|key| format!("key-{key}")).collect();
         let mut picks = |nodes: &[NodeState]| {
-            keys.iter().map(|key| driver.pick(&keyed_request(key), nodes).unwrap().0).collect::<Vec<_>>()
+            keys.iter()
+                .map(|key| driver.pick(&keyed_request(key), nodes).unwrap().0)
+                .collect::<Vec<_>>()
         };
         let before = picks(&nodes);
         assert_eq!(picks(&nodes), before);

@@ -23,9 +23,15 @@ struct RoundRobin {
 }
 
 impl Balancer for RoundRobin {
-    fn pick(&mut self, cx: &mut Context, _request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
+    fn pick(
+        &mut self,
+        cx: &mut Context,
+        _request: &Request,
+        nodes: &[NodeState],
+    ) -> Option<NodeId> {
         let (before, after) = nodes.split_at(self.next.min(nodes.len()));
-        let (skipped, chosen) = after.iter().chain(before).enumerate().find(|(_, node)| node.eligible)?;
+        let (skipped, chosen) =
+            after.iter().chain(before).enumerate().find(|(_, node)| node.eligible)?;
         cx.note(chosen.id, skipped as i64);
         self.next = chosen.id.index() + 1;
         Some(chosen.id)

@@ -61,7 +61,12 @@ impl RoundRobinState {
 }
 
 impl Balancer for SmoothWeightedRoundRobin {
-    fn pick(&mut self, cx: &mut Context, _request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
+    fn pick(
+        &mut self,
+        cx: &mut Context,
+        _request: &Request,
+        nodes: &[NodeState],
+    ) -> Option<NodeId> {
         self.round_robin.pick(nodes, |node| node.eligible, |node, credit| cx.note(node, credit))
     }
 
@@ -76,7 +81,9 @@ mod tests {
 
     #[test]
     fn turns_are_spread_as_nginx_spreads_them() {
-        for (weights, cycle) in [(&[5, 1, 1][..], "aabacaa"), (&[1, 1, 1], "abc"), (&[4, 2, 1], "abacaba")] {
+        for (weights, cycle) in
+            [(&[5, 1, 1][..], "aabacaa"), (&[1, 1, 1], "abc"), (&[4, 2, 1], "abacaba")]
+        {
             let mut driver = Driver::new("smooth_weighted_round_robin");
             let nodes = nodes(weights);
             assert_eq!(driver.picks(&nodes, 2 * cycle.len()), cycle.repeat(2));

@@ -29,14 +29,23 @@ impl Driver {
         let kilometres = |a, b| Some((position_km(a)? - position_km(b)?).abs());
         let rng = &mut self.rng;
         let candidate_sink = Some(&mut candidates);
-        let mut cx =
-            Context { now: Time::ZERO, rng, distance: &distance, kilometres: &kilometres, why: candidate_sink };
+        let mut cx = Context {
+            now: Time::ZERO,
+            rng,
+            distance: &distance,
+            kilometres: &kilometres,
+            why: candidate_sink,
+        };
         let chosen = self.balancer.pick(&mut cx, request, nodes);
-        assert!(chosen.is_none_or(|chosen| nodes[chosen.index()].eligible), "only eligible nodes are chosen");
+        assert!(
+            chosen.is_none_or(|chosen| nodes[chosen.index()].eligible),
+            "only eligible nodes are chosen"
+        );
         assert_eq!(chosen.is_some(), !candidates.is_empty(), "a choice lists its candidates");
         let candidate_ids: Vec<_> = candidates.iter().map(|candidate| candidate.who).collect();
         assert!(
-            (1..candidate_ids.len()).all(|index| !candidate_ids[..index].contains(&candidate_ids[index])),
+            (1..candidate_ids.len())
+                .all(|index| !candidate_ids[..index].contains(&candidate_ids[index])),
             "each is named once"
         );
         assert!(
@@ -86,7 +95,15 @@ pub(crate) fn shares(policy: &str, nodes: &[NodeState], picks: usize) -> Vec<f64
 pub(crate) fn request(work: u64) -> Request<'static> {
     let task = TaskId(0);
     let demand = Resources::default();
-    Request { task, work: Duration(work), key: Key::Task(task), region: RegionId(0), demand, vertex: None, weight: 1 }
+    Request {
+        task,
+        work: Duration(work),
+        key: Key::Task(task),
+        region: RegionId(0),
+        demand,
+        vertex: None,
+        weight: 1,
+    }
 }
 
 /// Returns a request with the routing key `key`.

@@ -29,7 +29,9 @@ pub(super) struct LoadTiers {
 
 impl LoadTiers {
     pub fn new(nodes: &[NodeState], credits: &[i64]) -> Self {
-        let node_states = (0..nodes.len()).map(|index| (None, credits.get(index).copied().unwrap_or(0))).collect();
+        let node_states = (0..nodes.len())
+            .map(|index| (None, credits.get(index).copied().unwrap_or(0)))
+            .collect();
         let mut tiers = Self { tiers: Vec::new(), node_states };
         nodes.iter().for_each(|node| tiers.update(node));
         tiers
@@ -66,7 +68,9 @@ impl LoadTiers {
     /// Removes `node` from its tier and returns its credit.
     fn take_out(&mut self, node: NodeId) -> i64 {
         let (load, amount) = self.node_states[node.index()];
-        let Some(index) = self.tiers.iter().position(|tier| Some(tier.load) == load) else { return amount };
+        let Some(index) = self.tiers.iter().position(|tier| Some(tier.load) == load) else {
+            return amount;
+        };
         let tier = &mut self.tiers[index];
         tier.members.remove(&(amount, node));
         let credit = tier.gained - amount;

@@ -47,12 +47,20 @@ impl WeightedLeastRequest {
     fn next_turn(&mut self, node: &NodeState) -> Turn {
         let load_penalty = libm::pow(f64::from(node.active) + 1.0, self.bias);
         self.turns += 1;
-        Turn { deadline: self.clock + load_penalty / f64::from(node.weight.max(1)), number: self.turns }
+        Turn {
+            deadline: self.clock + load_penalty / f64::from(node.weight.max(1)),
+            number: self.turns,
+        }
     }
 }
 
 impl Balancer for WeightedLeastRequest {
-    fn pick(&mut self, cx: &mut Context, _request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
+    fn pick(
+        &mut self,
+        cx: &mut Context,
+        _request: &Request,
+        nodes: &[NodeState],
+    ) -> Option<NodeId> {
         self.waiting.resize(nodes.len().max(self.waiting.len()), None);
         let mut best: Option<(Turn, &NodeState)> = None;
         for (index, node) in nodes.iter().enumerate() {
@@ -88,7 +96,8 @@ mod tests {
     #[test]
     fn without_bias_or_work_turns_follow_the_weights() {
         let nodes = nodes(&[2, 1]);
-        for policy in ["weighted_least_request: {active_request_bias: 0}", "weighted_least_request"] {
+        for policy in ["weighted_least_request: {active_request_bias: 0}", "weighted_least_request"]
+        {
             assert_eq!(Driver::new(policy).picks(&nodes, 9), "abaabaaba", "{policy}");
         }
     }

@@ -20,8 +20,14 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
 struct WeightedRandom;
 
 impl Balancer for WeightedRandom {
-    fn pick(&mut self, cx: &mut Context, _request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
-        let total: u64 = nodes.iter().filter(|node| node.eligible).map(|node| u64::from(node.weight)).sum();
+    fn pick(
+        &mut self,
+        cx: &mut Context,
+        _request: &Request,
+        nodes: &[NodeState],
+    ) -> Option<NodeId> {
+        let total: u64 =
+            nodes.iter().filter(|node| node.eligible).map(|node| u64::from(node.weight)).sum();
         if total == 0 {
             return None;
         }

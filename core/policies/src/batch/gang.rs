@@ -85,16 +85,25 @@ mod tests {
         for seed in 0..2_000 {
             let mut rng = Rng::stream(seed, "gangs");
             let mut draw = |limit| rng.below(limit);
-            let gangs =
-                [(); 5].map(|()| Gang { members: 1 + draw(6) as u32, runs: Duration(draw(9)), arrives: Time(draw(9)) });
+            let gangs = [(); 5].map(|()| Gang {
+                members: 1 + draw(6) as u32,
+                runs: Duration(draw(9)),
+                arrives: Time(draw(9)),
+            });
             for admission in [Admission::Strict, Admission::Skip] {
-                let starts: Vec<_> = starts(6, &gangs, admission).into_iter().map(Option::unwrap).collect();
+                let starts: Vec<_> =
+                    starts(6, &gangs, admission).into_iter().map(Option::unwrap).collect();
                 for &now in &starts {
-                    let running =
-                        gangs.iter().zip(&starts).filter(|(gang, start)| (**start..**start + gang.runs).contains(&now));
+                    let running = gangs
+                        .iter()
+                        .zip(&starts)
+                        .filter(|(gang, start)| (**start..**start + gang.runs).contains(&now));
                     assert!(running.map(|(gang, _)| gang.members).sum::<u32>() <= 6, "seed {seed}");
                 }
-                assert!(gangs.iter().zip(&starts).all(|(gang, start)| gang.arrives <= *start), "seed {seed}");
+                assert!(
+                    gangs.iter().zip(&starts).all(|(gang, start)| gang.arrives <= *start),
+                    "seed {seed}"
+                );
             }
         }
     }

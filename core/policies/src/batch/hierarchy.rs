@@ -40,7 +40,8 @@ impl Hierarchy {
         let mut guaranteed: Vec<f64> = Vec::new();
         for queue in &queues {
             let siblings = &children[queue.parent.unwrap_or(queues.len())];
-            let weights: f64 = siblings.iter().map(|sibling| f64::from(queues[*sibling].weight)).sum();
+            let weights: f64 =
+                siblings.iter().map(|sibling| f64::from(queues[*sibling].weight)).sum();
             let parent_share = queue.parent.map_or(1.0, |parent| guaranteed[parent]);
             guaranteed.push(parent_share * f64::from(queue.weight) / weights);
         }
@@ -89,12 +90,19 @@ impl Usage<'_> {
     }
 
     fn dominant(&self, amounts: Amounts) -> f64 {
-        amounts.iter().zip(self.total).map(|(amount, total)| *amount as f64 / total.max(1) as f64).fold(0.0, f64::max)
+        amounts
+            .iter()
+            .zip(self.total)
+            .map(|(amount, total)| *amount as f64 / total.max(1) as f64)
+            .fold(0.0, f64::max)
     }
 
     /// Returns `queue` and its ancestors with their `max`, omitting those that may hold the whole cluster.
     fn limits(&self, queue: usize) -> impl Iterator<Item = (usize, f64)> {
-        self.tree.path(queue).map(|queue| (queue, self.tree.queues[queue].max)).filter(|(_, max)| *max < 1.0)
+        self.tree
+            .path(queue)
+            .map(|queue| (queue, self.tree.queues[queue].max))
+            .filter(|(_, max)| *max < 1.0)
     }
 
     /// Returns whether `queue` and its ancestors stay within their `max` after adding `extra`.
@@ -115,10 +123,15 @@ impl Usage<'_> {
     /// Returns whether `claimant` may preempt tasks of `victim` to gain `extra` resources.
     pub fn may_take(&self, claimant: usize, extra: Amounts, victim: usize) -> bool {
         let highest_unshared = |start, other| {
-            self.tree.path(start).take_while(|queue| self.tree.path(other).all(|ancestor| ancestor != *queue)).last()
+            self.tree
+                .path(start)
+                .take_while(|queue| self.tree.path(other).all(|ancestor| ancestor != *queue))
+                .last()
         };
         match (highest_unshared(claimant, victim), highest_unshared(victim, claimant)) {
-            (Some(claimant), Some(victim)) => self.is_owed(claimant, extra) && !self.is_owed(victim, [0; 3]),
+            (Some(claimant), Some(victim)) => {
+                self.is_owed(claimant, extra) && !self.is_owed(victim, [0; 3])
+            }
             _ => false,
         }
     }
@@ -134,7 +147,9 @@ impl Usage<'_> {
                 leaves.push(queue);
             }
             // Non-negative floats sort in the same order as their bit patterns.
-            children.order_by_key(|child| (self.share(*child) / self.tree.guaranteed[*child]).to_bits());
+            children.order_by_key(|child| {
+                (self.share(*child) / self.tree.guaranteed[*child]).to_bits()
+            });
             stack.extend(children.into_iter().rev());
         }
         leaves
@@ -150,7 +165,12 @@ mod tests {
     /// Returns a tree where queues 0 and 1 have half each. Queues 2 and 3 split queue 0 at 3:2, and queue 3 is capped at 30 %.
     fn tree() -> Hierarchy {
         let queue = |parent, weight, max| Queue { parent, weight, max };
-        Hierarchy::new(vec![queue(None, 1, 1.0), queue(None, 1, 1.0), queue(Some(0), 3, 1.0), queue(Some(0), 2, 0.3)])
+        Hierarchy::new(vec![
+            queue(None, 1, 1.0),
+            queue(None, 1, 1.0),
+            queue(Some(0), 3, 1.0),
+            queue(Some(0), 2, 0.3),
+        ])
     }
 
     fn holding(tree: &Hierarchy, held: [i64; 3]) -> Usage<'_> {

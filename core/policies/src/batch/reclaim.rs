@@ -45,13 +45,17 @@ impl Cohort<'_> {
     /// Returns the indices of the workloads to preempt so that `newcomer` fits, or `None` if it has to wait.
     pub fn admit(&self, newcomer: &Workload) -> Option<Vec<usize>> {
         let mut used = vec![0; self.quotas.len()];
-        self.running.iter().chain([newcomer]).for_each(|workload| used[workload.queue] += workload.size);
+        self.running
+            .iter()
+            .chain([newcomer])
+            .for_each(|workload| used[workload.queue] += workload.size);
         let total_quota: u64 = self.quotas.iter().sum();
         let fits_cohort = |used: &[u64]| used.iter().sum::<u64>() <= total_quota;
         if fits_cohort(&used) {
             return Some(Vec::new());
         }
-        let fits = |used: &[u64]| fits_cohort(used) && used[newcomer.queue] <= self.quotas[newcomer.queue];
+        let fits =
+            |used: &[u64]| fits_cohort(used) && used[newcomer.queue] <= self.quotas[newcomer.queue];
         let mut victims = Vec::new();
         for index in self.candidates(newcomer) {
             let Workload { queue, size, .. } = self.running[index];
@@ -77,11 +81,12 @@ impl Cohort<'_> {
 
     fn candidates(&self, newcomer: &Workload) -> Vec<usize> {
         let is_same_queue = |index: &usize| self.running[*index].queue == newcomer.queue;
-        let is_preemptible = |index: &usize| match if is_same_queue(index) { self.within } else { self.reclaim } {
-            Preempts::Never => false,
-            Preempts::LowerPriority => self.running[*index].priority < newcomer.priority,
-            Preempts::Any => true,
-        };
+        let is_preemptible =
+            |index: &usize| match if is_same_queue(index) { self.within } else { self.reclaim } {
+                Preempts::Never => false,
+                Preempts::LowerPriority => self.running[*index].priority < newcomer.priority,
+                Preempts::Any => true,
+            };
         let mut indices: Vec<_> = (0..self.running.len()).filter(is_preemptible).collect();
         indices.order_by_key(|index| {
             (is_same_queue(index), self.running[*index].priority, !self.running[*index].admitted)

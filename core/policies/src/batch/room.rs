@@ -17,7 +17,11 @@ pub struct FreeCapacity(pub Vec<Option<Resources>>);
 fn fit_count(free: Option<Resources>, need: &Resources) -> u64 {
     let Some(free) = free else { return 0 };
     let parts = [(free.cpu, need.cpu), (free.memory, need.memory), (free.disk, need.disk)];
-    parts.into_iter().filter_map(|(free, need)| free.checked_div(need)).fold(u32::MAX, u32::min).into()
+    parts
+        .into_iter()
+        .filter_map(|(free, need)| free.checked_div(need))
+        .fold(u32::MAX, u32::min)
+        .into()
 }
 
 impl FreeCapacity {
@@ -37,15 +41,23 @@ impl FreeCapacity {
     }
 
     /// Returns the node in `candidates` that fits `need` and has the most free CPU; ties go to the first.
-    pub fn widest(&self, candidates: &mut dyn Iterator<Item = NodeId>, need: &Resources) -> Option<NodeId> {
-        let fitting =
-            candidates.filter_map(|node| Some((node, (*self.0.get(node.index())?).filter(|free| free.fits(need))?)));
-        fitting.reduce(|best, next| if next.1.cpu > best.1.cpu { next } else { best }).map(|(node, _)| node)
+    pub fn widest(
+        &self,
+        candidates: &mut dyn Iterator<Item = NodeId>,
+        need: &Resources,
+    ) -> Option<NodeId> {
+        let fitting = candidates.filter_map(|node| {
+            Some((node, (*self.0.get(node.index())?).filter(|free| free.fits(need))?))
+        });
+        fitting
+            .reduce(|best, next| if next.1.cpu > best.1.cpu { next } else { best })
+            .map(|(node, _)| node)
     }
 
     /// Allocates `need` on `node` if it fits, and returns whether it did.
     pub fn take(&mut self, node: NodeId, need: &Resources) -> bool {
-        let free = self.0.get_mut(node.index()).and_then(Option::as_mut).filter(|free| free.fits(need));
+        let free =
+            self.0.get_mut(node.index()).and_then(Option::as_mut).filter(|free| free.fits(need));
         free.map(|free| free.take(need)).is_some()
     }
 
@@ -82,7 +94,10 @@ impl Reservation {
         sort_by_key(&mut ending, |(end, ..)| (end.0, 0));
         let mut fit = capacity.count(&need);
         for simultaneous in ending.chunk_by(|a, b| a.0 == b.0) {
-            fit += simultaneous.iter().map(|(_, node, held)| capacity.give(*node, held, &need)).sum::<u64>();
+            fit += simultaneous
+                .iter()
+                .map(|(_, node, held)| capacity.give(*node, held, &need))
+                .sum::<u64>();
             if let Some(spare) = fit.checked_sub(count) {
                 return Some(Self { at: simultaneous[0].0, capacity, need, spare });
             }
@@ -92,7 +107,9 @@ impl Reservation {
 
     /// Returns how many fewer reserved tasks fit on `node` if a task of size `need` runs there until `end`, or `u64::MAX` if that task does not fit.
     fn loss(&self, node: NodeId, need: &Resources, end: Time) -> u64 {
-        let Some(Some(mut free)) = self.capacity.0.get(node.index()).copied().filter(|_| end > self.at) else {
+        let Some(Some(mut free)) =
+            self.capacity.0.get(node.index()).copied().filter(|_| end > self.at)
+        else {
             return 0;
         };
         if !free.fits(need) {
@@ -129,7 +146,10 @@ mod tests {
         let capacity = FreeCapacity(vec![Some(cpu(3)), None, Some(cpu(5)), Some(cpu(5))]);
         assert_eq!(capacity.count(&cpu(2)), 5);
         assert_eq!(capacity.widest(&mut capacity.nodes(), &cpu(2)), Some(NodeId(2)));
-        assert_eq!(capacity.widest(&mut [NodeId(0), NodeId(1), NodeId(9)].into_iter(), &cpu(4)), None);
+        assert_eq!(
+            capacity.widest(&mut [NodeId(0), NodeId(1), NodeId(9)].into_iter(), &cpu(4)),
+            None
+        );
     }
 
     #[test]
@@ -137,7 +157,8 @@ mod tests {
         // Two tasks of two processors fit now, and a third when the task on the first node has ended.
         let capacity = FreeCapacity(vec![Some(cpu(2)), Some(cpu(3))]);
         let ending = vec![(Time(20), NodeId(1), cpu(1)), (Time(10), NodeId(0), cpu(2))];
-        let mut reservation = Reservation::new(capacity.clone(), ending.clone(), cpu(2), 3).unwrap();
+        let mut reservation =
+            Reservation::new(capacity.clone(), ending.clone(), cpu(2), 3).unwrap();
         assert_eq!(reservation.at, Time(10));
         assert!(reservation.allows(NodeId(0), &cpu(2), Time(10)));
         assert!(!reservation.allows(NodeId(0), &cpu(1), Time(11)));

@@ -16,7 +16,11 @@ pub struct Running {
 impl Running {
     /// Returns the estimated seconds until the task ends, or infinity if it has made no progress.
     pub fn left(&self) -> f64 {
-        if self.progress > 0.0 { (1.0 - self.progress) * self.age / self.progress } else { f64::INFINITY }
+        if self.progress > 0.0 {
+            (1.0 - self.progress) * self.age / self.progress
+        } else {
+            f64::INFINITY
+        }
     }
 }
 
@@ -34,9 +38,13 @@ pub struct Late {
 impl Late {
     /// Returns the index of the task to copy onto a node that is not slow, given that `copies` copies are running.
     pub fn copy(&self, tasks: &[Running], copies: u32) -> Option<usize> {
-        let is_slow = |task: &Running| task.age >= self.minimum_age && task.progress / task.age < self.slow_rate;
-        let slow = (0..tasks.len()).filter(|index| is_slow(&tasks[*index]) && !tasks[*index].copied);
-        let last = slow.reduce(|last, next| if tasks[next].left() > tasks[last].left() { next } else { last });
+        let is_slow = |task: &Running| {
+            task.age >= self.minimum_age && task.progress / task.age < self.slow_rate
+        };
+        let slow =
+            (0..tasks.len()).filter(|index| is_slow(&tasks[*index]) && !tasks[*index].copied);
+        let last = slow
+            .reduce(|last, next| if tasks[next].left() > tasks[last].left() { next } else { last });
         last.filter(|_| copies < self.copies_max)
     }
 }

@@ -20,7 +20,10 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
             delays: Window::new(values.count("window")),
             sent: None,
         };
-        Box::new(Detector { period: values.duration("heartbeat"), method: Method::Heartbeats(Box::new(monitor)) })
+        Box::new(Detector {
+            period: values.duration("heartbeat"),
+            method: Method::Heartbeats(Box::new(monitor)),
+        })
     },
 };
 
@@ -58,8 +61,8 @@ mod tests {
     #[test]
     fn a_late_heartbeat_moves_the_deadline_by_its_share() {
         let mut chen = Chen { timeout: 110.0, delays: Window::new(9), sent: None };
-        let accepted =
-            [(0, 0), (100, 100), (300, 360), (200, 370)].map(|(sent, now)| chen.on_heartbeat(Time(sent), Time(now)));
+        let accepted = [(0, 0), (100, 100), (300, 360), (200, 370)]
+            .map(|(sent, now)| chen.on_heartbeat(Time(sent), Time(now)));
         assert_eq!(accepted, [true, true, true, false]);
         assert_eq!(chen.deadline(), 430.0);
     }

@@ -12,11 +12,17 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
     summary: "Declares a worker dead after a fixed silence: a short one mistakes delays for crashes, a long one detects crashes late.",
     source: "Kubernetes: node heartbeats",
     measure: Measure::Duration,
-    params: &[HEARTBEAT, Param::millis("timeout", 1, 3_000, "Silence after which a worker is declared dead.")],
+    params: &[
+        HEARTBEAT,
+        Param::millis("timeout", 1, 3_000, "Silence after which a worker is declared dead."),
+    ],
     build: |values| {
         let values = values.by_key(ENTRY.params);
         let monitor = Timeout { timeout: values.micros("timeout"), last: Time::ZERO };
-        Box::new(Detector { period: values.duration("heartbeat"), method: Method::Heartbeats(Box::new(monitor)) })
+        Box::new(Detector {
+            period: values.duration("heartbeat"),
+            method: Method::Heartbeats(Box::new(monitor)),
+        })
     },
 };
 

@@ -4,7 +4,9 @@
 //! forgotten only after twice that time, or stale gossip would bring it back.
 
 use super::swim::Status;
-use super::{Context, Detector, Kind, Membership, Message, Method, OBSERVER, Opinion, PERIOD, StatusLog};
+use super::{
+    Context, Detector, Kind, Membership, Message, Method, OBSERVER, Opinion, PERIOD, StatusLog,
+};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::policy::{Entry, Measure, Param};
 
@@ -25,8 +27,15 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
     ],
     build: |values| {
         let values = values.by_key(ENTRY.params);
-        let gossip = Gossip { fail_timeout: values.duration("fail"), tables: Vec::new(), status_logs: Vec::new() };
-        Box::new(Detector { period: values.duration("period"), method: Method::Peers(Box::new(gossip)) })
+        let gossip = Gossip {
+            fail_timeout: values.duration("fail"),
+            tables: Vec::new(),
+            status_logs: Vec::new(),
+        };
+        Box::new(Detector {
+            period: values.duration("period"),
+            method: Method::Peers(Box::new(gossip)),
+        })
     },
 };
 
@@ -73,7 +82,8 @@ impl Membership for Gossip {
         table[cx.me] = Row { counter: table[cx.me].counter + 1, renewed_at: cx.now };
         let alive = table.iter().enumerate().filter(|(_, row)| row.is_alive(cx.now, fail_timeout));
         let updates = alive.map(|(member, row)| (member, row.counter)).collect();
-        cx.sends.push((target, Message { kind: Kind::Gossip, origin: cx.me, target, news: updates }));
+        cx.sends
+            .push((target, Message { kind: Kind::Gossip, origin: cx.me, target, news: updates }));
     }
 
     fn on_message(&mut self, cx: &mut Context, _from: usize, message: &Message) {
@@ -85,7 +95,8 @@ impl Membership for Gossip {
         for &(member, counter) in message.news.iter().filter(|(member, _)| *member != cx.me) {
             let old = table[member];
             table[member].merge(counter, cx.now, cleanup_timeout);
-            if !old.is_alive(cx.now, self.fail_timeout) && table[member].renewed_at > old.renewed_at {
+            if !old.is_alive(cx.now, self.fail_timeout) && table[member].renewed_at > old.renewed_at
+            {
                 status_log.note(member, old.renewed_at, Status::Suspect);
                 status_log.note(member, old.renewed_at + self.fail_timeout, Status::Confirm);
                 status_log.note(member, cx.now, Status::Alive);
@@ -100,12 +111,17 @@ impl Membership for Gossip {
 
     /// Returns the view that `viewer` has of `member`. Gossip has no suspect state, so `Suspect` marks the time since the counter last rose.
     fn opinion(&self, viewer: usize, member: usize, now: Time) -> Opinion {
-        let Some(row) = self.tables.get(viewer).and_then(|table| table.get(member)) else { return Opinion::default() };
-        let mut changes =
-            self.status_logs.get(viewer).map_or_else(Vec::new, |status_log| status_log.changes_of(member));
+        let Some(row) = self.tables.get(viewer).and_then(|table| table.get(member)) else {
+            return Opinion::default();
+        };
+        let mut changes = self
+            .status_logs
+            .get(viewer)
+            .map_or_else(Vec::new, |status_log| status_log.changes_of(member));
         changes.push((row.renewed_at, Status::Suspect));
         changes.extend(
-            (!row.is_alive(now, self.fail_timeout)).then_some((row.renewed_at + self.fail_timeout, Status::Confirm)),
+            (!row.is_alive(now, self.fail_timeout))
+                .then_some((row.renewed_at + self.fail_timeout, Status::Confirm)),
         );
         Opinion {
             changes,

@@ -56,7 +56,10 @@ pub fn phi(formula: usize, silence: f64, mean: f64, deviation: f64) -> f64 {
         CASSANDRA => silence / mean / LN_10,
         _ if y < 35.0 => -libm::log10(libm::erfc(y / SQRT_2) / 2.0),
         // The tail probability underflows here, so use the logarithm of its asymptotic series.
-        _ => (y * y / 2.0 + libm::log(y * TAU.sqrt()) - libm::log1p((3.0 / (y * y) - 1.0) / (y * y))) / LN_10,
+        _ => {
+            (y * y / 2.0 + libm::log(y * TAU.sqrt()) - libm::log1p((3.0 / (y * y) - 1.0) / (y * y)))
+                / LN_10
+        }
     }
 }
 
@@ -114,7 +117,9 @@ impl Accrual {
 
 impl Monitor for Accrual {
     fn on_heartbeat(&mut self, _sent: Time, now: Time) -> bool {
-        if let Some(last) = self.last.filter(|_| self.formula == EXACT || (now.0 as f64) < self.deadline()) {
+        if let Some(last) =
+            self.last.filter(|_| self.formula == EXACT || (now.0 as f64) < self.deadline())
+        {
             self.gaps.add(now.since(last).0 as i64);
         }
         self.last = Some(now);
@@ -123,7 +128,8 @@ impl Monitor for Accrual {
 
     fn deadline(&self) -> f64 {
         let (mean, deviation) = self.expected();
-        self.last.map_or(f64::MAX, |last| last.0 as f64 + (mean + self.critical * deviation).max(1.0))
+        self.last
+            .map_or(f64::MAX, |last| last.0 as f64 + (mean + self.critical * deviation).max(1.0))
     }
 
     fn suspicion(&self, now: Time) -> f64 {
@@ -141,11 +147,18 @@ mod tests {
 
     #[test]
     fn deadline_is_where_phi_reaches_8() {
-        for (formula, ms) in [("akka", 1_522.6), ("exact_normal", 1_561.2), ("cassandra", 18_420.68)] {
-            let detector =
-                build_policy::<Detection>(&format!("phi_accrual: {{formula: {formula}, pause: 0, window: 5}}"));
-            let Method::Heartbeats(mut monitor) = detector.method else { panic!("it reads heartbeats") };
-            assert!((0..10).all(|second| monitor.on_heartbeat(Time::ZERO, Time(second * 1_000_000))));
+        for (formula, ms) in
+            [("akka", 1_522.6), ("exact_normal", 1_561.2), ("cassandra", 18_420.68)]
+        {
+            let detector = build_policy::<Detection>(&format!(
+                "phi_accrual: {{formula: {formula}, pause: 0, window: 5}}"
+            ));
+            let Method::Heartbeats(mut monitor) = detector.method else {
+                panic!("it reads heartbeats")
+            };
+            assert!(
+                (0..10).all(|second| monitor.on_heartbeat(Time::ZERO, Time(second * 1_000_000)))
+            );
             assert!((monitor.deadline() / 1e3 - 9_000.0 - ms).abs() < 0.01, "{formula}");
         }
     }

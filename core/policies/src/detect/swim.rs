@@ -4,7 +4,9 @@
 //!
 //! A confirmation is final, so a member that learns it was confirmed dead rejoins as a new generation. One ping in ten may go to a member confirmed dead, which heals partitions. Round-robin probing and Lifeguard are not modelled.
 
-use super::{Context, Detector, Kind, Membership, Message, Method, OBSERVER, Opinion, PERIOD, StatusLog};
+use super::{
+    Context, Detector, Kind, Membership, Message, Method, OBSERVER, Opinion, PERIOD, StatusLog,
+};
 use std::collections::{BTreeMap, VecDeque};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::policy::{Entry, Measure, Param};
@@ -137,7 +139,9 @@ impl Member {
     fn forget_suspicions(&mut self, now: Time) {
         self.rumours.clear();
         self.probe = None;
-        for (member, (belief, _)) in self.table.iter_mut().filter(|(_, (belief, _))| belief.status == Status::Suspect) {
+        for (member, (belief, _)) in
+            self.table.iter_mut().filter(|(_, (belief, _))| belief.status == Status::Suspect)
+        {
             belief.status = Status::Alive;
             self.status_log.note(*member, now, Status::Alive);
         }
@@ -146,7 +150,12 @@ impl Member {
     /// Sends a message with the beliefs about the sender and the receiver, followed by piggybacked rumours.
     fn send(&mut self, cx: &mut Context, to: usize, kind: Kind, [origin, target]: [usize; 2]) {
         let piggybacked: Vec<_> = self.rumours.drain(..self.rumours.len().min(PIGGYBACK)).collect();
-        self.rumours.extend(piggybacked.iter().filter(|(_, left)| *left > 1).map(|&(member, left)| (member, left - 1)));
+        self.rumours.extend(
+            piggybacked
+                .iter()
+                .filter(|(_, left)| *left > 1)
+                .map(|&(member, left)| (member, left - 1)),
+        );
         let subjects = [cx.me, to].into_iter().chain(piggybacked.iter().map(|&(member, _)| member));
         let updates = subjects.map(|member| (member, self.belief_of(member).encode())).collect();
         cx.sends.push((to, Message { kind, origin, target, news: updates }));
@@ -155,9 +164,9 @@ impl Member {
     /// Returns a random peer that is neither confirmed dead nor in `excluded`, if a few draws find one.
     fn pick(&self, cx: &mut Context, excluded: &[usize]) -> Option<usize> {
         const DRAWS_MAX: usize = 32;
-        (0..DRAWS_MAX)
-            .map(|_| cx.random_peer())
-            .find(|other| self.belief_of(*other).status != Status::Confirm && !excluded.contains(other))
+        (0..DRAWS_MAX).map(|_| cx.random_peer()).find(|other| {
+            self.belief_of(*other).status != Status::Confirm && !excluded.contains(other)
+        })
     }
 }
 
@@ -177,7 +186,9 @@ impl Swim {
 
     /// Returns the microseconds from a suspicion to its confirmation.
     fn timeout(&self) -> f64 {
-        self.period.0 as f64 * f64::from(self.suspicion) * libm::log10(self.members.len() as f64).max(1.0)
+        self.period.0 as f64
+            * f64::from(self.suspicion)
+            * libm::log10(self.members.len() as f64).max(1.0)
     }
 }
 
@@ -189,20 +200,28 @@ impl Membership for Swim {
         if cx.now.since(std::mem::replace(&mut local.period_began, cx.now)) > period {
             local.forget_suspicions(cx.now);
         }
-        if let Some(silent) = local.probe.filter(|target| local.belief_of(*target).status == Status::Alive) {
+        if let Some(silent) =
+            local.probe.filter(|target| local.belief_of(*target).status == Status::Alive)
+        {
             cx.suspects = Some(silent);
             local.adopt(cx, silent, Belief { status: Status::Suspect, ..local.belief_of(silent) });
         }
         let is_due = |&(belief, since): &(Belief, Time)| {
             belief.status == Status::Suspect && cx.now.since(since).0 as f64 >= timeout
         };
-        let due: Vec<_> = local.table.iter().filter(|(_, entry)| is_due(entry)).map(|(member, _)| *member).collect();
+        let due: Vec<_> = local
+            .table
+            .iter()
+            .filter(|(_, entry)| is_due(entry))
+            .map(|(member, _)| *member)
+            .collect();
         for member in due {
             local.adopt(cx, member, Belief { status: Status::Confirm, ..local.belief_of(member) });
         }
         let live_peer = if cx.rng.below(PINGS_PER_BLIND) == 0 { None } else { local.pick(cx, &[]) };
         let target = live_peer.unwrap_or_else(|| cx.random_peer());
-        local.probe = Some(target).filter(|target| local.belief_of(*target).status != Status::Confirm);
+        local.probe =
+            Some(target).filter(|target| local.belief_of(*target).status != Status::Confirm);
         local.send(cx, target, Kind::Ping, [cx.me, target]);
     }
 
@@ -222,7 +241,8 @@ impl Membership for Swim {
         let local = self.member(cx);
         for &(member, bits) in &message.news {
             // A sender that is confirmed dead is believed only about itself and the receiver.
-            if member == from || member == cx.me || local.belief_of(from).status != Status::Confirm {
+            if member == from || member == cx.me || local.belief_of(from).status != Status::Confirm
+            {
                 local.on_rumour(cx, member, Belief::decode(bits));
             }
         }
@@ -231,7 +251,9 @@ impl Membership for Swim {
             Kind::Ping => local.send(cx, from, Kind::Ack, probe),
             Kind::PingRequest => local.send(cx, target, Kind::Ping, probe),
             Kind::Ack if origin != cx.me => local.send(cx, origin, Kind::Ack, probe),
-            Kind::Ack | Kind::Gossip => local.probe = local.probe.filter(|silent| *silent != target),
+            Kind::Ack | Kind::Gossip => {
+                local.probe = local.probe.filter(|silent| *silent != target)
+            }
         }
     }
 
@@ -250,7 +272,8 @@ impl Membership for Swim {
     }
 
     fn opinion(&self, viewer: usize, member: usize, now: Time) -> Opinion {
-        let entry = self.members.get(viewer).and_then(|local| Some((local, *local.table.get(&member)?)));
+        let entry =
+            self.members.get(viewer).and_then(|local| Some((local, *local.table.get(&member)?)));
         let Some((local, (belief, since))) = entry else { return Opinion::default() };
         let mut changes = local.status_log.changes_of(member);
         if changes.is_empty() {

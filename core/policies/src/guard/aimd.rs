@@ -26,7 +26,13 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
         let limit = values.count("initial");
         let min = values.count("min");
         let max = values.count("max");
-        Box::new(Aimd { limit, min, max, backoff: values.real("backoff"), slow_threshold: values.duration("slow") })
+        Box::new(Aimd {
+            limit,
+            min,
+            max,
+            backoff: values.real("backoff"),
+            slow_threshold: values.duration("slow"),
+        })
     },
 };
 
@@ -64,7 +70,8 @@ mod tests {
 
     #[test]
     fn limit_rises_by_one_and_falls_by_a_tenth() {
-        let mut aimd = Aimd { limit: 99, min: 85, max: 100, backoff: 0.9, slow_threshold: Duration::SECOND };
+        let mut aimd =
+            Aimd { limit: 99, min: 85, max: 100, backoff: 0.9, slow_threshold: Duration::SECOND };
         let now = switchyard_base::clock::Time::ZERO;
         let limits = [true, true, false, false].map(|ok| {
             aimd.on_ended(&Ended { sent: now, now, ok, in_flight: 60 });

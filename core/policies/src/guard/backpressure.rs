@@ -55,7 +55,13 @@ mod tests {
 
     #[test]
     fn an_attempt_that_timed_out_keeps_its_credit() {
-        let permit = |held| Credits { credits: 1, buffer: 1 }.permit(&Call { unanswered: 1, held, ..Call::default() });
+        let permit = |held| {
+            Credits { credits: 1, buffer: 1 }.permit(&Call {
+                unanswered: 1,
+                held,
+                ..Call::default()
+            })
+        };
         assert_eq!(
             [permit(0), permit(1)],
             [Permit::Wait(Duration::LONGEST), Permit::Refuse(Failure::ConcurrencyLimit)]

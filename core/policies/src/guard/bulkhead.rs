@@ -50,7 +50,9 @@ mod tests {
 
     #[test]
     fn full_bulkhead_refuses_or_delays_attempts() {
-        let permit = |in_flight, wait| Bulkhead { calls: 2, wait }.permit(&Call { in_flight, ..Call::default() });
+        let permit = |in_flight, wait| {
+            Bulkhead { calls: 2, wait }.permit(&Call { in_flight, ..Call::default() })
+        };
         assert_eq!(permit(1, Duration::ZERO), Permit::Send);
         assert_eq!(permit(2, Duration::ZERO), Permit::Refuse(Failure::ConcurrencyLimit));
         assert_eq!(permit(2, Duration::SECOND), Permit::Wait(Duration::SECOND));

@@ -17,7 +17,13 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     params: &[
         Param::choice("window", &["count", "time"], "Whether the window holds calls or seconds."),
         Param::integer("size", 1, 100_000, 100, "Window size, in calls or seconds."),
-        Param::integer("minimum", 1, 100_000, 100, "Minimum calls in the window before it can open."),
+        Param::integer(
+            "minimum",
+            1,
+            100_000,
+            100,
+            "Minimum calls in the window before it can open.",
+        ),
         Param::real("failure_percent", 0.001, 100.0, 50.0, "Percentage of failures that opens it."),
         Param::real("slow_percent", 0.001, 100.0, 100.0, "Percentage of slow calls that opens it."),
         Param::millis("slow", 0, 60_000, "A call that takes longer is slow."),
@@ -92,8 +98,11 @@ impl Breaker {
 
     /// Adds a call to the window, and subtracts the expired slots from `totals`.
     fn slide(&mut self, now: Time, call: CallCounts) {
-        let slot =
-            if self.by_time { now.0 / SECOND } else { self.window.back().map_or(0, |(last_slot, _)| last_slot + 1) };
+        let slot = if self.by_time {
+            now.0 / SECOND
+        } else {
+            self.window.back().map_or(0, |(last_slot, _)| last_slot + 1)
+        };
         match self.window.back_mut().filter(|(last_slot, _)| *last_slot == slot) {
             Some((_, counts)) => counts.add(call),
             None => self.window.push_back((slot, call)),
@@ -111,7 +120,10 @@ impl Gate for Breaker {
         if self.state == Circuit::Open && call.now > self.state_since + self.wait {
             self.enter(Circuit::HalfOpen, call.now);
         }
-        Permit::refuse_if(self.state == Circuit::Open || self.trials_sent >= self.trials, Failure::BreakerOpen)
+        Permit::refuse_if(
+            self.state == Circuit::Open || self.trials_sent >= self.trials,
+            Failure::BreakerOpen,
+        )
     }
 
     fn on_sent(&mut self, _call: &Call) {
@@ -133,8 +145,12 @@ impl Gate for Breaker {
         if self.totals.calls < self.minimum.min(window_size) {
             return;
         }
-        let reaches = |count: u32, percent: f64| f64::from(count) * 100.0 >= percent * f64::from(self.totals.calls);
-        if reaches(self.totals.failed, self.failure_percent) || reaches(self.totals.slow, self.slow_percent) {
+        let reaches = |count: u32, percent: f64| {
+            f64::from(count) * 100.0 >= percent * f64::from(self.totals.calls)
+        };
+        if reaches(self.totals.failed, self.failure_percent)
+            || reaches(self.totals.slow, self.slow_percent)
+        {
             self.enter(Circuit::Open, ended.now);
         } else if self.state == Circuit::HalfOpen {
             self.enter(Circuit::Closed, ended.now);
@@ -152,7 +168,8 @@ impl Gate for Breaker {
     fn level(&self, call: &Call) -> [f64; 2] {
         match self.state {
             Circuit::Closed => [self.totals.failed, self.totals.calls].map(f64::from),
-            Circuit::Open => [call.now.since(self.state_since).min(self.wait), self.wait].map(Duration::as_secs_f64),
+            Circuit::Open => [call.now.since(self.state_since).min(self.wait), self.wait]
+                .map(Duration::as_secs_f64),
             Circuit::HalfOpen => [self.trials_sent, self.trials].map(f64::from),
         }
     }
@@ -164,7 +181,13 @@ mod tests {
 
     #[test]
     fn old_failures_leave_the_window_and_a_failed_trial_opens_it_again() {
-        assert_eq!(permit_pattern("circuit_breaker: {size: 4, wait: 2s, trials: 1}", "foooffoofoooo"), "foooff--f--oo");
-        assert_eq!(permit_pattern("circuit_breaker: {window: time, size: 2, minimum: 3}", "fffff"), "fffff");
+        assert_eq!(
+            permit_pattern("circuit_breaker: {size: 4, wait: 2s, trials: 1}", "foooffoofoooo"),
+            "foooff--f--oo"
+        );
+        assert_eq!(
+            permit_pattern("circuit_breaker: {window: time, size: 2, minimum: 3}", "fffff"),
+            "fffff"
+        );
     }
 }

@@ -17,7 +17,12 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
         Param::integer("failures", 0, 1_000_000, 5, "More failures in a row than this open it."),
         Param::millis("wait", 0, 60_000, "How long it stays open."),
         Param::integer("trials", 1, 100_000, 1, "Calls that pass while it is half open."),
-        Param::millis("interval", 0, 0, "How often the counts are cleared while it is closed; 0 for never."),
+        Param::millis(
+            "interval",
+            0,
+            0,
+            "How often the counts are cleared while it is closed; 0 for never.",
+        ),
         Param::real(
             "ratio",
             0.0,
@@ -95,7 +100,8 @@ impl Breaker {
 impl Gate for Breaker {
     fn permit(&mut self, call: &Call) -> Permit {
         self.advance(call.now);
-        let trials_exhausted = self.state == Circuit::HalfOpen && self.counts.requests >= self.trials;
+        let trials_exhausted =
+            self.state == Circuit::HalfOpen && self.counts.requests >= self.trials;
         Permit::refuse_if(self.state == Circuit::Open || trials_exhausted, Failure::BreakerOpen)
     }
 
@@ -137,9 +143,13 @@ impl Gate for Breaker {
 
     fn level(&self, call: &Call) -> [f64; 2] {
         match self.state {
-            Circuit::Closed if self.ratio > 0.0 => [self.counts.failures, self.counts.requests].map(f64::from),
+            Circuit::Closed if self.ratio > 0.0 => {
+                [self.counts.failures, self.counts.requests].map(f64::from)
+            }
             Circuit::Closed => [self.counts.failures_in_a_row, self.failures + 1].map(f64::from),
-            Circuit::Open => [call.now.since(self.since).min(self.wait), self.wait].map(Duration::as_secs_f64),
+            Circuit::Open => {
+                [call.now.since(self.since).min(self.wait), self.wait].map(Duration::as_secs_f64)
+            }
             Circuit::HalfOpen => [self.counts.requests, self.trials].map(f64::from),
         }
     }
@@ -151,7 +161,13 @@ mod tests {
 
     #[test]
     fn a_success_starts_the_count_again_unless_a_ratio_decides() {
-        assert_eq!(permit_pattern("consecutive_breaker: {failures: 2, wait: 2s}", "ffofffoooo"), "ffofff--oo");
-        assert_eq!(permit_pattern("consecutive_breaker: {failures: 2, ratio: 0.6}", "fofo"), "fof-");
+        assert_eq!(
+            permit_pattern("consecutive_breaker: {failures: 2, wait: 2s}", "ffofffoooo"),
+            "ffofff--oo"
+        );
+        assert_eq!(
+            permit_pattern("consecutive_breaker: {failures: 2, ratio: 0.6}", "fofo"),
+            "fof-"
+        );
     }
 }

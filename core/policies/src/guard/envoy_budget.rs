@@ -14,7 +14,13 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     source: "Envoy: circuit breakers, retry_budget",
     measure: Measure::Count,
     params: &[
-        Param::real("percent", 0.0, 100.0, 20.0, "Maximum retries, in percent of the calls in flight."),
+        Param::real(
+            "percent",
+            0.0,
+            100.0,
+            20.0,
+            "Maximum retries, in percent of the calls in flight.",
+        ),
         Param::integer("minimum", 0, 1_000_000, 3, "Retries in flight that are always allowed."),
     ],
     build: |values| Box::new(Budget::new(values)),
@@ -39,7 +45,10 @@ impl Budget {
 
 impl Gate for Budget {
     fn permit(&mut self, call: &Call) -> Permit {
-        Permit::refuse_if(call.retry && call.retrying >= self.retry_limit(call.in_flight), Failure::BudgetSpent)
+        Permit::refuse_if(
+            call.retry && call.retrying >= self.retry_limit(call.in_flight),
+            Failure::BudgetSpent,
+        )
     }
 
     fn level(&self, call: &Call) -> [f64; 2] {
@@ -54,6 +63,9 @@ mod tests {
 
     #[test]
     fn the_limit_is_rounded_down_and_has_a_floor() {
-        assert_eq!([0, 24, 25].map(|calls| Budget { percent: 20.0, minimum: 3 }.retry_limit(calls)), [3, 4, 5]);
+        assert_eq!(
+            [0, 24, 25].map(|calls| Budget { percent: 20.0, minimum: 3 }.retry_limit(calls)),
+            [3, 4, 5]
+        );
     }
 }

@@ -63,17 +63,24 @@ struct Budget {
 
 impl Gate for Budget {
     fn permit(&mut self, call: &Call) -> Permit {
-        while let Some((_, counts)) = self.slices.pop_front_if(|(start, _)| *start + self.ttl <= call.now) {
+        while let Some((_, counts)) =
+            self.slices.pop_front_if(|(start, _)| *start + self.ttl <= call.now)
+        {
             self.totals = self.totals.minus(counts);
         }
-        let balance = self.reserve + self.share * self.totals.requests as f64 - self.totals.retries as f64;
+        let balance =
+            self.reserve + self.share * self.totals.requests as f64 - self.totals.retries as f64;
         Permit::refuse_if(call.retry && floor(balance) == 0, Failure::BudgetSpent)
     }
 
     fn on_sent(&mut self, call: &Call) {
         let sent = Counts { requests: (!call.retry).into(), retries: call.retry.into() };
         self.totals = self.totals.plus(sent);
-        match self.slices.back_mut().filter(|(start, _)| call.now.since(*start).0 < self.ttl.0 / SLICES) {
+        match self
+            .slices
+            .back_mut()
+            .filter(|(start, _)| call.now.since(*start).0 < self.ttl.0 / SLICES)
+        {
             Some((_, counts)) => *counts = counts.plus(sent),
             None => self.slices.push_back((call.now, sent)),
         }
@@ -81,7 +88,8 @@ impl Gate for Budget {
 
     fn level(&self, call: &Call) -> [f64; 2] {
         let expired = self.slices.iter().take_while(|(start, _)| *start + self.ttl <= call.now);
-        let Counts { requests, retries } = expired.fold(self.totals, |totals, (_, counts)| totals.minus(*counts));
+        let Counts { requests, retries } =
+            expired.fold(self.totals, |totals, (_, counts)| totals.minus(*counts));
         let earned = self.reserve + self.share * requests as f64;
         [floor(earned - retries as f64), floor(earned)].map(f64::from)
     }

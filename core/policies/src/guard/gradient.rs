@@ -51,7 +51,14 @@ impl Gradient {
         let min = values.count("min");
         let max = values.count("max");
         let ideal = values.micros("min_rtt") * (1.0 + values.real("buffer_percent") / 100.0);
-        Self { limit, min, max, ideal_micros: ideal, window: values.duration("window"), ..Self::default() }
+        Self {
+            limit,
+            min,
+            max,
+            ideal_micros: ideal,
+            window: values.duration("window"),
+            ..Self::default()
+        }
     }
 
     /// Updates and returns the limit after a window whose response time was `sample` microseconds.
@@ -89,8 +96,13 @@ mod tests {
 
     #[test]
     fn the_limit_changes_once_a_window() {
-        let mut gradient =
-            Gradient { limit: 100, max: 999, ideal_micros: 10.0, window: Duration(100), ..Gradient::default() };
+        let mut gradient = Gradient {
+            limit: 100,
+            max: 999,
+            ideal_micros: 10.0,
+            window: Duration(100),
+            ..Gradient::default()
+        };
         let limits = [50, 100, 150, 200].map(|now| {
             gradient.on_ended(&Ended { sent: Time::ZERO, now: Time(now), ok: true, in_flight: 1 });
             gradient.limit

@@ -14,7 +14,13 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     source: "gRPC: proposal A6, client retries",
     measure: Measure::Count,
     params: &[
-        Param::real("tokens", 0.001, 1e6, 10.0, "The size of the bucket: retries stop at half of it."),
+        Param::real(
+            "tokens",
+            0.001,
+            1e6,
+            10.0,
+            "The size of the bucket: retries stop at half of it.",
+        ),
         Param::real("ratio", 0.0, 1e3, 0.1, "Tokens that a success adds."),
     ],
     build: |values| Box::new(Throttle::new(values)),
@@ -42,7 +48,11 @@ impl Gate for Throttle {
     }
 
     fn on_ended(&mut self, ended: &Ended) {
-        self.tokens = if ended.ok { self.max.min(self.tokens + self.ratio) } else { self.tokens.saturating_sub(1_000) };
+        self.tokens = if ended.ok {
+            self.max.min(self.tokens + self.ratio)
+        } else {
+            self.tokens.saturating_sub(1_000)
+        };
     }
 
     fn level(&self, _call: &Call) -> [f64; 2] {

@@ -69,7 +69,8 @@ impl Healer for Canary {
                 let error_rate = |group: GroupStats| group.errors / group.answers;
                 let baseline = Duration(mean_micros(self.baseline) as u64);
                 let canary = Duration(mean_micros(self.canary) as u64);
-                let is_acceptable = mean_micros(self.canary) <= self.tolerance * mean_micros(self.baseline)
+                let is_acceptable = mean_micros(self.canary)
+                    <= self.tolerance * mean_micros(self.baseline)
                     && error_rate(self.canary) <= self.tolerance * error_rate(self.baseline);
                 cx.remedies.push(if is_acceptable {
                     Remedy::Promote { canary, baseline }
@@ -93,8 +94,11 @@ mod tests {
 
     #[test]
     fn a_slower_a_failing_and_a_silent_canary_are_rolled_back() {
-        let answer = |ok, took, canary| (1, Signal::Answer { node: NodeId(0), ok, took: Duration(took), canary });
-        let verdict = |last| remedy_log("canary", &[(0, Signal::Change), answer(true, 100, false), last]);
+        let answer = |ok, took, canary| {
+            (1, Signal::Answer { node: NodeId(0), ok, took: Duration(took), canary })
+        };
+        let verdict =
+            |last| remedy_log("canary", &[(0, Signal::Change), answer(true, 100, false), last]);
         assert_eq!(verdict(answer(true, 119, true)), "0 Trial, 30 Promote");
         for worse in [answer(true, 121, true), answer(false, 1, true), answer(true, 1, false)] {
             assert_eq!(verdict(worse), "0 Trial, 30 RollBack");

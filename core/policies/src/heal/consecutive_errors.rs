@@ -2,7 +2,9 @@
 //!
 //! Timeouts and slow answers count as errors, so the rule detects grey failures, where a worker's heartbeats look healthy. The count restarts whether or not `max_percent` allows the ejection. With fewer than ten workers the default limit allows none.
 
-use super::ejection::{BASE_EJECTION_TIME, EJECTED_PERCENT_MAX, EJECTION_TIME_MAX, Ejections, INTERVAL, SLOW};
+use super::ejection::{
+    BASE_EJECTION_TIME, EJECTED_PERCENT_MAX, EJECTION_TIME_MAX, Ejections, INTERVAL, SLOW,
+};
 use super::{Context, Healer, Signal};
 use switchyard_base::clock::Time;
 use switchyard_base::policy::{Entry, Measure, Param};
@@ -61,9 +63,19 @@ mod tests {
 
     #[test]
     fn slow_answers_eject_up_to_the_limit() {
-        let slow = [0, 0, 1, 1]
-            .map(|node| (1, Signal::Answer { node: NodeId(node), ok: true, took: Duration::SECOND, canary: false }));
-        let log = remedy_log("consecutive_errors: {errors: 2, slow: 999ms, max_percent: 20}", &slow);
+        let slow = [0, 0, 1, 1].map(|node| {
+            (
+                1,
+                Signal::Answer {
+                    node: NodeId(node),
+                    ok: true,
+                    took: Duration::SECOND,
+                    canary: false,
+                },
+            )
+        });
+        let log =
+            remedy_log("consecutive_errors: {errors: 2, slow: 999ms, max_percent: 20}", &slow);
         assert_eq!(log, "1 Eject, 1 Withheld, 40 Return");
     }
 }

@@ -15,7 +15,10 @@ pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     measure: Measure::Count,
     params: &[Param::integer("nodes", 1, 10_000, 1, "Maximum workers drained at once.")],
     build: |values| {
-        Box::new(Drain { budget: values.by_key(ENTRY.params).count("nodes") as usize, drained: Vec::new() })
+        Box::new(Drain {
+            budget: values.by_key(ENTRY.params).count("nodes") as usize,
+            drained: Vec::new(),
+        })
     },
 };
 
@@ -29,7 +32,9 @@ impl Healer for Drain {
     fn on(&mut self, cx: &mut Context, signal: Signal) {
         match signal {
             Signal::Warned(node) if self.drained.contains(&node) => {}
-            Signal::Warned(node) if self.drained.len() == self.budget => cx.remedies.push(Remedy::Withheld { node }),
+            Signal::Warned(node) if self.drained.len() == self.budget => {
+                cx.remedies.push(Remedy::Withheld { node })
+            }
             Signal::Warned(node) => {
                 self.drained.push(node);
                 cx.remedies.push(Remedy::Drain { node });
@@ -50,7 +55,15 @@ mod tests {
     #[test]
     fn one_worker_is_drained_at_a_time() {
         let [a, b] = [0, 1].map(NodeId);
-        let signals = [(1, Signal::Warned(a)), (2, Signal::Warned(b)), (3, Signal::Up(a)), (4, Signal::Warned(b))];
-        assert_eq!(crate::heal::remedy_log("drain", &signals), "1 Drain, 2 Withheld, 3 Uncordon, 4 Drain");
+        let signals = [
+            (1, Signal::Warned(a)),
+            (2, Signal::Warned(b)),
+            (3, Signal::Up(a)),
+            (4, Signal::Warned(b)),
+        ];
+        assert_eq!(
+            crate::heal::remedy_log("drain", &signals),
+            "1 Drain, 2 Withheld, 3 Uncordon, 4 Drain"
+        );
     }
 }

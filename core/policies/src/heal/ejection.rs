@@ -7,13 +7,20 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::NodeId;
 use switchyard_base::policy::{KeyedValues, Param};
 
-pub(super) const INTERVAL: Param = Param::millis("interval", 1, 10_000, "The time between two sweeps.");
-pub(super) const BASE_EJECTION_TIME: Param =
-    Param::millis("base", 0, 30_000, "Length of the first ejection; each further one adds as much.");
-pub(super) const EJECTION_TIME_MAX: Param = Param::millis("cap", 0, 300_000, "Maximum ejection time.");
+pub(super) const INTERVAL: Param =
+    Param::millis("interval", 1, 10_000, "The time between two sweeps.");
+pub(super) const BASE_EJECTION_TIME: Param = Param::millis(
+    "base",
+    0,
+    30_000,
+    "Length of the first ejection; each further one adds as much.",
+);
+pub(super) const EJECTION_TIME_MAX: Param =
+    Param::millis("cap", 0, 300_000, "Maximum ejection time.");
 pub(super) const EJECTED_PERCENT_MAX: Param =
     Param::real("max_percent", 0.0, 100.0, 10.0, "Maximum percentage of workers ejected at once.");
-pub(super) const SLOW: Param = Param::millis("slow", 0, 60_000, "An answer that takes longer counts as an error.");
+pub(super) const SLOW: Param =
+    Param::millis("slow", 0, 60_000, "An answer that takes longer counts as an error.");
 
 #[derive(Clone, Default)]
 pub(super) struct Host {
@@ -60,7 +67,8 @@ impl Ejections {
     }
 
     pub fn eject(&mut self, cx: &mut Context, node: NodeId) {
-        let ejected_count = 1 + self.hosts.iter().filter(|host| host.ejected_until.is_some()).count();
+        let ejected_count =
+            1 + self.hosts.iter().filter(|host| host.ejected_until.is_some()).count();
         if ejected_count as f64 * 100.0 > self.percent * cx.nodes as f64 {
             return cx.remedies.push(Remedy::Withheld { node });
         }

@@ -15,7 +15,13 @@ pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     measure: Measure::Count,
     params: &[
         Param::millis("interval", 1, 1_000, "How often the workers are compared."),
-        Param::integer("gap", 2, 1_000_000, 4, "Difference in task counts that triggers migration."),
+        Param::integer(
+            "gap",
+            2,
+            1_000_000,
+            4,
+            "Difference in task counts that triggers migration.",
+        ),
         Param::integer("tasks", 1, 10_000, 4, "Maximum tasks moved at once."),
     ],
     build: |values| {
@@ -45,10 +51,14 @@ impl Healer for Migrate {
         }
         self.next = cx.now + self.interval;
         let min_tasks = cx.loads.iter().map(|&(_, tasks)| tasks).min().unwrap_or(0);
-        if let Some(&(node, max_tasks)) =
-            cx.loads.iter().max_by_key(|(_, tasks)| *tasks).filter(|(_, tasks)| tasks - min_tasks >= self.gap)
+        if let Some(&(node, max_tasks)) = cx
+            .loads
+            .iter()
+            .max_by_key(|(_, tasks)| *tasks)
+            .filter(|(_, tasks)| tasks - min_tasks >= self.gap)
         {
-            cx.remedies.push(Remedy::Migrate { node, tasks: self.tasks.min((max_tasks - min_tasks) / 2) });
+            cx.remedies
+                .push(Remedy::Migrate { node, tasks: self.tasks.min((max_tasks - min_tasks) / 2) });
         }
     }
 

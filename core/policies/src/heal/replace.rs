@@ -42,7 +42,11 @@ impl Healer for Replace {
             Signal::Up(node) => self.planned.retain(|&(_, other)| other != node),
             Signal::Due => {
                 let Some((_, node)) = self.planned.pop_front() else { return };
-                cx.remedies.push(if self.machines > 0 { Remedy::Replace { node } } else { Remedy::Withheld { node } });
+                cx.remedies.push(if self.machines > 0 {
+                    Remedy::Replace { node }
+                } else {
+                    Remedy::Withheld { node }
+                });
                 self.machines = self.machines.saturating_sub(1);
             }
             _ => {}
@@ -61,7 +65,11 @@ mod tests {
     #[test]
     fn a_worker_that_returns_is_kept_and_the_stock_runs_out() {
         let [a, b, c] = [0, 1, 2].map(NodeId);
-        let signals = [(0, Signal::Down(a)), (1, Signal::Down(b)), (2, Signal::Down(c)), (3, Signal::Up(a))];
-        assert_eq!(crate::heal::remedy_log("replace: {machines: 1}", &signals), "61 Replace, 62 Withheld");
+        let signals =
+            [(0, Signal::Down(a)), (1, Signal::Down(b)), (2, Signal::Down(c)), (3, Signal::Up(a))];
+        assert_eq!(
+            crate::heal::remedy_log("replace: {machines: 1}", &signals),
+            "61 Replace, 62 Withheld"
+        );
     }
 }

@@ -19,7 +19,13 @@ pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     params: &[
         Param::millis("base", 1, 10_000, "The wait before a worker's first restart."),
         Param::millis("cap", 1, 300_000, "Maximum wait."),
-        Param::integer("restarts", 1, 100_000, 10, "Maximum restarts of all workers within the window."),
+        Param::integer(
+            "restarts",
+            1,
+            100_000,
+            10,
+            "Maximum restarts of all workers within the window.",
+        ),
         Param::millis("window", 1, 600_000, "How long a restart is remembered."),
     ],
     build: |values| {
@@ -27,7 +33,13 @@ pub(super) const ENTRY: Entry<dyn Healer> = Entry {
         let base = values.duration("base");
         let cap = values.duration("cap");
         let window = values.duration("window");
-        Box::new(Restart { base, cap, budget: values.count("restarts") as usize, window, ..Restart::default() })
+        Box::new(Restart {
+            base,
+            cap,
+            budget: values.count("restarts") as usize,
+            window,
+            ..Restart::default()
+        })
     },
 };
 
@@ -59,19 +71,25 @@ impl Healer for Restart {
             Signal::Down(node) => {
                 self.waits.resize(self.waits.len().max(node.index() + 1), Default::default());
                 let (last_wait, ended) = self.waits[node.index()];
-                let wait =
-                    if now.since(ended) < self.window { self.base.max(last_wait + last_wait) } else { self.base }
-                        .min(self.cap);
+                let wait = if now.since(ended) < self.window {
+                    self.base.max(last_wait + last_wait)
+                } else {
+                    self.base
+                }
+                .min(self.cap);
                 self.waits[node.index()] = (wait, now + wait);
                 self.planned.push(PlannedRestart { due: now + wait, down_since: now, node });
             }
             Signal::Up(node) => self.planned.retain(|plan| plan.node != node),
             Signal::Due => {
                 self.recent_restarts.retain(|at| *at + self.window > now);
-                for PlannedRestart { due, down_since, node } in self.planned.iter_mut().filter(|plan| plan.due <= now) {
+                for PlannedRestart { due, down_since, node } in
+                    self.planned.iter_mut().filter(|plan| plan.due <= now)
+                {
                     if self.recent_restarts.len() < self.budget {
                         self.recent_restarts.push_back(now);
-                        cx.remedies.push(Remedy::Restart { node: *node, after: now.since(*down_since) });
+                        cx.remedies
+                            .push(Remedy::Restart { node: *node, after: now.since(*down_since) });
                     } else {
                         *due = self.recent_restarts[0] + self.window;
                         cx.remedies.push(Remedy::Withheld { node: *node });

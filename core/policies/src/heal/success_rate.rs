@@ -3,7 +3,9 @@
 //! The threshold is the mean less `deviations` standard deviations, among at least `hosts` workers with `volume` answers each. A
 //! failure of all workers ejects none. Two bad workers of five raise the deviation so much that both stay.
 
-use super::ejection::{BASE_EJECTION_TIME, EJECTED_PERCENT_MAX, EJECTION_TIME_MAX, Ejections, INTERVAL, SLOW};
+use super::ejection::{
+    BASE_EJECTION_TIME, EJECTED_PERCENT_MAX, EJECTION_TIME_MAX, Ejections, INTERVAL, SLOW,
+};
 use super::{Context, Healer, Signal};
 use std::mem::take;
 use switchyard_base::clock::Time;
@@ -22,7 +24,13 @@ pub(super) const ENTRY: Entry<dyn Healer> = Entry {
         EJECTION_TIME_MAX,
         EJECTED_PERCENT_MAX,
         SLOW,
-        Param::integer("volume", 0, 1_000_000_000, 100, "Minimum responses per interval to judge a worker."),
+        Param::integer(
+            "volume",
+            0,
+            1_000_000_000,
+            100,
+            "Minimum responses per interval to judge a worker.",
+        ),
         Param::integer("hosts", 0, 10_000, 5, "Minimum workers with enough responses."),
         Param::real("deviations", 0.0, 100.0, 1.9, "Standard deviations allowed below the mean."),
     ],
@@ -42,19 +50,28 @@ impl SuccessRate {
         let values = values.by_key(ENTRY.params);
         let volume = values.count("volume").max(1);
         let hosts = values.count("hosts").max(1) as usize;
-        Self { ejections: Ejections::new(values), volume, hosts, deviations: values.real("deviations") }
+        Self {
+            ejections: Ejections::new(values),
+            volume,
+            hosts,
+            deviations: values.real("deviations"),
+        }
     }
 
     /// Returns the success-rate threshold in percent and the workers below it, given (answers, errors) per worker. Returns `None` if too few workers have enough answers.
     pub fn outliers(&self, counts: &[(u32, u32)]) -> Option<(f64, Vec<usize>)> {
         let judged = counts.iter().enumerate().filter(|(_, (answers, _))| *answers >= self.volume);
         let rates: Vec<_> = judged
-            .map(|(host, &(answers, errors))| (host, 100.0 * f64::from(answers - errors) / f64::from(answers)))
+            .map(|(host, &(answers, errors))| {
+                (host, 100.0 * f64::from(answers - errors) / f64::from(answers))
+            })
             .collect();
         let mean = rates.iter().map(|&(_, rate)| rate).sum::<f64>() / rates.len() as f64;
-        let variance = rates.iter().map(|&(_, rate)| (rate - mean) * (rate - mean)).sum::<f64>() / rates.len() as f64;
+        let variance = rates.iter().map(|&(_, rate)| (rate - mean) * (rate - mean)).sum::<f64>()
+            / rates.len() as f64;
         let threshold = mean - self.deviations * variance.sqrt();
-        let below = rates.iter().filter(|(_, rate)| *rate < threshold - 1e-9).map(|&(host, _)| host);
+        let below =
+            rates.iter().filter(|(_, rate)| *rate < threshold - 1e-9).map(|&(host, _)| host);
         (rates.len() >= self.hosts).then(|| (threshold, below.collect()))
     }
 }
@@ -98,10 +115,22 @@ mod tests {
     #[test]
     fn one_bad_worker_of_five_is_ejected_but_two_are_not() {
         for (bad, expected) in [(1, "10 Eject, 40 Return"), (2, ""), (5, "")] {
-            let answer =
-                |node| (1, Signal::Answer { node: NodeId(node), ok: node >= bad, took: Duration::ZERO, canary: false });
+            let answer = |node| {
+                (
+                    1,
+                    Signal::Answer {
+                        node: NodeId(node),
+                        ok: node >= bad,
+                        took: Duration::ZERO,
+                        canary: false,
+                    },
+                )
+            };
             assert_eq!(
-                remedy_log("success_rate: {volume: 1, max_percent: 50}", &[0, 1, 2, 3, 4].map(answer)),
+                remedy_log(
+                    "success_rate: {volume: 1, max_percent: 50}",
+                    &[0, 1, 2, 3, 4].map(answer)
+                ),
                 expected
             );
         }

@@ -21,7 +21,8 @@ pub fn modulo(from: u32, to: u32) -> f64 {
 pub fn even_ranges(from: u32, to: u32) -> f64 {
     let smaller = u64::from(from.min(to));
     let larger = u64::from(from.max(to));
-    let unmoved: u64 = (0..smaller).map(|node| ((node + 1) * smaller).saturating_sub(node * larger)).sum();
+    let unmoved: u64 =
+        (0..smaller).map(|node| ((node + 1) * smaller).saturating_sub(node * larger)).sum();
     1.0 - unmoved as f64 / (smaller * larger) as f64
 }
 

@@ -18,7 +18,9 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
         help: "How many waiting tasks it matches with nodes: more find better pairs and take longer.",
         kind: ParamKind::Integer { min: 1, max: 500, default: 32 },
     }],
-    build: |values| Box::new(Assignment { window: values.by_key(ENTRY.params).integer("window") as usize }),
+    build: |values| {
+        Box::new(Assignment { window: values.by_key(ENTRY.params).integer("window") as usize })
+    },
 };
 
 /// Cost of an infeasible pair, which exceeds the sum of all feasible costs.
@@ -34,18 +36,31 @@ impl Placer for Assignment {
         self.window
     }
 
-    fn place(&mut self, cx: &mut Context, waiting: &[Request], nodes: &[NodeState]) -> Option<Placement> {
+    fn place(
+        &mut self,
+        cx: &mut Context,
+        waiting: &[Request],
+        nodes: &[NodeState],
+    ) -> Option<Placement> {
         let available: Vec<&NodeState> =
             nodes.iter().filter(|node| waiting.iter().any(|task| node.can_take(task))).collect();
         let tasks = &waiting[..waiting.len().min(available.len())];
         let cost = |task: &Request, node: &NodeState| {
-            if node.can_take(task) { (run_time(task, node) as i64).min(FORBIDDEN / 1_024) } else { FORBIDDEN }
+            if node.can_take(task) {
+                (run_time(task, node) as i64).min(FORBIDDEN / 1_024)
+            } else {
+                FORBIDDEN
+            }
         };
-        let costs: Vec<Vec<i64>> =
-            tasks.iter().map(|task| available.iter().map(|node| cost(task, node)).collect()).collect();
+        let costs: Vec<Vec<i64>> = tasks
+            .iter()
+            .map(|task| available.iter().map(|node| cost(task, node)).collect())
+            .collect();
         let (columns, _) = assign(&costs);
         let task = (0..tasks.len()).find(|task| costs[*task][columns[*task]] < FORBIDDEN)?;
-        for (node, cost) in available.iter().zip(&costs[task]).filter(|(_, cost)| **cost < FORBIDDEN) {
+        for (node, cost) in
+            available.iter().zip(&costs[task]).filter(|(_, cost)| **cost < FORBIDDEN)
+        {
             cx.note(node.id, *cost);
         }
         Some(Placement { task, node: available[columns[task]].id })

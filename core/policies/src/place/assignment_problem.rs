@@ -29,12 +29,15 @@ pub(super) type Solution = Vec<Option<usize>>;
 impl<'a> AssignmentProblem<'a> {
     /// Builds the problem, or returns `None` if no task fits on any node.
     pub fn new(waiting: &'a [Request<'a>], nodes: &'a [NodeState]) -> Option<Self> {
-        let nodes: Vec<_> = nodes.iter().filter(|node| waiting.iter().any(|task| node.can_take(task))).collect();
+        let nodes: Vec<_> =
+            nodes.iter().filter(|node| waiting.iter().any(|task| node.can_take(task))).collect();
         let fits_somewhere = |task: &usize| nodes.iter().any(|node| node.can_take(&waiting[*task]));
         let tasks: Vec<usize> = (0..waiting.len()).filter(fits_somewhere).collect();
         let mut problem = Self { waiting, tasks, nodes, wait_cost: 0 };
-        let pairs = (0..problem.task_count()).flat_map(|task| (0..problem.node_count()).map(move |node| (task, node)));
-        problem.wait_cost = 2 * pairs.filter_map(|(task, node)| problem.run_time(task, node)).max()?.max(1);
+        let pairs = (0..problem.task_count())
+            .flat_map(|task| (0..problem.node_count()).map(move |node| (task, node)));
+        problem.wait_cost =
+            2 * pairs.filter_map(|(task, node)| problem.run_time(task, node)).max()?.max(1);
         Some(problem)
     }
 
@@ -53,7 +56,8 @@ impl<'a> AssignmentProblem<'a> {
 
     /// Returns a node's free CPU in thousandths, plus 1 for every task whose demand was raised from 0.
     pub fn free_cpu(&self, node: usize) -> u64 {
-        let zero_cpu_tasks = self.tasks.iter().filter(|task| self.waiting[**task].demand.cpu == 0).count();
+        let zero_cpu_tasks =
+            self.tasks.iter().filter(|task| self.waiting[**task].demand.cpu == 0).count();
         u64::from(self.nodes[node].free.cpu) + zero_cpu_tasks as u64
     }
 
@@ -70,7 +74,9 @@ impl<'a> AssignmentProblem<'a> {
             node.and_then(|node| self.run_time(task, node)).unwrap_or(self.wait_cost)
         };
         let value = solution.iter().enumerate().map(time).sum();
-        let pair = |(task, node): (usize, &Option<usize>)| Some((self.tasks[task], self.nodes[(*node)?].id));
+        let pair = |(task, node): (usize, &Option<usize>)| {
+            Some((self.tasks[task], self.nodes[(*node)?].id))
+        };
         let pairs = solution.iter().enumerate().filter_map(pair).collect();
         Plan { pairs, value, bound: bound.min(value), is_optimal: bound >= value }
     }

@@ -23,7 +23,12 @@ impl Placer for Balancer {
         true
     }
 
-    fn place(&mut self, _cx: &mut Context, _waiting: &[Request], _nodes: &[NodeState]) -> Option<Placement> {
+    fn place(
+        &mut self,
+        _cx: &mut Context,
+        _waiting: &[Request],
+        _nodes: &[NodeState],
+    ) -> Option<Placement> {
         None
     }
 

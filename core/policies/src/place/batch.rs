@@ -43,7 +43,12 @@ impl Placer for BatchPlacer {
         self.window
     }
 
-    fn place(&mut self, cx: &mut Context, waiting: &[Request], nodes: &[NodeState]) -> Option<Placement> {
+    fn place(
+        &mut self,
+        cx: &mut Context,
+        waiting: &[Request],
+        nodes: &[NodeState],
+    ) -> Option<Placement> {
         self.batch.next(cx, waiting, nodes, self.solve)
     }
 
@@ -64,11 +69,18 @@ struct Batch {
 
 impl Batch {
     /// Returns the next placement of the current plan, or of a new plan from `solve`.
-    fn next(&mut self, cx: &mut Context, waiting: &[Request], nodes: &[NodeState], solve: Solve) -> Option<Placement> {
+    fn next(
+        &mut self,
+        cx: &mut Context,
+        waiting: &[Request],
+        nodes: &[NodeState],
+        solve: Solve,
+    ) -> Option<Placement> {
         let planned = if self.planned_at == Some(cx.now) { self.pop(waiting, nodes) } else { None };
         let next = planned.or_else(|| {
             let plan = solve(waiting, nodes)?;
-            self.remaining = plan.pairs.iter().map(|(index, node)| (waiting[*index].task, *node)).collect();
+            self.remaining =
+                plan.pairs.iter().map(|(index, node)| (waiting[*index].task, *node)).collect();
             self.planned_at = Some(cx.now);
             self.value = plan.value;
             self.bound = plan.bound;

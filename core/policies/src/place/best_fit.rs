@@ -26,7 +26,12 @@ impl Placer for BestFit {
         self.order.window()
     }
 
-    fn place(&mut self, cx: &mut Context, waiting: &[Request], nodes: &[NodeState]) -> Option<Placement> {
+    fn place(
+        &mut self,
+        cx: &mut Context,
+        waiting: &[Request],
+        nodes: &[NodeState],
+    ) -> Option<Placement> {
         self.order.task_indices(waiting, nodes).into_iter().find_map(|task| {
             let request = &waiting[task];
             let fitting = nodes.iter().filter(|node| node.can_take(request));

@@ -27,7 +27,12 @@ impl Placer for FirstFit {
         self.order.window()
     }
 
-    fn place(&mut self, cx: &mut Context, waiting: &[Request], nodes: &[NodeState]) -> Option<Placement> {
+    fn place(
+        &mut self,
+        cx: &mut Context,
+        waiting: &[Request],
+        nodes: &[NodeState],
+    ) -> Option<Placement> {
         self.order.task_indices(waiting, nodes).into_iter().find_map(|task| {
             let node = nodes.iter().find(|node| node.can_take(&waiting[task]))?.id;
             cx.note(node, i64::from(node.0) + 1);

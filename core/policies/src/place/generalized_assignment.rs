@@ -34,14 +34,17 @@ fn plan(problem: &AssignmentProblem) -> Option<Plan> {
         None => problem.free_cpu(node) + 1,
     };
     let cost = |node: usize, task: usize| problem.run_time(task, node).unwrap_or(0);
-    let mut costs: Vec<Vec<i64>> = (0..nodes).map(|node| (0..tasks).map(|task| cost(node, task)).collect()).collect();
-    let mut loads: Vec<Vec<u64>> = (0..nodes).map(|node| (0..tasks).map(|task| load(node, task)).collect()).collect();
+    let mut costs: Vec<Vec<i64>> =
+        (0..nodes).map(|node| (0..tasks).map(|task| cost(node, task)).collect()).collect();
+    let mut loads: Vec<Vec<u64>> =
+        (0..nodes).map(|node| (0..tasks).map(|task| load(node, task)).collect()).collect();
     // An extra dummy node takes all the tasks that keep waiting.
     costs.push(vec![problem.wait_cost; tasks]);
     loads.push(vec![0; tasks]);
     let capacities: Vec<u64> = (0..nodes).map(|node| problem.free_cpu(node)).chain([0]).collect();
     let result = search(&costs, &loads, &capacities, BUDGET);
-    let solution: Solution = result.best?.answer.iter().map(|&node| (node < nodes).then_some(node)).collect();
+    let solution: Solution =
+        result.best?.answer.iter().map(|&node| (node < nodes).then_some(node)).collect();
     Some(problem.to_plan(&solution, result.bound))
 }
 

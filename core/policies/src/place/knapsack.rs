@@ -18,7 +18,9 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
         help: "Number of waiting tasks considered: more give a higher total weight, but the first may wait longer.",
         kind: ParamKind::Integer { min: 1, max: 1_000, default: 64 },
     }],
-    build: |values| Box::new(Knapsack { window: values.by_key(ENTRY.params).integer("window") as usize }),
+    build: |values| {
+        Box::new(Knapsack { window: values.by_key(ENTRY.params).integer("window") as usize })
+    },
 };
 
 /// Search steps allowed for one decision, which take a few milliseconds.
@@ -34,10 +36,17 @@ impl Placer for Knapsack {
         self.window
     }
 
-    fn place(&mut self, cx: &mut Context, waiting: &[Request], nodes: &[NodeState]) -> Option<Placement> {
+    fn place(
+        &mut self,
+        cx: &mut Context,
+        waiting: &[Request],
+        nodes: &[NodeState],
+    ) -> Option<Placement> {
         let node = nodes.iter().find(|node| waiting.iter().any(|task| node.can_take(task)))?;
-        let fitting: Vec<usize> = (0..waiting.len()).filter(|index| node.can_take(&waiting[*index])).collect();
-        let sizes: Vec<u64> = fitting.iter().map(|index| waiting[*index].demand.cpu.into()).collect();
+        let fitting: Vec<usize> =
+            (0..waiting.len()).filter(|index| node.can_take(&waiting[*index])).collect();
+        let sizes: Vec<u64> =
+            fitting.iter().map(|index| waiting[*index].demand.cpu.into()).collect();
         let profits: Vec<u64> = fitting.iter().map(|index| waiting[*index].weight.into()).collect();
         let result = knapsack(node.free.cpu.into(), &sizes, &profits, BUDGET);
         let best = result.best?;

@@ -59,10 +59,12 @@ impl Kube {
         let demand = &request.demand;
         // Each pair is the capacity and the amount that would be allocated.
         let cpu = (i64::from(capacity.cpu), i64::from(capacity.cpu - free.cpu + demand.cpu));
-        let memory = (i64::from(capacity.memory), i64::from(capacity.memory - free.memory + demand.memory));
+        let memory =
+            (i64::from(capacity.memory), i64::from(capacity.memory - free.memory + demand.memory));
         let resources = || [cpu, memory].into_iter().filter(|(capacity, _)| *capacity > 0);
         let count = resources().count() as i64;
-        let fit: i64 = resources().map(|(capacity, allocated)| self.resource_score(capacity, allocated)).sum();
+        let fit: i64 =
+            resources().map(|(capacity, allocated)| self.resource_score(capacity, allocated)).sum();
         let has_demand = demand.cpu > 0 || demand.memory > 0;
         let balanced = if has_demand {
             balance(resources().map(|(capacity, allocated)| allocated as f64 / capacity as f64))
@@ -87,7 +89,12 @@ fn balance(mut fractions: impl Iterator<Item = f64>) -> i64 {
 }
 
 impl Placer for Kube {
-    fn place(&mut self, cx: &mut Context, waiting: &[Request], nodes: &[NodeState]) -> Option<Placement> {
+    fn place(
+        &mut self,
+        cx: &mut Context,
+        waiting: &[Request],
+        nodes: &[NodeState],
+    ) -> Option<Placement> {
         let request = waiting.first()?;
         let mut best: Option<(i64, &NodeState)> = None;
         for node in nodes.iter().filter(|node| node.can_take(request)) {
@@ -130,7 +137,8 @@ mod tests {
 
     #[test]
     fn balanced_node_wins_when_the_fit_weight_is_zero() {
-        let policy: crate::place::PlacePolicy = serde_json::from_str(r#"{"kube": {"fit": 0}}"#).unwrap();
+        let policy: crate::place::PlacePolicy =
+            serde_json::from_str(r#"{"kube": {"fit": 0}}"#).unwrap();
         let Some(profile) = policy.build().profile() else { panic!("it has one") };
         assert_eq!(profile.weight(Plugin::NodeResourcesFit), 0);
         let resources = |cpu, memory| Resources { cpu, memory, disk: 0 };
@@ -145,7 +153,11 @@ mod tests {
     }
 
     fn quantities(resources: &Resources) -> Quantities {
-        let named = [("cpu", resources.cpu), ("memory", resources.memory), ("ephemeral-storage", resources.disk)];
+        let named = [
+            ("cpu", resources.cpu),
+            ("memory", resources.memory),
+            ("ephemeral-storage", resources.disk),
+        ];
         named.map(|(name, amount)| (name.to_owned(), i64::from(amount))).into()
     }
 
@@ -159,18 +171,29 @@ mod tests {
         let mut rng = Rng::stream(7, "kube");
         let mut draw = |max: u32| rng.below(u64::from(max) + 1) as u32;
         for round in 0..300 {
-            let kube =
-                Kube { packs: draw(1) == 1, fit_weight: i64::from(draw(3)), balanced_weight: i64::from(draw(3)) };
+            let kube = Kube {
+                packs: draw(1) == 1,
+                fit_weight: i64::from(draw(3)),
+                balanced_weight: i64::from(draw(3)),
+            };
             let mut scheduler = Scheduler::new(kube.profile().unwrap()).unwrap();
             let nodes: Vec<NodeState> = (0..4)
                 .map(|id| {
-                    let capacity = Resources { cpu: draw(9) * 700, memory: draw(3) * 1_100, disk: draw(2) * 50 };
-                    let held =
-                        Resources { cpu: draw(capacity.cpu), memory: draw(capacity.memory), disk: draw(capacity.disk) };
+                    let capacity = Resources {
+                        cpu: draw(9) * 700,
+                        memory: draw(3) * 1_100,
+                        disk: draw(2) * 50,
+                    };
+                    let held = Resources {
+                        cpu: draw(capacity.cpu),
+                        memory: draw(capacity.memory),
+                        disk: draw(capacity.disk),
+                    };
                     let mut free = capacity;
                     free.take(&held);
                     let name = format!("n{id}");
-                    let kube_node = Node { name, allocatable: quantities(&capacity), ..Node::default() };
+                    let kube_node =
+                        Node { name, allocatable: quantities(&capacity), ..Node::default() };
                     let node_index = scheduler.add_node(kube_node).unwrap();
                     let held = scheduler.template(pod(&held)).unwrap();
                     scheduler.bind(held, node_index, 0).unwrap();
@@ -179,10 +202,18 @@ mod tests {
                 .collect();
             let demand = Resources { cpu: draw(800), memory: draw(2) * 300, disk: draw(1) * 10 };
             let task = Request { demand, ..request(0, 0) };
-            let best = nodes.iter().filter(|node| node.can_take(&task)).map(|node| kube.score(node, &task)).max();
+            let best = nodes
+                .iter()
+                .filter(|node| node.can_take(&task))
+                .map(|node| kube.score(node, &task))
+                .max();
             let template = scheduler.template(pod(&demand)).unwrap();
             let decision = scheduler.schedule(template);
-            assert_eq!(decision.node.map(|_| decision.score), best, "round {round}: {kube:?} {nodes:?} {demand:?}");
+            assert_eq!(
+                decision.node.map(|_| decision.score),
+                best,
+                "round {round}: {kube:?} {nodes:?} {demand:?}"
+            );
         }
     }
 }

@@ -41,7 +41,8 @@ fn plan(problem: &AssignmentProblem) -> Option<Plan> {
         times.chain([Some(problem.wait_cost)]).map(|cost| Some(unit_cost(task, cost?))).collect()
     };
     let costs: Vec<Vec<Option<i64>>> = (0..tasks).map(row).collect();
-    let mut capacities: Vec<u64> = (0..nodes).map(|node| problem.free_cpu(node)).chain([sizes.iter().sum()]).collect();
+    let mut capacities: Vec<u64> =
+        (0..nodes).map(|node| problem.free_cpu(node)).chain([sizes.iter().sum()]).collect();
     let relaxed = transport(&sizes, &capacities, &costs, BUDGET)?;
     // Unit costs were rounded down and a plan's cost is an integer, so the bound may be rounded up.
     let bound = (relaxed.cost + (1 << FRACTION_BITS) - 1) >> FRACTION_BITS;
@@ -82,7 +83,8 @@ mod tests {
         assert_eq!(candidates[0].score, 2_000_000);
         assert_eq!(candidates[0].verdict, Verdict::Proved);
         // The bound runs all of the second task and 5/6 of the first, whose last sixth waits: 0.5 + 5/6 * 0.5 + 1/6 * 1 s.
-        let (plan, candidates) = decide("linear_relaxation", &[request(0, 6), request(1, 5)], &[fast]);
+        let (plan, candidates) =
+            decide("linear_relaxation", &[request(0, 6), request(1, 5)], &[fast]);
         assert_eq!(plan.len(), 1);
         assert_eq!(candidates[0].score, 1_083_334);
         assert_eq!(candidates[0].verdict, Verdict::Unproved);

@@ -32,7 +32,12 @@ impl Placer for Mapper {
         self.window
     }
 
-    fn place(&mut self, cx: &mut Context, waiting: &[Request], nodes: &[NodeState]) -> Option<Placement> {
+    fn place(
+        &mut self,
+        cx: &mut Context,
+        waiting: &[Request],
+        nodes: &[NodeState],
+    ) -> Option<Placement> {
         next_placement(self.rule, cx, waiting, nodes)
     }
 
@@ -42,13 +47,20 @@ impl Placer for Mapper {
 }
 
 /// Returns the next task to dispatch under `rule`. Among the tasks that are first on their node and fit there now, it is the one with the earliest mapped start.
-fn next_placement(rule: Rule, cx: &mut Context, waiting: &[Request], nodes: &[NodeState]) -> Option<Placement> {
+fn next_placement(
+    rule: Rule,
+    cx: &mut Context,
+    waiting: &[Request],
+    nodes: &[NodeState],
+) -> Option<Placement> {
     let machines: Vec<&NodeState> = nodes.iter().filter(|node| node.up).collect();
     if machines.is_empty() || waiting.is_empty() {
         return None;
     }
-    let time: Vec<Vec<u64>> =
-        waiting.iter().map(|task| machines.iter().map(|node| run_time(task, node)).collect()).collect();
+    let time: Vec<Vec<u64>> = waiting
+        .iter()
+        .map(|task| machines.iter().map(|node| run_time(task, node)).collect())
+        .collect();
     let ready: Vec<u64> = machines.iter().map(|node| ready_time(node)).collect();
     let mapping = map(rule, &time, &ready);
     let start = |task: usize| mapping.finish[task] - time[task][mapping.machine[task]];
@@ -62,10 +74,14 @@ fn next_placement(rule: Rule, cx: &mut Context, waiting: &[Request], nodes: &[No
     }
     let startable = |(machine, task): (usize, Option<usize>)| {
         let task = task?;
-        machines[machine].can_take(&waiting[task]).then(|| (start(task), task, machines[machine].id))
+        machines[machine]
+            .can_take(&waiting[task])
+            .then(|| (start(task), task, machines[machine].id))
     };
     let (_, task, node) = first.into_iter().enumerate().filter_map(startable).min()?;
-    for (index, machine) in machines.iter().enumerate().filter(|(index, _)| time[task][*index] < NEVER) {
+    for (index, machine) in
+        machines.iter().enumerate().filter(|(index, _)| time[task][*index] < NEVER)
+    {
         cx.note(machine.id, (ready[index] + time[task][index]).min(i64::MAX as u64) as i64);
     }
     Some(Placement { task, node })
@@ -86,23 +102,36 @@ fn ready_time(node: &NodeState) -> u64 {
 
 /// Simulates `policy` and returns the node of each task, in task order. The policies' tests use it.
 #[cfg(test)]
-pub(super) fn placed_nodes(policy: &str, works: &[u64], speeds: &[u32]) -> Vec<switchyard_base::ids::NodeId> {
+pub(super) fn placed_nodes(
+    policy: &str,
+    works: &[u64],
+    speeds: &[u32],
+) -> Vec<switchyard_base::ids::NodeId> {
     use crate::place::PlacePolicy;
     use crate::place::pack::{node, request};
     use switchyard_base::clock::{Duration, Time};
     use switchyard_base::ids::NodeId;
     let mut placer = PlacePolicy::new(policy).unwrap().build();
-    let node = |(id, speed): (usize, &u32)| NodeState { speed: speed * 1_000, ..node(id as u16, 1) };
+    let node =
+        |(id, speed): (usize, &u32)| NodeState { speed: speed * 1_000, ..node(id as u16, 1) };
     let mut nodes: Vec<NodeState> = speeds.iter().enumerate().map(node).collect();
-    let task = |(id, work): (usize, &u64)| Request { work: Duration::from_secs(*work), ..request(id as u32, 1) };
+    let task = |(id, work): (usize, &u64)| Request {
+        work: Duration::from_secs(*work),
+        ..request(id as u32, 1)
+    };
     let mut waiting: Vec<Request> = works.iter().enumerate().map(task).collect();
     let mut assigned = vec![NodeId(0); works.len()];
     let mut rng = switchyard_base::rng::Rng::stream(1, "place");
     let mut running: Vec<(Time, Request, NodeId)> = Vec::new();
     let mut now = Time::ZERO;
     while !waiting.is_empty() {
-        let mut cx =
-            Context { now, rng: &mut rng, distance: &|_, _| Duration::ZERO, kilometres: &|_, _| None, why: None };
+        let mut cx = Context {
+            now,
+            rng: &mut rng,
+            distance: &|_, _| Duration::ZERO,
+            kilometres: &|_, _| None,
+            why: None,
+        };
         match placer.place(&mut cx, &waiting, &nodes) {
             Some(placement) => {
                 let request = waiting.remove(placement.task);

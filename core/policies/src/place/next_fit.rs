@@ -28,10 +28,17 @@ impl Placer for NextFit {
         self.order.window()
     }
 
-    fn place(&mut self, cx: &mut Context, waiting: &[Request], nodes: &[NodeState]) -> Option<Placement> {
+    fn place(
+        &mut self,
+        cx: &mut Context,
+        waiting: &[Request],
+        nodes: &[NodeState],
+    ) -> Option<Placement> {
         self.order.task_indices(waiting, nodes).into_iter().find_map(|task| {
-            let rotation = (0..nodes.len()).map(|step| (step, (self.last_index + step) % nodes.len()));
-            let (step, index) = rotation.into_iter().find(|(_, index)| nodes[*index].can_take(&waiting[task]))?;
+            let rotation =
+                (0..nodes.len()).map(|step| (step, (self.last_index + step) % nodes.len()));
+            let (step, index) =
+                rotation.into_iter().find(|(_, index)| nodes[*index].can_take(&waiting[task]))?;
             self.last_index = index;
             cx.note(nodes[index].id, step as i64);
             Some(Placement { task, node: nodes[index].id })

@@ -19,26 +19,43 @@ pub(super) const PARAMS: &[Param] = &[Param {
 const BUDGET: u64 = 1_000_000;
 
 /// Returns the cheapest plan for the waiting tasks, where `cost` gives the cost of using an idle node.
-pub(super) fn cheapest_plan(waiting: &[Request], nodes: &[NodeState], cost: fn(&NodeState) -> u64) -> Option<Plan> {
+pub(super) fn cheapest_plan(
+    waiting: &[Request],
+    nodes: &[NodeState],
+    cost: fn(&NodeState) -> u64,
+) -> Option<Plan> {
     let is_usable = |node: &&NodeState| waiting.iter().any(|task| node.can_take(task));
     let mut usable: Vec<&NodeState> = nodes.iter().filter(is_usable).collect();
-    let mut tasks: Vec<usize> =
-        (0..waiting.len()).filter(|task| usable.iter().any(|node| node.can_take(&waiting[*task]))).collect();
+    let mut tasks: Vec<usize> = (0..waiting.len())
+        .filter(|task| usable.iter().any(|node| node.can_take(&waiting[*task])))
+        .collect();
     let cost = |node: &NodeState| if node.active > 0 { 0 } else { cost(node) };
     let is_truncated = usable.len() > NODES_MAX;
     usable.order_by_key(|node| (cost(node), Reverse(node.free.cpu), node.id));
     usable.truncate(NODES_MAX);
-    let amounts = |resources: &Resources| vec![resources.cpu.into(), resources.memory.into(), resources.disk.into()];
-    let bins: Vec<Node> = usable.iter().map(|node| Node { capacity: amounts(&node.free), cost: cost(node) }).collect();
+    let amounts = |resources: &Resources| {
+        vec![resources.cpu.into(), resources.memory.into(), resources.disk.into()]
+    };
+    let bins: Vec<Node> = usable
+        .iter()
+        .map(|node| Node { capacity: amounts(&node.free), cost: cost(node) })
+        .collect();
     let mut steps = BUDGET;
     while !tasks.is_empty() {
-        let items: Vec<Vec<u64>> = tasks.iter().map(|task| amounts(&waiting[*task].demand)).collect();
+        let items: Vec<Vec<u64>> =
+            tasks.iter().map(|task| amounts(&waiting[*task].demand)).collect();
         let result = search(&bins, &items, &[], Budget(steps));
         if let Some(best) = result.best {
             let assignment = canonicalize(&bins, &best.answer);
-            let pairs = tasks.iter().zip(assignment).map(|(task, node)| (*task, usable[node].id)).collect();
+            let pairs =
+                tasks.iter().zip(assignment).map(|(task, node)| (*task, usable[node].id)).collect();
             let bound = if is_truncated { 0 } else { result.bound.min(best.value) };
-            return Some(Plan { pairs, value: best.value, bound, is_optimal: result.proved && !is_truncated });
+            return Some(Plan {
+                pairs,
+                value: best.value,
+                bound,
+                is_optimal: result.proved && !is_truncated,
+            });
         }
         steps = steps.saturating_sub(result.steps);
         tasks.pop();
@@ -52,7 +69,11 @@ fn canonicalize(bins: &[Node], assignment: &[usize]) -> Vec<usize> {
     used.sort_unstable();
     used.dedup();
     let canonical_node = |node: &usize| {
-        let rank = used.iter().take_while(|other| *other < node).filter(|other| bins[**other] == bins[*node]).count();
+        let rank = used
+            .iter()
+            .take_while(|other| *other < node)
+            .filter(|other| bins[**other] == bins[*node])
+            .count();
         (0..bins.len()).filter(|other| bins[*other] == bins[*node]).nth(rank).unwrap_or(*node)
     };
     assignment.iter().map(canonical_node).collect()

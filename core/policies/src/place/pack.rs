@@ -13,7 +13,8 @@ pub(crate) fn pack(policy: &str, capacity: u32, tasks: &str) -> Vec<usize> {
     let mut placer = policy.build();
     let mut nodes: Vec<NodeState> = (0..3).map(|id| node(id, capacity)).collect();
     let demands: Vec<u32> = tasks.split(' ').map(|cpu| cpu.parse().unwrap()).collect();
-    let mut waiting: Vec<Request> = demands.iter().enumerate().map(|(id, cpu)| request(id as u32, *cpu)).collect();
+    let mut waiting: Vec<Request> =
+        demands.iter().enumerate().map(|(id, cpu)| request(id as u32, *cpu)).collect();
     let mut assigned = vec![0; waiting.len()];
     let mut rng = Rng::stream(1, "place");
     while !waiting.is_empty() {
@@ -41,7 +42,8 @@ pub(crate) fn decide(
     tasks: &[Request<'static>],
     nodes: &[NodeState],
 ) -> (Vec<(usize, usize)>, Vec<Candidate>) {
-    let mut placer = PlacePolicy::new(policy).unwrap_or_else(|| serde_json::from_str(policy).unwrap()).build();
+    let mut placer =
+        PlacePolicy::new(policy).unwrap_or_else(|| serde_json::from_str(policy).unwrap()).build();
     let mut waiting = tasks.to_vec();
     let mut nodes = nodes.to_vec();
     let mut assigned = Vec::new();

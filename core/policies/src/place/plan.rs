@@ -38,7 +38,12 @@ impl Placer for GraphPlanner {
         self.plan.prepare(graph_info);
     }
 
-    fn place(&mut self, cx: &mut Context, waiting: &[Request], nodes: &[NodeState]) -> Option<Placement> {
+    fn place(
+        &mut self,
+        cx: &mut Context,
+        waiting: &[Request],
+        nodes: &[NodeState],
+    ) -> Option<Placement> {
         self.plan.next(self.rule, cx, waiting, nodes)
     }
 
@@ -88,8 +93,15 @@ impl Plan {
             after.map(move |to| (from, *to as usize, graph_info.fetch[from].0))
         };
         let count = graph_info.graph.len();
-        let tasks = Tasks { requests: (0..count).map(request).collect(), edges: (0..count).flat_map(edge).collect() };
-        *self = Self { tasks: Some(Arc::new(tasks)), is_dispatched: vec![false; count], ..Self::default() };
+        let tasks = Tasks {
+            requests: (0..count).map(request).collect(),
+            edges: (0..count).flat_map(edge).collect(),
+        };
+        *self = Self {
+            tasks: Some(Arc::new(tasks)),
+            is_dispatched: vec![false; count],
+            ..Self::default()
+        };
     }
 
     /// Returns the next task to dispatch under the schedule computed by `rule`.
@@ -103,7 +115,8 @@ impl Plan {
         let up: Vec<&NodeState> = nodes.iter().filter(|node| node.up).collect();
         let ids: Vec<NodeId> = up.iter().map(|node| node.id).collect();
         if ids != self.nodes {
-            self.schedule = self.tasks.as_ref().and_then(|tasks| tasks.schedule(rule, &up)).map(Arc::new);
+            self.schedule =
+                self.tasks.as_ref().and_then(|tasks| tasks.schedule(rule, &up)).map(Arc::new);
             self.nodes = ids;
         }
         let planned = self.schedule.clone().and_then(|order| self.planned(&order, waiting, nodes));
@@ -112,10 +125,11 @@ impl Plan {
             return Some(self.dispatch(placement, waiting));
         }
         let idle = nodes.iter().all(|node| !node.up || node.active == 0);
-        let may_bypass = |request: &Request| idle || self.schedule.is_none() || request.vertex.is_none();
-        let task = waiting
-            .iter()
-            .position(|request| may_bypass(request) && nodes.iter().any(|node| node.can_take(request)))?;
+        let may_bypass =
+            |request: &Request| idle || self.schedule.is_none() || request.vertex.is_none();
+        let task = waiting.iter().position(|request| {
+            may_bypass(request) && nodes.iter().any(|node| node.can_take(request))
+        })?;
         let node = nodes.iter().find(|node| node.can_take(&waiting[task]))?.id;
         Some(self.dispatch(Placement { task, node }, waiting))
     }
@@ -128,7 +142,12 @@ impl Plan {
     }
 
     /// Returns the planned start and placement of the earliest waiting task that fits its node, and is either next on that node or was dispatched before.
-    fn planned(&self, order: &Order, waiting: &[Request], nodes: &[NodeState]) -> Option<(u64, Placement)> {
+    fn planned(
+        &self,
+        order: &Order,
+        waiting: &[Request],
+        nodes: &[NodeState],
+    ) -> Option<(u64, Placement)> {
         let next: Vec<Option<usize>> = order
             .queues
             .iter()
@@ -142,7 +161,11 @@ impl Plan {
             let fits = nodes.iter().any(|state| state.id == node && state.can_take(request));
             (is_due && fits).then_some((order.start[vertex], Placement { task, node }))
         };
-        waiting.iter().enumerate().filter_map(startable).min_by_key(|(start, placement)| (*start, placement.task))
+        waiting
+            .iter()
+            .enumerate()
+            .filter_map(startable)
+            .min_by_key(|(start, placement)| (*start, placement.task))
     }
 }
 
@@ -151,11 +174,16 @@ impl Tasks {
         if nodes.is_empty() || self.requests.len().saturating_mul(nodes.len()) > PAIRS_MAX {
             return None;
         }
-        let times = self.requests.iter().map(|task| nodes.iter().map(|node| run_time(task, node)).collect()).collect();
+        let times = self
+            .requests
+            .iter()
+            .map(|task| nodes.iter().map(|node| run_time(task, node)).collect())
+            .collect();
         let schedule = rule(&Dag::new(times, &self.edges).ok()?);
         let mut queues = vec![Vec::new(); nodes.len()];
         let mut vertices: Vec<usize> = (0..schedule.slots.len()).collect();
-        vertices.order_by_key(|vertex| (schedule.slots[*vertex].start, schedule.slots[*vertex].finish));
+        vertices
+            .order_by_key(|vertex| (schedule.slots[*vertex].start, schedule.slots[*vertex].finish));
         for vertex in vertices {
             queues[schedule.slots[vertex].processor].push(vertex);
         }
@@ -182,8 +210,11 @@ pub(super) fn placed_nodes(policy: &str) -> Vec<NodeId> {
     let mut placer = PlacePolicy::new(policy).unwrap().build();
     placer.prepare(&TaskGraphInfo { graph: &graph, work: &work, demand: &demand, fetch: &fetch });
     let nodes = [node(0, 9), NodeState { speed: 2_000, ..node(1, 9) }];
-    let waiting =
-        |vertex: usize| Request { vertex: Some(vertex as u32), work: work[vertex], ..request(vertex as u32, 1) };
+    let waiting = |vertex: usize| Request {
+        vertex: Some(vertex as u32),
+        work: work[vertex],
+        ..request(vertex as u32, 1)
+    };
     let mut rng = switchyard_base::rng::Rng::stream(1, "place");
     let mut assigned = vec![NodeId(0); 3];
     for mut ready in [vec![waiting(0), waiting(1)], vec![waiting(2)]] {

@@ -16,9 +16,15 @@ pub(super) fn share_sum(amount: &Resources, capacity: &Resources) -> i64 {
 }
 
 fn shares(amount: &Resources, capacity: &Resources) -> impl Iterator<Item = i64> {
-    let pairs =
-        [(amount.cpu, capacity.cpu), (amount.memory, capacity.memory), (amount.disk, capacity.disk)].into_iter();
-    pairs.filter(|(_, total)| *total > 0).map(|(used, total)| i64::from(used) * 1_000 / i64::from(total))
+    let pairs = [
+        (amount.cpu, capacity.cpu),
+        (amount.memory, capacity.memory),
+        (amount.disk, capacity.disk),
+    ]
+    .into_iter();
+    pairs
+        .filter(|(_, total)| *total > 0)
+        .map(|(used, total)| i64::from(used) * 1_000 / i64::from(total))
 }
 
 /// The parameters of the rules that place one task at a time.
@@ -57,13 +63,17 @@ impl TaskOrder {
     pub fn task_indices(self, waiting: &[Request], nodes: &[NodeState]) -> Vec<usize> {
         let mut indices: Vec<usize> = (0..waiting.len().min(self.window())).collect();
         if self.decreasing {
-            let max_capacity = |amount: fn(&Resources) -> u32| nodes.iter().map(|node| amount(&node.capacity)).max();
+            let max_capacity = |amount: fn(&Resources) -> u32| {
+                nodes.iter().map(|node| amount(&node.capacity)).max()
+            };
             let largest = Resources {
                 cpu: max_capacity(|capacity| capacity.cpu).unwrap_or(0),
                 memory: max_capacity(|capacity| capacity.memory).unwrap_or(0),
                 disk: max_capacity(|capacity| capacity.disk).unwrap_or(0),
             };
-            indices.order_by_key(|index| std::cmp::Reverse(dominant_share(&waiting[*index].demand, &largest)));
+            indices.order_by_key(|index| {
+                std::cmp::Reverse(dominant_share(&waiting[*index].demand, &largest))
+            });
         }
         indices
     }

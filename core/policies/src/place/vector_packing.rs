@@ -15,7 +15,9 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     measure: Measure::Count,
     params: PARAMS,
     build: |values| {
-        Box::new(BatchPlacer::new(values.by_key(ENTRY.params), |waiting, nodes| cheapest_plan(waiting, nodes, |_| 1)))
+        Box::new(BatchPlacer::new(values.by_key(ENTRY.params), |waiting, nodes| {
+            cheapest_plan(waiting, nodes, |_| 1)
+        }))
     },
 };
 

@@ -27,14 +27,22 @@ impl Placer for WorstFit {
         self.order.window()
     }
 
-    fn place(&mut self, cx: &mut Context, waiting: &[Request], nodes: &[NodeState]) -> Option<Placement> {
+    fn place(
+        &mut self,
+        cx: &mut Context,
+        waiting: &[Request],
+        nodes: &[NodeState],
+    ) -> Option<Placement> {
         self.order.task_indices(waiting, nodes).into_iter().find_map(|task| {
             let request = &waiting[task];
             let fitting = nodes.iter().filter(|node| node.can_take(request));
             let scored = fitting
                 .map(|node| (free_share_after(node, request), node.id))
                 .inspect(|(free_share, id)| cx.note(*id, *free_share));
-            Some(Placement { task, node: scored.max_by_key(|(free_share, id)| (*free_share, Reverse(*id)))?.1 })
+            Some(Placement {
+                task,
+                node: scored.max_by_key(|(free_share, id)| (*free_share, Reverse(*id)))?.1,
+            })
         })
     }
 

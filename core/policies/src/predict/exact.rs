@@ -39,6 +39,9 @@ mod tests {
     fn prediction_is_always_the_true_work() {
         let mut predictor = build_predictor("exact");
         predictor.learn(&features(0), Duration(7));
-        assert_eq!(predictor.predict(&Features { estimate: Some(Duration(9)), ..features(0) }), None);
+        assert_eq!(
+            predictor.predict(&Features { estimate: Some(Duration(9)), ..features(0) }),
+            None
+        );
     }
 }

@@ -24,7 +24,11 @@ pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
         Param {
             key: "initial",
             help: "Prediction for the first task.",
-            kind: ParamKind::Duration { min: Duration(1), max: Duration(LONGEST), default: Duration::from_secs(10) },
+            kind: ParamKind::Duration {
+                min: Duration(1),
+                max: Duration(LONGEST),
+                default: Duration::from_secs(10),
+            },
         },
         PER,
     ],
@@ -32,7 +36,11 @@ pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
         let values = values.by_key(ENTRY.params);
         let alpha = values.real("alpha");
         let initial = values.duration("initial");
-        Box::new(ExponentialAverage { alpha, initial, averages: PerScope::new(values.choice("per")) })
+        Box::new(ExponentialAverage {
+            alpha,
+            initial,
+            averages: PerScope::new(values.choice("per")),
+        })
     },
 };
 
@@ -61,7 +69,8 @@ impl Predictor for ExponentialAverage {
     }
 
     fn learn(&mut self, task: &Features, work: Duration) {
-        *self.averages.get_mut(task) = Some(next_average(self.alpha, self.average(task), work.0 as f64));
+        *self.averages.get_mut(task) =
+            Some(next_average(self.alpha, self.average(task), work.0 as f64));
     }
 
     fn boxed_clone(&self) -> Box<dyn Predictor> {
@@ -83,14 +92,19 @@ mod tests {
             predictions.push(predictor.predict(&features(0)).unwrap().0);
         }
         assert_eq!(predictions, [10, 8, 6, 6, 5, 9, 11, 12]);
-        assert_eq!(predictor.predict(&features(3)), Some(Duration(10)), "another class has a past of its own");
+        assert_eq!(
+            predictor.predict(&features(3)),
+            Some(Duration(10)),
+            "another class has a past of its own"
+        );
     }
 
     #[test]
     fn alpha_0_keeps_the_first_guess_and_alpha_1_repeats_the_last() {
         for (alpha, expected) in [(0.0, 5), (1.0, 2)] {
-            let mut predictor =
-                build_predictor(&format!(r#"{{"exponential_average": {{"initial": "5us", "alpha": {alpha}}}}}"#));
+            let mut predictor = build_predictor(&format!(
+                r#"{{"exponential_average": {{"initial": "5us", "alpha": {alpha}}}}}"#
+            ));
             [7, 9, 2].into_iter().for_each(|work| predictor.learn(&features(0), Duration(work)));
             assert_eq!(predictor.predict(&features(0)), Some(Duration(expected)));
         }
@@ -98,7 +112,8 @@ mod tests {
 
     #[test]
     fn scope_all_shares_one_history() {
-        let mut predictor = build_predictor(r#"{"exponential_average": {"alpha": 1, "per": "all"}}"#);
+        let mut predictor =
+            build_predictor(r#"{"exponential_average": {"alpha": 1, "per": "all"}}"#);
         predictor.learn(&features(0), Duration(7));
         assert_eq!(predictor.predict(&features(3)), Some(Duration(7)));
     }

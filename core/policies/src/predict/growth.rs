@@ -32,6 +32,9 @@ fn decides() {
 /// Checks that the cost of a decision does not rise sharply with the size. `cargo xtask test` selects this test by its name.
 #[test]
 fn no_cost_bends_upwards() {
-    let rows: Vec<_> = Predict::TABLE.iter().map(|entry| Row { policy: entry.key.to_owned(), window: 1 }).collect();
+    let rows: Vec<_> = Predict::TABLE
+        .iter()
+        .map(|entry| Row { policy: entry.key.to_owned(), window: 1 })
+        .collect();
     assert_cost_scales("predict", &rows, STEPS);
 }

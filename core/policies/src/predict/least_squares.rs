@@ -24,7 +24,11 @@ pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
         Param {
             key: "initial",
             help: "Prediction for the first task.",
-            kind: ParamKind::Duration { min: Duration(1), max: Duration(LONGEST), default: Duration::from_secs(10) },
+            kind: ParamKind::Duration {
+                min: Duration(1),
+                max: Duration(LONGEST),
+                default: Duration::from_secs(10),
+            },
         },
         PER,
     ],
@@ -32,7 +36,11 @@ pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
         let values = values.by_key(ENTRY.params);
         let forgetting = values.real("forgetting");
         let initial = values.duration("initial");
-        Box::new(LeastSquares { forgetting, initial, observations: PerScope::new(values.choice("per")) })
+        Box::new(LeastSquares {
+            forgetting,
+            initial,
+            observations: PerScope::new(values.choice("per")),
+        })
     },
 };
 
@@ -102,9 +110,11 @@ impl<const N: usize> LinearModel<N> {
     pub fn theta(&self) -> [f64; N] {
         let mut theta = [0.0; N];
         for row in (0..N).rev() {
-            let solved_terms: f64 = (row + 1..N).map(|column| self.r[row][column] * theta[column]).sum();
+            let solved_terms: f64 =
+                (row + 1..N).map(|column| self.r[row][column] * theta[column]).sum();
             let pivot = self.r[row][row];
-            theta[row] = if pivot.abs() > NEGLIGIBLE { (self.z[row] - solved_terms) / pivot } else { 0.0 };
+            theta[row] =
+                if pivot.abs() > NEGLIGIBLE { (self.z[row] - solved_terms) / pivot } else { 0.0 };
         }
         theta
     }
@@ -129,15 +139,24 @@ fn feature_vector(task: &Features) -> [f64; FEATURE_COUNT] {
 impl Predictor for LeastSquares {
     fn predict(&self, task: &Features) -> Option<Duration> {
         let Some(Some(history)) = self.observations.get(task) else { return Some(self.initial) };
-        let seconds: f64 = history.model.theta().iter().zip(feature_vector(task)).map(|(theta, x)| theta * x).sum();
+        let seconds: f64 = history
+            .model
+            .theta()
+            .iter()
+            .zip(feature_vector(task))
+            .map(|(theta, x)| theta * x)
+            .sum();
         Some(to_duration(seconds.clamp(history.shortest / 2.0, history.longest * 2.0) * 1e6))
     }
 
     fn learn(&mut self, task: &Features, work: Duration) {
         let seconds = work.0 as f64 / 1e6;
         let forgetting = self.forgetting;
-        let new_history =
-            || Observations { model: LinearModel::new(INITIAL_DIAGONAL), shortest: seconds, longest: seconds };
+        let new_history = || Observations {
+            model: LinearModel::new(INITIAL_DIAGONAL),
+            shortest: seconds,
+            longest: seconds,
+        };
         let history = self.observations.get_mut(task).get_or_insert_with(new_history);
         history.model.learn(feature_vector(task), seconds, forgetting);
         history.shortest = history.shortest.min(seconds);
@@ -208,8 +227,13 @@ mod tests {
     #[test]
     fn constant_overestimation_is_corrected() {
         let mut predictor = build_predictor("least_squares");
-        let with_estimate = |seconds| Features { estimate: Some(Duration::from_secs(seconds)), ..features(0) };
-        assert_eq!(predictor.predict(&with_estimate(30)), Some(Duration::from_secs(10)), "nothing is known yet");
+        let with_estimate =
+            |seconds| Features { estimate: Some(Duration::from_secs(seconds)), ..features(0) };
+        assert_eq!(
+            predictor.predict(&with_estimate(30)),
+            Some(Duration::from_secs(10)),
+            "nothing is known yet"
+        );
         for work in [4, 9, 2, 7, 5] {
             predictor.learn(&with_estimate(3 * work), Duration::from_secs(work));
         }
@@ -227,7 +251,8 @@ mod tests {
             steady.learn(&features(0), Duration::from_secs(work));
             forgetful.learn(&features(0), Duration::from_secs(work));
         }
-        let seconds = |predictor: &dyn Predictor| predictor.predict(&features(0)).unwrap().as_secs_f64();
+        let seconds =
+            |predictor: &dyn Predictor| predictor.predict(&features(0)).unwrap().as_secs_f64();
         assert!((seconds(&*steady) - 6.0).abs() < 0.01);
         assert!((seconds(&*forgetful) - 9.0).abs() < 0.01);
     }

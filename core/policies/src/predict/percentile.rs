@@ -29,7 +29,11 @@ pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
         Param {
             key: "initial",
             help: "Prediction for the first task.",
-            kind: ParamKind::Duration { min: Duration(1), max: Duration(LONGEST), default: Duration::from_secs(10) },
+            kind: ParamKind::Duration {
+                min: Duration(1),
+                max: Duration(LONGEST),
+                default: Duration::from_secs(10),
+            },
         },
         PER,
     ],
@@ -54,7 +58,9 @@ struct Percentile {
 
 impl Predictor for Percentile {
     fn predict(&self, task: &Features) -> Option<Duration> {
-        let Some(recent) = self.recent.get(task).filter(|recent| !recent.is_empty()) else { return Some(self.initial) };
+        let Some(recent) = self.recent.get(task).filter(|recent| !recent.is_empty()) else {
+            return Some(self.initial);
+        };
         let mut lengths: Vec<u128> = recent.iter().map(|length| length.0.into()).collect();
         sort(&mut lengths);
         let rank = nearest_rank(lengths.len() as u64, self.percent);
@@ -83,10 +89,13 @@ mod tests {
     #[test]
     fn percentiles_are_nearest_rank() {
         for (percent, expected) in [(5, 15), (30, 20), (40, 20), (50, 35), (100, 50)] {
-            let mut predictor =
-                build_predictor(&format!(r#"{{"percentile": {{"percent": {percent}, "initial": "7us"}}}}"#));
+            let mut predictor = build_predictor(&format!(
+                r#"{{"percentile": {{"percent": {percent}, "initial": "7us"}}}}"#
+            ));
             assert_eq!(predictor.predict(&features(0)), Some(Duration(7)));
-            [40, 15, 50, 20, 35].into_iter().for_each(|work| predictor.learn(&features(0), Duration(work)));
+            [40, 15, 50, 20, 35]
+                .into_iter()
+                .for_each(|work| predictor.learn(&features(0), Duration(work)));
             assert_eq!(predictor.predict(&features(0)), Some(Duration(expected)));
         }
     }

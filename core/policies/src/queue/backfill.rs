@@ -63,8 +63,11 @@ impl Backfill {
 
     /// Moves reservations whose start has passed to `now`.
     fn postpone_overdue(&mut self, now: Time) {
-        while let Some((_, index)) = self.starts.first().copied().filter(|(start, _)| *start < now) {
-            let Some(Waiting { item, slot: Some(slot) }) = self.waiting.get(index).cloned() else { return };
+        while let Some((_, index)) = self.starts.first().copied().filter(|(start, _)| *start < now)
+        {
+            let Some(Waiting { item, slot: Some(slot) }) = self.waiting.get(index).cloned() else {
+                return;
+            };
             self.plan.remove(slot, &item);
             let slot = ReservedSlot { start: now, ..slot };
             self.plan.insert(slot, &item);
@@ -76,7 +79,9 @@ impl Backfill {
     fn restore_reservations(&mut self, now: Time) -> bool {
         let indices: Vec<usize> = self.starts.iter().map(|(_, index)| *index).collect();
         indices.into_iter().all(|index| {
-            let Some(Waiting { item, slot: Some(slot) }) = self.waiting.get(index).cloned() else { return true };
+            let Some(Waiting { item, slot: Some(slot) }) = self.waiting.get(index).cloned() else {
+                return true;
+            };
             let slot = ReservedSlot { start: slot.start.max(now), ..slot };
             self.set_slot(index, Some(slot));
             self.plan.insert(slot, &item)
@@ -97,7 +102,9 @@ impl Backfill {
     fn reserve(&mut self) {
         if let Some(mut freed) = self.plan.max_freed.take() {
             let mut from = 0;
-            while let Some(index) = self.waiting.find(from, |min_request| fits(&freed, &min_request.need())) {
+            while let Some(index) =
+                self.waiting.find(from, |min_request| fits(&freed, &min_request.need()))
+            {
                 if index >= self.front {
                     break;
                 }
@@ -128,9 +135,9 @@ impl Backfill {
     /// Returns the first task without a reservation that can run now without delaying any reservation, and its node.
     fn backfill_candidate(&self) -> Option<(usize, NodeId)> {
         let gaps = self.plan.gaps(&self.waiting.min_request().need());
-        let index = self
-            .waiting
-            .find(self.front, |min_request| gaps.first_fitting_node(&min_request.need(), min_request.work).is_some())?;
+        let index = self.waiting.find(self.front, |min_request| {
+            gaps.first_fitting_node(&min_request.need(), min_request.work).is_some()
+        })?;
         let item = &self.waiting.get(index)?.item;
         Some((index, gaps.first_fitting_node(&item.demand.amounts(), item.remaining)?))
     }
@@ -150,7 +157,8 @@ impl Backfill {
         self.next = self.next.map(|(index, node)| (self.waiting.count_before(index), node));
         self.waiting.compact();
         let slots = self.waiting.iter().enumerate();
-        self.starts = slots.filter_map(|(index, waiting)| Some((waiting.slot?.start, index))).collect();
+        self.starts =
+            slots.filter_map(|(index, waiting)| Some((waiting.slot?.start, index))).collect();
     }
 }
 

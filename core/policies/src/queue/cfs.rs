@@ -18,12 +18,20 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         Param {
             key: "sched_latency",
             help: "Target latency, in which every task runs once: shorter responds sooner and switches more often.",
-            kind: ParamKind::Duration { min: Duration(1), max: Duration(LONGEST), default: Duration::from_millis(48) },
+            kind: ParamKind::Duration {
+                min: Duration(1),
+                max: Duration(LONGEST),
+                default: Duration::from_millis(48),
+            },
         },
         Param {
             key: "min_granularity",
             help: "Minimum time slice, however many tasks wait.",
-            kind: ParamKind::Duration { min: Duration(1), max: Duration(LONGEST), default: Duration::from_millis(6) },
+            kind: ParamKind::Duration {
+                min: Duration(1),
+                max: Duration(LONGEST),
+                default: Duration::from_millis(6),
+            },
         },
     ],
     build: |values| {
@@ -141,13 +149,17 @@ mod tests {
 
     fn weighted(jobs: &[(u64, u64, u32)]) -> Vec<Item> {
         let jobs = jobs.iter().zip(0..);
-        jobs.map(|(&(arrival, work, weight), id)| Item { weight, ..item(id, arrival, work, 0) }).collect()
+        jobs.map(|(&(arrival, work, weight), id)| Item { weight, ..item(id, arrival, work, 0) })
+            .collect()
     }
 
     /// Operating Systems: Three Easy Pieces, chapter 9: nice −5 and 0 have the weights 3121 and 1024.
     #[test]
     fn slices_are_shares_of_the_latency() {
-        let bars = run(&mut *parse_policy("cfs").build(), &weighted(&[(0, 36_142, 3_121), (0, 11_858, 1_024)]));
+        let bars = run(
+            &mut *parse_policy("cfs").build(),
+            &weighted(&[(0, 36_142, 3_121), (0, 11_858, 1_024)]),
+        );
         assert_eq!(format_bars(&bars), "P1 0-36141 P2 36141-47999 P1 47999-48000");
     }
 
@@ -161,7 +173,8 @@ mod tests {
     #[test]
     fn new_task_starts_at_the_minimum_virtual_runtime() {
         let policy = r#"{"cfs": {"sched_latency": "2us", "min_granularity": "1us"}}"#;
-        let bars = run(&mut *parse_policy(policy).build(), &weighted(&[(0, 14, 1_024), (10, 3, 1_024)]));
+        let bars =
+            run(&mut *parse_policy(policy).build(), &weighted(&[(0, 14, 1_024), (10, 3, 1_024)]));
         assert_eq!(format_bars(&bars), "P1 0-10 P2 10-12 P1 12-13 P2 13-14 P1 14-17");
     }
 }

@@ -30,7 +30,10 @@ mod tests {
 
     #[test]
     fn every_task_has_a_reservation() {
-        assert_eq!(promised_starts("conservative", 4, "0,10,c3 1,5,c2 2,9,c2 3,12,c1"), [Some(10), Some(10), Some(15)]);
+        assert_eq!(
+            promised_starts("conservative", 4, "0,10,c3 1,5,c2 2,9,c2 3,12,c1"),
+            [Some(10), Some(10), Some(15)]
+        );
     }
 
     #[test]
@@ -44,8 +47,11 @@ mod tests {
     #[test]
     fn one_reservation_matches_easy_backfilling() {
         let one_reservation = r#"{"conservative": {"reservations": 1}}"#;
-        for jobs in ["0,10,c3 1,5,c2 2,9,c2 3,12,c1", "0,10,c2 1,5,c4 2,8,c2 2,9,c1", "0,2,c1,e10 0,4,c1 0,5,c2 0,6,c1"]
-        {
+        for jobs in [
+            "0,10,c3 1,5,c2 2,9,c2 3,12,c1",
+            "0,10,c2 1,5,c4 2,8,c2 2,9,c1",
+            "0,2,c1,e10 0,4,c1 0,5,c2 0,6,c1",
+        ] {
             assert_eq!(gantt(one_reservation, 4, jobs), gantt("easy", 4, jobs));
         }
     }

@@ -34,7 +34,9 @@ fn dominant_share(held: &Amounts, total: &Amounts) -> Share {
     let mut largest = Share { numerator: 0, denominator: 1 };
     for (held, total) in held.iter().zip(total).filter(|(_, total)| **total > 0) {
         let share = Share { numerator: *held, denominator: u128::from(*total) };
-        if u128::from(largest.numerator) * share.denominator < u128::from(share.numerator) * largest.denominator {
+        if u128::from(largest.numerator) * share.denominator
+            < u128::from(share.numerator) * largest.denominator
+        {
             largest = share;
         }
     }
@@ -48,10 +50,19 @@ mod tests {
     /// Section 4.1: 9 processors and 18 GB; tasks of A need <1, 4>, those of B <3, 1>.
     #[test]
     fn allocation_matches_the_papers_example() {
-        let jobs = ["0,9,c1,m4,u0"; 5].into_iter().chain(["0,9,c3,m1,u1"; 5]).collect::<Vec<_>>().join(" ");
+        let jobs = ["0,9,c1,m4,u0"; 5]
+            .into_iter()
+            .chain(["0,9,c3,m1,u1"; 5])
+            .collect::<Vec<_>>()
+            .join(" ");
         let started = |policy| {
             let chart = gantt_with_memory(policy, 9, 18, &jobs);
-            chart.split(' ').step_by(2).take(5).map(|job| if job < "J6" { 'A' } else { 'B' }).collect::<String>()
+            chart
+                .split(' ')
+                .step_by(2)
+                .take(5)
+                .map(|job| if job < "J6" { 'A' } else { 'B' })
+                .collect::<String>()
         };
         // The initial tie goes to A. The tasks start in the order A B A B A, so A gets three and B two.
         assert_eq!(started("drf"), "ABABA");
@@ -61,7 +72,8 @@ mod tests {
 
     #[test]
     fn a_tenant_of_twice_the_weight_has_twice_the_share() {
-        let jobs = ["0,9,c1,u0"; 9].into_iter().chain(["0,9,c1,u1,w2"; 9]).collect::<Vec<_>>().join(" ");
+        let jobs =
+            ["0,9,c1,u0"; 9].into_iter().chain(["0,9,c1,u1,w2"; 9]).collect::<Vec<_>>().join(" ");
         let started_by_second_tenant = |policy| {
             let chart = gantt_with_memory(policy, 6, 0, &jobs);
             let started = chart.split(' ').step_by(2).take(6);

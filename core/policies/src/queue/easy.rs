@@ -51,6 +51,9 @@ mod tests {
     #[test]
     fn a_task_that_outlives_its_prediction_delays_the_first() {
         // J1 is estimated at 4 and takes 10. From 4 on it is expected to end imminently, so no task can backfill ahead of J2.
-        assert_eq!(gantt("easy", 4, "0,10,c2,e4 1,5,c4 2,2,c2 5,3,c2"), "J1 0-10 J3 2-4 J2 10-15 J4 15-18");
+        assert_eq!(
+            gantt("easy", 4, "0,10,c2,e4 1,5,c4 2,2,c2 5,3,c2"),
+            "J1 0-10 J3 2-4 J2 10-15 J4 15-18"
+        );
     }
 }

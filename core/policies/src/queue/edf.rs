@@ -22,7 +22,12 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         help: "Whether a task with an earlier deadline preempts a running task.",
         kind: ParamKind::Flag { default: true },
     }],
-    build: |values| KeyedQueue::boxed(|item| time_key(item.deadline), values.by_key(ENTRY.params).flag("preemptive")),
+    build: |values| {
+        KeyedQueue::boxed(
+            |item| time_key(item.deadline),
+            values.by_key(ENTRY.params).flag("preemptive"),
+        )
+    },
 };
 
 #[cfg(test)]
@@ -48,6 +53,9 @@ mod tests {
 
     #[test]
     fn without_preemption_the_earliest_due_date_waits_its_turn() {
-        assert_eq!(gantt(r#"{"edf": {"preemptive": false}}"#, "0,5,d9 1,2,d8 2,1,d4"), "P1 0-5 P3 5-6 P2 6-8");
+        assert_eq!(
+            gantt(r#"{"edf": {"preemptive": false}}"#, "0,5,d9 1,2,d8 2,1,d4"),
+            "P1 0-5 P3 5-6 P2 6-8"
+        );
     }
 }

@@ -57,9 +57,15 @@ impl QueueDiscipline for Fcfs {
 
     fn first(&self, now: Time, count: usize) -> Vec<Item> {
         // Keys never decrease along the queue, so only tasks that tie with the `count`-th can belong further forward.
-        let disordered = self.waiting.get(count.saturating_sub(1)).filter(|last| last.queued < self.ordered_from);
-        let end = disordered.map_or(count, |last| self.waiting.partition_point(|item| item.queued <= last.queued));
-        top_k::first(count, &|item| self.key(now, item), &|predicate| self.waiting.iter().take(end).any(predicate))
+        let disordered = self
+            .waiting
+            .get(count.saturating_sub(1))
+            .filter(|last| last.queued < self.ordered_from);
+        let end = disordered
+            .map_or(count, |last| self.waiting.partition_point(|item| item.queued <= last.queued));
+        top_k::first(count, &|item| self.key(now, item), &|predicate| {
+            self.waiting.iter().take(end).any(predicate)
+        })
     }
 
     fn key(&self, _now: Time, item: &Item) -> i64 {

@@ -23,7 +23,11 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         Param {
             key: "quantum",
             help: "Quantum of the highest level.",
-            kind: ParamKind::Duration { min: Duration(1), max: Duration(LONGEST), default: Duration::SECOND },
+            kind: ParamKind::Duration {
+                min: Duration(1),
+                max: Duration(LONGEST),
+                default: Duration::SECOND,
+            },
         },
         Param {
             key: "growth",
@@ -64,7 +68,9 @@ impl QueueDiscipline for Feedback {
         let level = self.level_of(&item);
         match reason {
             EnqueueReason::Arrived => self.waiting.push_back(0, 0, item),
-            EnqueueReason::Expired => self.waiting.push_back((level + 1).min(self.waiting.lowest()), 0, item),
+            EnqueueReason::Expired => {
+                self.waiting.push_back((level + 1).min(self.waiting.lowest()), 0, item)
+            }
             EnqueueReason::Unblocked => self.waiting.push_back(level, 0, item),
             EnqueueReason::Preempted => self.waiting.push_front(level, 0, item),
         }
@@ -130,6 +136,9 @@ mod tests {
     #[test]
     fn on_the_lowest_level_tasks_take_turns() {
         let policy = r#"{"feedback": {"quantum": "1us", "num_queues": 2}}"#;
-        assert_eq!(gantt(policy, "0,3 0,3 4,1"), "P1 0-1 P2 1-2 P1 2-3 P2 3-4 P3 4-5 P1 5-6 P2 6-7");
+        assert_eq!(
+            gantt(policy, "0,3 0,3 4,1"),
+            "P1 0-1 P2 1-2 P1 2-3 P2 3-4 P3 4-5 P1 5-6 P2 6-7"
+        );
     }
 }

@@ -62,9 +62,14 @@ impl BusyMachine {
     fn fill(&mut self) {
         loop {
             if self.queue.watches() {
-                self.queue.watch(self.now, &Cluster { machines: &[self.machine], held: &self.held });
+                self.queue
+                    .watch(self.now, &Cluster { machines: &[self.machine], held: &self.held });
             }
-            let Some(item) = self.queue.peek(self.now).copied().filter(|item| self.machine.free.fits(&item.demand))
+            let Some(item) = self
+                .queue
+                .peek(self.now)
+                .copied()
+                .filter(|item| self.machine.free.fits(&item.demand))
             else {
                 return;
             };
@@ -78,15 +83,25 @@ impl BusyMachine {
     fn step(&mut self) {
         let end = |held: &Held| {
             held.since
-                + self.queue.slice(&held.item).map_or(held.item.remaining, |slice| slice.min(held.item.remaining))
+                + self
+                    .queue
+                    .slice(&held.item)
+                    .map_or(held.item.remaining, |slice| slice.min(held.item.remaining))
         };
-        let Some(index) = (0..self.held.len()).min_by_key(|index| end(&self.held[*index])) else { return };
+        let Some(index) = (0..self.held.len()).min_by_key(|index| end(&self.held[*index])) else {
+            return;
+        };
         let now = end(&self.held[index]);
         let Held { item, since, .. } = self.held.remove(index);
         self.machine.free.give(&item.demand);
         self.now = self.now.max(now);
         let elapsed = now.since(since);
-        let item = Item { remaining: item.remaining - elapsed, done: item.done + elapsed, queued: self.now, ..item };
+        let item = Item {
+            remaining: item.remaining - elapsed,
+            done: item.done + elapsed,
+            queued: self.now,
+            ..item
+        };
         if item.remaining.is_zero() {
             self.arrive()
         } else {

@@ -62,7 +62,8 @@ fn waited(now: Time, item: &Item) -> u64 {
 
 /// Orders tasks by decreasing response ratio. The comparison is exact, because it cross-multiplies waits and lengths. A task of zero length goes first.
 fn compare(now: Time, a: &Item, b: &Item) -> Ordering {
-    let cross = |item: &Item, other: &Item| u128::from(waited(now, item)) * u128::from(other.work.0);
+    let cross =
+        |item: &Item, other: &Item| u128::from(waited(now, item)) * u128::from(other.work.0);
     let empty = |item: &Item| item.work.is_zero();
     let ratio = match (empty(a), empty(b)) {
         (false, false) => cross(b, a).cmp(&cross(a, b)),
@@ -137,11 +138,14 @@ mod tests {
 
     #[test]
     fn head_matches_a_linear_search() {
-        let linear_search =
-            |now: Time, items: &[Item]| items.iter().min_by(|a, b| compare(now, a, b)).map(|item| item.task);
+        let linear_search = |now: Time, items: &[Item]| {
+            items.iter().min_by(|a, b| compare(now, a, b)).map(|item| item.task)
+        };
         for seed in 0..20 {
             let mut queue = Hrrn { waiting: KineticTournament::new(Ratio) };
-            assert_matches_linear_search(seed, &mut queue, random_item, linear_search, |item| Some(item.task));
+            assert_matches_linear_search(seed, &mut queue, random_item, linear_search, |item| {
+                Some(item.task)
+            });
         }
     }
 }

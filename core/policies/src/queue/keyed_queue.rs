@@ -30,8 +30,13 @@ impl KeyedQueue {
 
     /// Creates a queue keyed by the remainder of each task's current CPU burst. Tasks that are already waiting when it is activated count as a single burst.
     pub(super) fn by_next_burst(preemptive: bool) -> Box<dyn QueueDiscipline> {
-        let key =
-            |item: &Item| if item.mark > 0 { (item.mark - item.done.0 as i64).max(0) } else { item.remaining.0 as i64 };
+        let key = |item: &Item| {
+            if item.mark > 0 {
+                (item.mark - item.done.0 as i64).max(0)
+            } else {
+                item.remaining.0 as i64
+            }
+        };
         Box::new(Self { key, preemptive, marks_bursts: true, waiting: TaskHeap::default() })
     }
 }

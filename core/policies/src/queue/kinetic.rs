@@ -82,7 +82,13 @@ impl<O: KineticOrder> KineticTournament<O> {
     }
 
     /// Returns the winner and expiry time of the match at `node`, which covers `count` tasks starting at index `first`.
-    fn play(&mut self, now: Time, node: usize, first: usize, count: usize) -> Option<(usize, Time)> {
+    fn play(
+        &mut self,
+        now: Time,
+        node: usize,
+        first: usize,
+        count: usize,
+    ) -> Option<(usize, Time)> {
         if first >= self.waiting.len() {
             return None;
         }
@@ -129,7 +135,11 @@ pub(super) mod tests {
             match rng.below(if id < 2_000 { 5 } else { 12 }) {
                 0..=2 => {
                     let item = make_item(&mut rng, now, id);
-                    let reason = if rng.below(4) == 0 { EnqueueReason::Expired } else { EnqueueReason::Arrived };
+                    let reason = if rng.below(4) == 0 {
+                        EnqueueReason::Expired
+                    } else {
+                        EnqueueReason::Arrived
+                    };
                     queue.enqueue(now, item, reason);
                 }
                 3 if !queue.is_empty() => {
@@ -145,7 +155,11 @@ pub(super) mod tests {
                         assert!(items.is_empty());
                         continue;
                     };
-                    assert!(identify(&head) == expected_head(now, &items), "at {now:?} of {} tasks", items.len());
+                    assert!(
+                        identify(&head) == expected_head(now, &items),
+                        "at {now:?} of {} tasks",
+                        items.len()
+                    );
                     if rng.below(3) > 0 {
                         assert_eq!(queue.dequeue(now).map(|item| item.task), Some(head.task));
                     }

@@ -29,12 +29,20 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         Param {
             key: "tick",
             help: "Interval between comparisons of laxities: shorter is more exact and switches more often.",
-            kind: ParamKind::Duration { min: Duration(1), max: Duration(LONGEST), default: Duration::SECOND },
+            kind: ParamKind::Duration {
+                min: Duration(1),
+                max: Duration(LONGEST),
+                default: Duration::SECOND,
+            },
         },
         Param {
             key: "hysteresis",
             help: "Laxity advantage that a waiting task needs to preempt: more switches less often.",
-            kind: ParamKind::Duration { min: Duration::ZERO, max: Duration(LONGEST), default: Duration::ZERO },
+            kind: ParamKind::Duration {
+                min: Duration::ZERO,
+                max: Duration(LONGEST),
+                default: Duration::ZERO,
+            },
         },
     ],
     build: |values| {
@@ -70,7 +78,9 @@ impl Laxity {
         if item.deadline == Time::NEVER {
             return i64::MAX;
         }
-        let laxity = time_key(item.deadline).saturating_sub(time_key(now)).saturating_sub(item.remaining.0 as i64);
+        let laxity = time_key(item.deadline)
+            .saturating_sub(time_key(now))
+            .saturating_sub(item.remaining.0 as i64);
         if item.mark == RUNNING || item.mark == ran_until_mark(now) {
             laxity.saturating_sub(self.hysteresis.0 as i64)
         } else {
@@ -173,8 +183,11 @@ mod tests {
             let linear_search = |now: Time, items: &[Item]| {
                 items.iter().min_by_key(|item| order.sort_key(now, item)).map(|item| item.task)
             };
-            let mut queue = LeastLaxity { waiting: KineticTournament::new(order.clone()), tick: Duration(1) };
-            assert_matches_linear_search(seed, &mut queue, random_item, linear_search, |item| Some(item.task));
+            let mut queue =
+                LeastLaxity { waiting: KineticTournament::new(order.clone()), tick: Duration(1) };
+            assert_matches_linear_search(seed, &mut queue, random_item, linear_search, |item| {
+                Some(item.task)
+            });
         }
     }
 }

@@ -38,7 +38,8 @@ impl LevelPosition {
     }
 
     pub fn to_mark(self) -> i64 {
-        ((self.level as i64) << SPENT_BITS | self.slices_spent) << TURN_BITS | (self.turn & ((1 << TURN_BITS) - 1))
+        ((self.level as i64) << SPENT_BITS | self.slices_spent) << TURN_BITS
+            | (self.turn & ((1 << TURN_BITS) - 1))
     }
 
     /// Returns a sort key that orders by level, then by turn.
@@ -79,12 +80,18 @@ impl Levels {
     pub fn push_back(&mut self, level: usize, slices_spent: i64, item: Item) {
         let Level { waiting, tail, .. } = &mut self.levels[level];
         *tail += 1;
-        waiting.push_back(Item { mark: LevelPosition { level, slices_spent, turn: *tail }.to_mark(), ..item });
+        waiting.push_back(Item {
+            mark: LevelPosition { level, slices_spent, turn: *tail }.to_mark(),
+            ..item
+        });
     }
 
     pub fn push_front(&mut self, level: usize, slices_spent: i64, item: Item) {
         let Level { waiting, head, .. } = &mut self.levels[level];
-        waiting.push_front(Item { mark: LevelPosition { level, slices_spent, turn: *head }.to_mark(), ..item });
+        waiting.push_front(Item {
+            mark: LevelPosition { level, slices_spent, turn: *head }.to_mark(),
+            ..item
+        });
         *head -= 1;
     }
 
@@ -94,8 +101,10 @@ impl Levels {
         let Level { waiting, head, tail } = &mut self.levels[level];
         *head = (*head).min(turn - 1);
         *tail = (*tail).max(turn);
-        let index =
-            waiting.iter().position(|other| LevelPosition::from_item(other).turn > turn).unwrap_or(waiting.len());
+        let index = waiting
+            .iter()
+            .position(|other| LevelPosition::from_item(other).turn > turn)
+            .unwrap_or(waiting.len());
         waiting.insert(index, item);
     }
 
@@ -145,7 +154,11 @@ impl Levels {
 /// Returns `item` moved to the highest level, with a fresh slice and its turn moved by `shift`.
 pub(super) fn raised(item: &Item, shift: i64) -> Item {
     let turn = LevelPosition::from_item(item).turn + shift;
-    Item { mark: LevelPosition { level: 0, slices_spent: 0, turn }.to_mark(), unspent: Duration::ZERO, ..*item }
+    Item {
+        mark: LevelPosition { level: 0, slices_spent: 0, turn }.to_mark(),
+        unspent: Duration::ZERO,
+        ..*item
+    }
 }
 
 #[cfg(test)]
@@ -165,7 +178,10 @@ mod tests {
             assert_eq!(LevelPosition::from_item(&marked), position);
             assert_eq!(level_of(position.key()), position.level as i64);
         }
-        assert_eq!(LevelPosition::from_item(&item(0, 0, 1, 0)), LevelPosition { level: 0, slices_spent: 0, turn: 0 });
+        assert_eq!(
+            LevelPosition::from_item(&item(0, 0, 1, 0)),
+            LevelPosition { level: 0, slices_spent: 0, turn: 0 }
+        );
     }
 
     #[test]

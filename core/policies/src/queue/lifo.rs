@@ -15,7 +15,13 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     summary: "Runs the newest task first: under overload most are answered in time, and the oldest wait until it ends.",
     source: "Maurer: Fail at Scale (2015)",
     measure: Measure::Wait,
-    params: &[Param::integer("above", 0, 1_000_000, 0, "Queue length up to which the oldest task runs first.")],
+    params: &[Param::integer(
+        "above",
+        0,
+        1_000_000,
+        0,
+        "Queue length up to which the oldest task runs first.",
+    )],
     build: |values| {
         Box::new(Lifo {
             fifo_length_max: values.by_key(ENTRY.params).count("above") as usize,
@@ -58,7 +64,11 @@ impl QueueDiscipline for Lifo {
     }
 
     fn any(&self, predicate: &mut dyn FnMut(&Item) -> bool) -> bool {
-        if self.is_reversed() { self.waiting.iter().rev().any(predicate) } else { self.waiting.iter().any(predicate) }
+        if self.is_reversed() {
+            self.waiting.iter().rev().any(predicate)
+        } else {
+            self.waiting.iter().any(predicate)
+        }
     }
 
     fn key(&self, now: Time, item: &Item) -> i64 {
@@ -78,6 +88,9 @@ mod tests {
     #[test]
     fn the_newest_runs_first_while_the_queue_is_long() {
         assert_eq!(gantt("lifo", "0,4 1,1 2,1 3,1"), "P1 0-4 P4 4-5 P3 5-6 P2 6-7");
-        assert_eq!(gantt(r#"{"lifo": {"above": 2}}"#, "0,4 1,1 2,1 3,1"), "P1 0-4 P4 4-5 P2 5-6 P3 6-7");
+        assert_eq!(
+            gantt(r#"{"lifo": {"above": 2}}"#, "0,4 1,1 2,1 3,1"),
+            "P1 0-4 P4 4-5 P2 5-6 P3 6-7"
+        );
     }
 }

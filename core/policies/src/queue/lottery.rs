@@ -26,7 +26,11 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         Param {
             key: "quantum",
             help: "How long the holder of a ticket runs: shorter comes closer to the shares sooner.",
-            kind: ParamKind::Duration { min: Duration(1), max: Duration(LONGEST), default: Duration::SECOND },
+            kind: ParamKind::Duration {
+                min: Duration(1),
+                max: Duration(LONGEST),
+                default: Duration::SECOND,
+            },
         },
         Param {
             key: "draws",

@@ -34,8 +34,9 @@ mod tests {
 
     /// Returns how many of 12 processors each tenant holds at time 0. A tenant is given as (tasks, weight).
     fn shares(policy: &str, tenants: &[(usize, u32)]) -> Vec<usize> {
-        let demand =
-            |(tenant, (tasks, weight)): (usize, &(usize, u32))| vec![format!("0,9,c1,u{tenant},w{weight}"); *tasks];
+        let demand = |(tenant, (tasks, weight)): (usize, &(usize, u32))| {
+            vec![format!("0,9,c1,u{tenant},w{weight}"); *tasks]
+        };
         let jobs: Vec<String> = tenants.iter().enumerate().flat_map(demand).collect();
         let chart = gantt(policy, 12, &jobs.join(" "));
         let mut first = 1;
@@ -60,6 +61,9 @@ mod tests {
 
     #[test]
     fn tasks_of_one_tenant_run_in_arrival_order() {
-        assert_eq!(gantt("max_min", 1, "0,2,u0 0,2,u0 1,1,u1 1,1,u0"), "J1 0-2 J2 2-4 J4 4-5 J3 5-6");
+        assert_eq!(
+            gantt("max_min", 1, "0,2,u0 0,2,u0 1,1,u1 1,1,u0"),
+            "J1 0-2 J2 2-4 J4 4-5 J3 5-6"
+        );
     }
 }

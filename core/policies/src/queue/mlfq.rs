@@ -42,7 +42,11 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         Param {
             key: "quantum",
             help: "Quantum of each level, highest level first.",
-            kind: ParamKind::Durations { min: Duration(1), max: Duration(LONGEST), default: &[Duration::SECOND] },
+            kind: ParamKind::Durations {
+                min: Duration(1),
+                max: Duration(LONGEST),
+                default: &[Duration::SECOND],
+            },
         },
         Param {
             key: "allotment",
@@ -52,7 +56,11 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         Param {
             key: "boost",
             help: "Interval at which all tasks return to the top level; 0 never.",
-            kind: ParamKind::Duration { min: Duration::ZERO, max: Duration(LONGEST), default: Duration::ZERO },
+            kind: ParamKind::Duration {
+                min: Duration::ZERO,
+                max: Duration(LONGEST),
+                default: Duration::ZERO,
+            },
         },
         Param {
             key: "stay",
@@ -83,7 +91,8 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     build: |values| {
         let values = values.by_key(ENTRY.params);
         let levels = values.integer("num_queues") as usize;
-        let order: Vec<_> = (0..levels).map(|level| LevelDiscipline::for_level(level, values.as_slice())).collect();
+        let order: Vec<_> =
+            (0..levels).map(|level| LevelDiscipline::for_level(level, values.as_slice())).collect();
         let sjf_levels = (0..levels).filter(|level| order[*level] == LevelDiscipline::Sjf);
         Box::new(Mlfq {
             sjf_levels: sjf_levels.map(|level| (level, TaskHeap::default())).collect(),
@@ -119,9 +128,10 @@ pub enum LevelDiscipline {
 impl LevelDiscipline {
     /// Returns the discipline of `level` (0 is the highest), given the values of `mlfq`'s parameters. A level in both `fcfs_levels` and `sjf_levels` is SJF.
     pub fn for_level<'a>(level: usize, values: impl IntoIterator<Item = &'a Value>) -> Self {
-        let is_listed =
-            |value: &Value| matches!(value, Value::Integers(levels) if levels.contains(&(level as i64 + 1)));
-        ENTRY.params.iter().zip(values).fold(Self::RoundRobin, |order, (param, value)| match param.key {
+        let is_listed = |value: &Value| matches!(value, Value::Integers(levels) if levels.contains(&(level as i64 + 1)));
+        ENTRY.params.iter().zip(values).fold(Self::RoundRobin, |order, (param, value)| match param
+            .key
+        {
             "fcfs_levels" if is_listed(value) => Self::Fcfs,
             "sjf_levels" if is_listed(value) => Self::Sjf,
             _ => order,
@@ -152,7 +162,10 @@ struct Mlfq {
 
 impl Mlfq {
     /// Returns a task's level and number of spent slices after it uses up one more slice.
-    fn after_slice(&self, LevelPosition { level, slices_spent, .. }: LevelPosition) -> (usize, i64) {
+    fn after_slice(
+        &self,
+        LevelPosition { level, slices_spent, .. }: LevelPosition,
+    ) -> (usize, i64) {
         if slices_spent + 1 >= self.allotment[level] {
             ((level + 1).min(self.waiting.lowest()), 0)
         } else {
@@ -162,11 +175,16 @@ impl Mlfq {
 
     /// Adds `item` to `level` if that is an SJF level, and otherwise returns it.
     fn push_if_sjf(&mut self, level: usize, item: Item) -> Option<Item> {
-        let Some((_, tasks)) = self.sjf_levels.iter_mut().find(|(sjf_level, _)| *sjf_level == level) else {
+        let Some((_, tasks)) =
+            self.sjf_levels.iter_mut().find(|(sjf_level, _)| *sjf_level == level)
+        else {
             return Some(item);
         };
         let mark = LevelPosition { level, slices_spent: 0, turn: 0 }.to_mark();
-        tasks.push_by_arrival(item.remaining.0 as i64, Item { mark, unspent: Duration::ZERO, ..item });
+        tasks.push_by_arrival(
+            item.remaining.0 as i64,
+            Item { mark, unspent: Duration::ZERO, ..item },
+        );
         None
     }
 
@@ -200,7 +218,9 @@ impl QueueDiscipline for Mlfq {
             EnqueueReason::Preempted if !self.preempted_to_back => {
                 self.waiting.put_back(Item { mark: position.to_mark(), ..item });
             }
-            EnqueueReason::Unblocked if self.io_returns_to_front => self.waiting.push_front(level, spent, item),
+            EnqueueReason::Unblocked if self.io_returns_to_front => {
+                self.waiting.push_front(level, spent, item)
+            }
             EnqueueReason::Unblocked => self.waiting.push_back(level, spent, item),
             _ => self.waiting.push_back(level, spent, Item { unspent: Duration::ZERO, ..item }),
         }
@@ -214,13 +234,16 @@ impl QueueDiscipline for Mlfq {
         let Some(index) = self.next_sjf_level() else { return self.waiting.pop() };
         let item = self.sjf_levels[index].1.pop()?;
         Some(Item {
-            mark: LevelPosition { slices_spent: RUNNING, ..LevelPosition::from_item(&item) }.to_mark(),
+            mark: LevelPosition { slices_spent: RUNNING, ..LevelPosition::from_item(&item) }
+                .to_mark(),
             ..item
         })
     }
 
     fn remove(&mut self, task: TaskId) -> Option<Item> {
-        self.waiting.remove(task).or_else(|| self.sjf_levels.iter_mut().find_map(|(_, tasks)| tasks.remove(task)))
+        self.waiting
+            .remove(task)
+            .or_else(|| self.sjf_levels.iter_mut().find_map(|(_, tasks)| tasks.remove(task)))
     }
 
     fn len(&self) -> usize {
@@ -228,7 +251,8 @@ impl QueueDiscipline for Mlfq {
     }
 
     fn any(&self, predicate: &mut dyn FnMut(&Item) -> bool) -> bool {
-        let sjf_items = self.sjf_levels.iter().flat_map(|(_, tasks)| tasks.iter().map(|waiting| &waiting.item));
+        let sjf_items =
+            self.sjf_levels.iter().flat_map(|(_, tasks)| tasks.iter().map(|waiting| &waiting.item));
         self.waiting.iter().chain(sjf_items).any(predicate)
     }
 
@@ -236,8 +260,12 @@ impl QueueDiscipline for Mlfq {
         let position = self.position_of(item);
         match self.order[position.level] {
             // A running task gets the smallest key of its level, so that no task of that level preempts it.
-            LevelDiscipline::Sjf if position.slices_spent == RUNNING => LevelPosition { turn: 0, ..position }.key(),
-            LevelDiscipline::Sjf => LevelPosition { turn: (item.remaining.0 as i64).min(TURN_MAX), ..position }.key(),
+            LevelDiscipline::Sjf if position.slices_spent == RUNNING => {
+                LevelPosition { turn: 0, ..position }.key()
+            }
+            LevelDiscipline::Sjf => {
+                LevelPosition { turn: (item.remaining.0 as i64).min(TURN_MAX), ..position }.key()
+            }
             _ => position.key(),
         }
     }
@@ -262,7 +290,8 @@ impl QueueDiscipline for Mlfq {
 
     fn block(&self, item: &mut Item) {
         let mut position = self.position_of(item);
-        let is_slice_used_up = item.unspent.is_zero() && self.order[position.level] == LevelDiscipline::RoundRobin;
+        let is_slice_used_up =
+            item.unspent.is_zero() && self.order[position.level] == LevelDiscipline::RoundRobin;
         if self.io_resets_allotment {
             position.slices_spent = 0;
             item.unspent = Duration::ZERO;
@@ -280,7 +309,8 @@ impl QueueDiscipline for Mlfq {
 
     fn boost(&mut self) {
         for (level, tasks) in &mut self.sjf_levels {
-            std::iter::from_fn(|| tasks.pop()).for_each(|item| self.waiting.push_back(*level, 0, item));
+            std::iter::from_fn(|| tasks.pop())
+                .for_each(|item| self.waiting.push_back(*level, 0, item));
         }
         self.shifts = self.waiting.raise_all();
         while self.order[0] == LevelDiscipline::Sjf
@@ -313,19 +343,28 @@ mod tests {
     #[test]
     fn quanta_and_allotments_are_those_of_the_level() {
         let policy = r#"{"mlfq": {"quantum": ["1us", "2us", "4us"], "allotment": [2, 1, 1]}}"#;
-        assert_eq!(gantt(policy, "0,8 0,8"), "P1 0-1 P2 1-2 P1 2-3 P2 3-4 P1 4-6 P2 6-8 P1 8-12 P2 12-16");
+        assert_eq!(
+            gantt(policy, "0,8 0,8"),
+            "P1 0-1 P2 1-2 P1 2-3 P2 3-4 P1 4-6 P2 6-8 P1 8-12 P2 12-16"
+        );
     }
 
     #[test]
     fn a_preempted_task_keeps_the_head_of_its_level_and_the_rest_of_its_slice() {
         let policy = r#"{"mlfq": {"num_queues": 2, "quantum": ["2us", "4us"]}}"#;
-        assert_eq!(gantt(policy, "0,7 0,7 5,1"), "P1 0-2 P2 2-4 P1 4-5 P3 5-6 P1 6-9 P2 9-13 P1 13-14 P2 14-15");
+        assert_eq!(
+            gantt(policy, "0,7 0,7 5,1"),
+            "P1 0-2 P2 2-4 P1 4-5 P3 5-6 P1 6-9 P2 9-13 P1 13-14 P2 14-15"
+        );
     }
 
     #[test]
     fn in_the_408_exam_a_preempted_task_goes_to_the_back_and_gets_a_fresh_slice() {
         let policy = r#"{"mlfq": {"quantum": ["1us", "2us", "4us"], "preempted_to_back": true}}"#;
-        assert_eq!(gantt(policy, "0,8 1,4 5,1"), "P1 0-1 P2 1-2 P1 2-4 P2 4-5 P3 5-6 P2 6-8 P1 8-13");
+        assert_eq!(
+            gantt(policy, "0,8 1,4 5,1"),
+            "P1 0-1 P2 1-2 P1 2-4 P2 4-5 P3 5-6 P2 6-8 P1 8-13"
+        );
     }
 
     #[test]
@@ -337,7 +376,8 @@ mod tests {
 
     #[test]
     fn a_boost_raises_the_tasks_of_a_level_of_shortest_first() {
-        let policy = r#"{"mlfq": {"num_queues": 2, "quantum": "1us", "sjf_levels": [2], "boost": "4us"}}"#;
+        let policy =
+            r#"{"mlfq": {"num_queues": 2, "quantum": "1us", "sjf_levels": [2], "boost": "4us"}}"#;
         assert_eq!(gantt(policy, "0,6 0,5"), "P1 0-1 P2 1-5 P1 5-6 P2 6-7 P1 7-11");
     }
 

@@ -27,7 +27,9 @@ pub(crate) fn promised_starts(policy: &str, processors: u32, jobs: &str) -> Vec<
         harness.step();
     }
     let mut starts = Vec::new();
-    harness.queue.for_each(&mut |item| starts.push(u64::try_from(harness.queue.key(Time(harness.now), item))));
+    harness.queue.for_each(&mut |item| {
+        starts.push(u64::try_from(harness.queue.key(Time(harness.now), item)))
+    });
     starts.into_iter().map(|start| start.ok().filter(|start| *start < i64::MAX as u64)).collect()
 }
 
@@ -44,11 +46,19 @@ struct Harness {
 
 impl Harness {
     fn new(policy: &str, processors: u32, memory: u32, jobs: &str) -> Self {
-        let mut arrivals: Vec<_> = jobs.split(' ').enumerate().map(|(id, job)| read_job(id as u32, job)).collect();
+        let mut arrivals: Vec<_> =
+            jobs.split(' ').enumerate().map(|(id, job)| read_job(id as u32, job)).collect();
         arrivals.sort_by_key(|item| std::cmp::Reverse((item.arrival, item.task)));
         let capacity = Resources { cpu: processors, memory, disk: 0 };
         let machine = Machine { node: NodeId(0), up: true, capacity, free: capacity, speed: 1_000 };
-        Self { queue: parse_policy(policy).build(), machine, arrivals, running: Vec::new(), now: 0, bars: Vec::new() }
+        Self {
+            queue: parse_policy(policy).build(),
+            machine,
+            arrivals,
+            running: Vec::new(),
+            now: 0,
+            bars: Vec::new(),
+        }
     }
 
     /// Advances to the next arrival or completion. Returns `false` if there is none.

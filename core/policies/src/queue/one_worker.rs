@@ -22,7 +22,12 @@ pub(crate) fn gantt(policy: &str, jobs: &str) -> String {
                 "d" => item.deadline = Time(number()),
                 "t" => item.period = Duration(number()),
                 "w" => item.weight = number() as u32,
-                "i" => io = field[1..].split_once(':').map(|(a, b)| (a.parse().unwrap(), b.parse().unwrap())).unwrap(),
+                "i" => {
+                    io = field[1..]
+                        .split_once(':')
+                        .map(|(a, b)| (a.parse().unwrap(), b.parse().unwrap()))
+                        .unwrap()
+                }
                 _ => item.priority = field.parse().unwrap(),
             }
         }
@@ -71,7 +76,11 @@ pub(crate) fn run(queue: &mut dyn QueueDiscipline, items: &[Item]) -> Vec<Bar> {
 }
 
 /// Runs `items` to completion. `ios` gives each task's work between I/Os (0 for no I/O) and the length of each I/O.
-pub(crate) fn run_with_io(queue: &mut dyn QueueDiscipline, items: &[Item], ios: &[(u64, u64)]) -> Vec<Bar> {
+pub(crate) fn run_with_io(
+    queue: &mut dyn QueueDiscipline,
+    items: &[Item],
+    ios: &[(u64, u64)],
+) -> Vec<Bar> {
     let mut arrivals = items.to_vec();
     arrivals.sort_by_key(|item| (item.arrival, item.task));
     let boost = queue.next_boost(Time::ZERO);
@@ -120,7 +129,12 @@ impl Running {
 
     fn current_item(&self, now: u64) -> Item {
         let left = Duration(self.work_left(now));
-        Item { remaining: left, done: self.item.work - left, left: RemainingWork::new(left), ..self.item }
+        Item {
+            remaining: left,
+            done: self.item.work - left,
+            left: RemainingWork::new(left),
+            ..self.item
+        }
     }
 
     fn stops_at(&self) -> u64 {
@@ -138,7 +152,11 @@ impl Worker<'_> {
     }
 
     fn step(&mut self, now: u64) {
-        if self.running.as_ref().is_some_and(|run| run.item.queued.0 <= now && run.stops_at() <= now) {
+        if self
+            .running
+            .as_ref()
+            .is_some_and(|run| run.item.queued.0 <= now && run.stops_at() <= now)
+        {
             self.finish_or_block(now);
         }
         if self.queue.arrival_first() {
@@ -164,7 +182,11 @@ impl Worker<'_> {
         }
         while let Some(index) = self.blocked.iter().position(|(end, _)| *end <= now) {
             let (_, item) = self.blocked.remove(index).expect("it has this place");
-            self.queue.enqueue(Time(now), Item { queued: Time(now), ..item }, EnqueueReason::Unblocked);
+            self.queue.enqueue(
+                Time(now),
+                Item { queued: Time(now), ..item },
+                EnqueueReason::Unblocked,
+            );
         }
     }
 
@@ -195,7 +217,8 @@ impl Worker<'_> {
         let Some(run) = self.running.as_mut().filter(|run| run.slice_end <= now) else { return };
         if self.queue.is_empty() && !self.queue.requeues_alone() {
             let item = Item { unspent: Duration::ZERO, ..run.current_item(now) };
-            run.slice_end = self.queue.renew(Time(now), &item).map_or(u64::MAX, |slice| now + slice.0);
+            run.slice_end =
+                self.queue.renew(Time(now), &item).map_or(u64::MAX, |slice| now + slice.0);
             return;
         }
         let item = self.stop(now);
@@ -219,10 +242,12 @@ impl Worker<'_> {
         let slice_end = self.queue.slice(&item).map_or(u64::MAX, |slice| start + slice.0);
         let io_interval = self.ios[item.task.index()].0;
         let done = item.work.0 - item.remaining.0;
-        let io_at =
-            done.checked_div(io_interval).map_or(0, |times| item.work.0.saturating_sub((times + 1) * io_interval));
+        let io_at = done
+            .checked_div(io_interval)
+            .map_or(0, |times| item.work.0.saturating_sub((times + 1) * io_interval));
         self.last = Some(item.task);
-        self.running = Some(Running { item: Item { queued: Time(start), ..item }, io_at, slice_end });
+        self.running =
+            Some(Running { item: Item { queued: Time(start), ..item }, io_at, slice_end });
         true
     }
 

@@ -40,7 +40,11 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         Param {
             key: "aging_interval",
             help: "Waiting time per aging step: shorter ages faster, 0 turns aging off.",
-            kind: ParamKind::Duration { min: Duration::ZERO, max: Duration(LONGEST), default: Duration::ZERO },
+            kind: ParamKind::Duration {
+                min: Duration::ZERO,
+                max: Duration(LONGEST),
+                default: Duration::ZERO,
+            },
         },
         Param {
             key: "aging_step",
@@ -50,7 +54,11 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         Param {
             key: "quantum",
             help: "Quantum among tasks of equal priority; 0 runs each to completion.",
-            kind: ParamKind::Duration { min: Duration::ZERO, max: Duration(LONGEST), default: Duration::ZERO },
+            kind: ParamKind::Duration {
+                min: Duration::ZERO,
+                max: Duration(LONGEST),
+                default: Duration::ZERO,
+            },
         },
         Param {
             key: "larger_first",
@@ -202,7 +210,10 @@ mod tests {
 
     #[test]
     fn the_smallest_number_runs_to_its_end() {
-        assert_eq!(gantt("priority", "0,10,3 0,1,1 0,2,4 0,1,5 0,5,2"), "P2 0-1 P5 1-6 P1 6-16 P3 16-18 P4 18-19");
+        assert_eq!(
+            gantt("priority", "0,10,3 0,1,1 0,2,4 0,1,5 0,5,2"),
+            "P2 0-1 P5 1-6 P1 6-16 P3 16-18 P4 18-19"
+        );
         assert_eq!(gantt("priority", "0,4,2 1,2,1"), "P1 0-4 P2 4-6");
     }
 
@@ -235,14 +246,19 @@ mod tests {
 
     #[test]
     fn a_number_falls_by_a_step_each_interval() {
-        let policy: QueuePolicy = serde_json::from_str(r#"{"priority": {"aging_interval": "5us"}}"#).unwrap();
+        let policy: QueuePolicy =
+            serde_json::from_str(r#"{"priority": {"aging_interval": "5us"}}"#).unwrap();
         let mut queue = policy.build();
         queue.enqueue(Time(0), item(0, 0, 1, 10), EnqueueReason::Arrived);
         let keys = [0, 4, 5, 23].map(|now| queue.key(Time(now), &item(0, 0, 1, 10)));
         assert_eq!(keys, [10, 10, 9, 6]);
         let running = queue.dequeue(Time(23)).unwrap();
         assert_eq!(queue.key(Time(99), &running), 6);
-        queue.enqueue(Time(99), crate::queue::Item { queued: Time(99), ..running }, EnqueueReason::Preempted);
+        queue.enqueue(
+            Time(99),
+            crate::queue::Item { queued: Time(99), ..running },
+            EnqueueReason::Preempted,
+        );
         assert_eq!(queue.peek(Time(99)).map(|item| item.mark), Some(0));
     }
 

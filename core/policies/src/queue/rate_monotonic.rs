@@ -26,7 +26,10 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         kind: ParamKind::Choice { options: &["period", "deadline"], default: 0 },
     }],
     build: |values| {
-        KeyedQueue::boxed(if values.by_key(ENTRY.params).choice("by") == 0 { period } else { relative_deadline }, true)
+        KeyedQueue::boxed(
+            if values.by_key(ENTRY.params).choice("by") == 0 { period } else { relative_deadline },
+            true,
+        )
     },
 };
 
@@ -49,12 +52,18 @@ mod tests {
     fn a_shorter_period_takes_over_though_a_deadline_is_missed() {
         // Silberschatz, ch. 5: periods 50 and 80, bursts 25 and 35. P2 misses 80: it is done at 85.
         let jobs = "0,25,t50 0,35,t80 50,25,t50 80,35,t80 100,25,t50";
-        assert_eq!(gantt("rate_monotonic", jobs), "P1 0-25 P2 25-50 P3 50-75 P2 75-85 P4 85-100 P5 100-125 P4 125-145");
+        assert_eq!(
+            gantt("rate_monotonic", jobs),
+            "P1 0-25 P2 25-50 P3 50-75 P2 75-85 P4 85-100 P5 100-125 P4 125-145"
+        );
     }
 
     #[test]
     fn ties_go_to_the_earlier_arrival_and_aperiodic_tasks_run_last() {
-        assert_eq!(gantt("rate_monotonic", "0,3 0,2,t9 1,2,t9 2,1,t8"), "P2 0-2 P4 2-3 P3 3-5 P1 5-8");
+        assert_eq!(
+            gantt("rate_monotonic", "0,3 0,2,t9 1,2,t9 2,1,t8"),
+            "P2 0-2 P4 2-3 P3 3-5 P1 5-8"
+        );
     }
 
     #[test]

@@ -22,12 +22,20 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         Param {
             key: "quantum",
             help: "Time a task runs per turn: shorter responds sooner and switches more often.",
-            kind: ParamKind::Duration { min: Duration(1), max: Duration(LONGEST), default: Duration::SECOND },
+            kind: ParamKind::Duration {
+                min: Duration(1),
+                max: Duration(LONGEST),
+                default: Duration::SECOND,
+            },
         },
         Param {
             key: "context_switch",
             help: "Time lost on each context switch.",
-            kind: ParamKind::Duration { min: Duration::ZERO, max: Duration(LONGEST), default: Duration::ZERO },
+            kind: ParamKind::Duration {
+                min: Duration::ZERO,
+                max: Duration(LONGEST),
+                default: Duration::ZERO,
+            },
         },
         Param {
             key: "arrival_first",

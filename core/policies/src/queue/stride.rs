@@ -18,7 +18,11 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         Param {
             key: "quantum",
             help: "How long a task runs before the next is chosen: shorter keeps shares closer.",
-            kind: ParamKind::Duration { min: Duration(1), max: Duration(LONGEST), default: Duration::SECOND },
+            kind: ParamKind::Duration {
+                min: Duration(1),
+                max: Duration(LONGEST),
+                default: Duration::SECOND,
+            },
         },
         Param {
             key: "big",
@@ -124,7 +128,8 @@ mod tests {
 
     fn weighted(jobs: &[(u64, u64, u32)]) -> Vec<Item> {
         let jobs = jobs.iter().zip(0..);
-        jobs.map(|(&(arrival, work, weight), id)| Item { weight, ..item(id, arrival, work, 0) }).collect()
+        jobs.map(|(&(arrival, work, weight), id)| Item { weight, ..item(id, arrival, work, 0) })
+            .collect()
     }
 
     const POLICY: &str = r#"{"stride": {"quantum": "1us"}}"#;
@@ -132,7 +137,10 @@ mod tests {
     /// Operating Systems: Three Easy Pieces, the table of chapter 9: A B C C C A C C.
     #[test]
     fn lowest_pass_runs_next() {
-        let bars = run(&mut *parse_policy(POLICY).build(), &weighted(&[(0, 2, 100), (0, 1, 50), (0, 5, 250)]));
+        let bars = run(
+            &mut *parse_policy(POLICY).build(),
+            &weighted(&[(0, 2, 100), (0, 1, 50), (0, 5, 250)]),
+        );
         assert_eq!(format_bars(&bars), "P1 0-1 P2 1-2 P3 2-5 P1 5-6 P3 6-8");
     }
 

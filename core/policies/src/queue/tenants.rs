@@ -29,7 +29,8 @@ pub(super) struct Share {
 
 impl Share {
     fn is_less_than(&self, other: &Self) -> bool {
-        u128::from(self.numerator) * other.denominator < u128::from(other.numerator) * self.denominator
+        u128::from(self.numerator) * other.denominator
+            < u128::from(other.numerator) * self.denominator
     }
 
     pub fn thousandths(&self) -> i64 {
@@ -102,7 +103,10 @@ impl TenantQueues {
 
     fn weigh(&self, held: &Amounts, weight: u32) -> Share {
         let Share { numerator, denominator } = (self.share_of)(held, &self.total);
-        Share { numerator, denominator: denominator * u128::from(if self.weighted { weight.max(1) } else { 1 }) }
+        Share {
+            numerator,
+            denominator: denominator * u128::from(if self.weighted { weight.max(1) } else { 1 }),
+        }
     }
 
     /// Returns the tasks to preempt for the tenant with the smallest share that can reclaim, if that tenant ranks before `self.next`.
@@ -116,7 +120,9 @@ impl TenantQueues {
     }
 
     fn choose(&self) -> Option<usize> {
-        let fits = |item: &Item| self.machines.iter().any(|machine| machine.up && machine.free.fits(&item.demand));
+        let fits = |item: &Item| {
+            self.machines.iter().any(|machine| machine.up && machine.free.fits(&item.demand))
+        };
         let mut best: Option<(usize, Share)> = None;
         for (index, tenant) in self.tenants.iter().enumerate() {
             let Some(first) = tenant.queue.front().filter(|first| fits(first)) else { continue };

@@ -47,7 +47,10 @@ mod tests {
                 let now = Time(10 + u64::from(step / 4));
                 // Some tasks come back after they ran: they arrived before others that were queued at the same moment.
                 let arrival = now.0 - if step % 37 == 5 { 3 } else { 0 };
-                let new_item = Item { queued: now, ..item(step, arrival, 1 + rng.below(5), rng.below(3) as i32) };
+                let new_item = Item {
+                    queued: now,
+                    ..item(step, arrival, 1 + rng.below(5), rng.below(3) as i32)
+                };
                 queue.enqueue(now, new_item, EnqueueReason::Arrived);
                 match rng.below(4) {
                     0 => drop(queue.dequeue(now)),
@@ -58,7 +61,12 @@ mod tests {
                 queue.for_each(&mut |item| expected.push(*item));
                 expected.sort_by_key(|item| (queue.key(now, item), item.arrival, item.task));
                 expected.truncate(1 + rng.below(12) as usize);
-                assert_eq!(queue.first(now, expected.len()), expected, "{} at turn {step}", entry.key);
+                assert_eq!(
+                    queue.first(now, expected.len()),
+                    expected,
+                    "{} at turn {step}",
+                    entry.key
+                );
             }
         }
     }

@@ -13,7 +13,9 @@ pub(super) const ENTRY: Entry<Schedule> = Entry {
     measure: Measure::Duration,
     params: BACKOFF,
     build: |values| {
-        Schedule::backoff(values.by_key(ENTRY.params), |schedule, turn| turn.draw * schedule.capped_delay(turn))
+        Schedule::backoff(values.by_key(ENTRY.params), |schedule, turn| {
+            turn.draw * schedule.capped_delay(turn)
+        })
     },
 };
 

@@ -13,7 +13,13 @@ pub(super) const ENTRY: Entry<Schedule> = Entry {
     source: "Dean, Barroso: The Tail at Scale (2013)",
     measure: Measure::Duration,
     params: &[
-        Param::integer("attempts", 1, 1_000, 2, "Maximum attempts per request, including the first."),
+        Param::integer(
+            "attempts",
+            1,
+            1_000,
+            2,
+            "Maximum attempts per request, including the first.",
+        ),
         Param::millis("delay", 0, 100, "Delay before each further copy is sent."),
     ],
     build: |values| {

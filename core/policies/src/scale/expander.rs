@@ -49,7 +49,10 @@ impl Packing {
     /// Packs `count` identical pods, and returns how many did not fit.
     pub fn add(&mut self, pod: Size, mut count: u64) -> u64 {
         let fitting = |free: &Size| {
-            (0..3).filter_map(|resource| free[resource].checked_div(pod[resource])).min().unwrap_or(u64::MAX)
+            (0..3)
+                .filter_map(|resource| free[resource].checked_div(pod[resource]))
+                .min()
+                .unwrap_or(u64::MAX)
         };
         let mut node = 0;
         while count > 0 && node < self.nodes_max && fitting(&self.size) > 0 {

@@ -29,7 +29,9 @@ impl Forecast {
         }
         self.samples.push(load);
         match self.season.and_then(|season| self.samples.len().checked_sub(season + 1)) {
-            Some(season_ago) => self.samples[season_ago..].iter().take(self.lead + 1).copied().fold(0.0, f64::max),
+            Some(season_ago) => {
+                self.samples[season_ago..].iter().take(self.lead + 1).copied().fold(0.0, f64::max)
+            }
             None if self.samples.len() < FIT_SAMPLES => load,
             None => self.linear_forecast().max(0.0),
         }

@@ -17,7 +17,11 @@ pub struct Rule {
 
 impl Default for Rule {
     fn default() -> Self {
-        Self { threshold: 0.5, unneeded: Duration::from_secs(600), delay_after_add: Duration::from_secs(600) }
+        Self {
+            threshold: 0.5,
+            unneeded: Duration::from_secs(600),
+            delay_after_add: Duration::from_secs(600),
+        }
     }
 }
 
@@ -44,7 +48,8 @@ impl Rule {
         is_movable: impl FnOnce() -> bool,
     ) -> bool {
         since.0 = (utilisation < self.threshold && is_movable()).then(|| since.0.unwrap_or(now));
-        since.0.is_some_and(|since| now.since(since) >= self.unneeded) && self.is_cooldown_over(now, last_add)
+        since.0.is_some_and(|since| now.since(since) >= self.unneeded)
+            && self.is_cooldown_over(now, last_add)
     }
 
     /// Returns whether no node was added within the last `delay_after_add`.

@@ -32,7 +32,12 @@ pub fn confidence(days: f64, samples: f64) -> f64 {
 }
 
 /// Computes a recommendation from the 50th, 90th and 95th percentile of usage. `confidence` must be above 0.
-pub fn recommend(percentiles: [f64; 3], confidence: f64, margin: f64, minimum: f64) -> Recommendation {
+pub fn recommend(
+    percentiles: [f64; 3],
+    confidence: f64,
+    margin: f64,
+    minimum: f64,
+) -> Recommendation {
     let [p50, p90, p95] = percentiles.map(|usage| usage * (1.0 + margin));
     let uncertainty = 1.0 + 0.001 / confidence;
     Recommendation {
@@ -71,7 +76,12 @@ impl History {
     pub fn recommendation(&self) -> Option<Recommendation> {
         let [first, last] = self.span.filter(|[first, last]| first < last)?;
         let confidence = confidence(last.since(first).as_secs_f64() / DAY, self.samples as f64);
-        Some(recommend([0.5, 0.9, 0.95].map(|share| self.percentile(share)), confidence, MARGIN, MINIMUM))
+        Some(recommend(
+            [0.5, 0.9, 0.95].map(|share| self.percentile(share)),
+            confidence,
+            MARGIN,
+            MINIMUM,
+        ))
     }
 
     /// Returns the upper bound of the bucket in which the cumulative weight reaches `share`.
@@ -99,7 +109,9 @@ mod tests {
     fn old_usage_fades_by_half_each_day() {
         let mut history = History::default();
         let mut target_after = |hours: std::ops::Range<u64>, usage| {
-            hours.for_each(|hour| history.add(Time::ZERO + Duration::from_secs(hour * 3_600), usage));
+            hours.for_each(|hour| {
+                history.add(Time::ZERO + Duration::from_secs(hour * 3_600), usage)
+            });
             history.recommendation().unwrap().target / (1.0 + MARGIN)
         };
         assert!((1_000.0..1_050.0).contains(&target_after(0..480, 1_000)));

@@ -42,7 +42,8 @@ impl AutoscalerMetrics {
     /// Converts the metrics to the record that a script receives.
     pub fn to_record(&self) -> Datum {
         let Self { replicas, ready, value, target, busy, slots, backlog, .. } = *self;
-        let numbers = [replicas.into(), ready.into(), value, target, busy, slots.into(), backlog].map(Datum::Real);
+        let numbers = [replicas.into(), ready.into(), value, target, busy, slots.into(), backlog]
+            .map(Datum::Real);
         let others = [records::seconds(self.now.0), Datum::Text(self.service.clone())];
         Datum::Record(RecordKind::Metrics, numbers.into_iter().chain(others).collect())
     }
@@ -67,7 +68,8 @@ impl ScriptedAutoscaler {
     pub fn recommend(&mut self, metrics: AutoscalerMetrics) -> Option<u32> {
         let record = self.last_metrics.insert(metrics).to_record();
         let value = self.runner.call("replicas", vec![record], self.rng.bits())?.value;
-        let replicas = self.runner.require_number("replicas", &value, f64::NEG_INFINITY, "a number")?;
+        let replicas =
+            self.runner.require_number("replicas", &value, f64::NEG_INFINITY, "a number")?;
         Some(u32::from(libm::ceil(replicas) as u16))
     }
 }

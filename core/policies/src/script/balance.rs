@@ -11,7 +11,9 @@ use switchyard_base::policy::script::ScriptSupport;
 pub(crate) const SCRIPTED: ScriptSupport<dyn Balancer> = ScriptSupport {
     entry: entry("Gives each task to the node that `pick(task, nodes)` of a script returns."),
     check: |script| super::sliders(Role::Balance, script).map(drop),
-    build: |script| Box::new(ScriptedBalancer { runner: Runner::new(Role::Balance, script), next_item: None }),
+    build: |script| {
+        Box::new(ScriptedBalancer { runner: Runner::new(Role::Balance, script), next_item: None })
+    },
 };
 
 #[derive(Clone)]
@@ -29,14 +31,21 @@ impl Balancer for ScriptedBalancer {
     fn pick(&mut self, cx: &mut Context, request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
         let offered = || nodes.iter().filter(|node| node.eligible);
         offered().next()?;
-        let task = records::request_record(&self.runner.script, request, self.next_item.as_ref(), cx.now);
+        let task =
+            records::request_record(&self.runner.script, request, self.next_item.as_ref(), cx.now);
         let arguments = vec![task, Datum::List(offered().map(records::node).collect())];
         let name = match self.runner.call("pick", arguments, cx.rng.bits())?.value {
             Datum::Record(RecordKind::Node, mut fields) => fields.swap_remove(0),
             other => other,
         };
-        let Some(chosen) = offered().find(|node| matches!(&name, Datum::Text(name) if **name == *node.name)) else {
-            return self.runner.reject_return_value("pick", &name, "one of the nodes that were offered");
+        let Some(chosen) =
+            offered().find(|node| matches!(&name, Datum::Text(name) if **name == *node.name))
+        else {
+            return self.runner.reject_return_value(
+                "pick",
+                &name,
+                "one of the nodes that were offered",
+            );
         };
         offered().for_each(|node| cx.note(node.id, score(node.active.into())));
         Some(chosen.id)

@@ -16,7 +16,11 @@ pub struct Example {
 
 macro_rules! example {
     ($folder:literal, $key:literal, $title:literal) => {
-        Example { key: $key, title: $title, source: include_str!(concat!("examples/", $folder, "-", $key, ".rhai")) }
+        Example {
+            key: $key,
+            title: $title,
+            source: include_str!(concat!("examples/", $folder, "-", $key, ".rhai")),
+        }
     };
 }
 

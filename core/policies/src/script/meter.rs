@@ -32,19 +32,36 @@ thread_local! {
 
 /// Starts a step whose scripts may execute `operations_allowed` operations.
 pub fn start(operations_allowed: u64) {
-    METER.set(Some(Meter { operations_allowed, operations_spent: 0, failed: None, printed: Some(Vec::new()) }));
+    METER.set(Some(Meter {
+        operations_allowed,
+        operations_spent: 0,
+        failed: None,
+        printed: Some(Vec::new()),
+    }));
 }
 
 /// Ends the step and returns its measurements.
 pub fn stop(at: Time) -> MeterReading {
-    let Some(Meter { operations_spent, failed, printed, .. }) = METER.take() else { return MeterReading::default() };
-    let printed = printed.into_iter().flatten().map(|(role, text)| PrintedLine { role, text, at }).collect();
-    MeterReading { operations_spent, halt: failed.map(|(role, fault)| Halt { role, fault, at }), printed }
+    let Some(Meter { operations_spent, failed, printed, .. }) = METER.take() else {
+        return MeterReading::default();
+    };
+    let printed =
+        printed.into_iter().flatten().map(|(role, text)| PrintedLine { role, text, at }).collect();
+    MeterReading {
+        operations_spent,
+        halt: failed.map(|(role, fault)| Halt { role, fault, at }),
+        printed,
+    }
 }
 
 /// Runs the read-only function `inspect` under its own meter, independently of any step in progress.
 pub fn meter_separately<T>(operations_allowed: u64, inspect: impl FnOnce() -> T) -> T {
-    let outer = METER.replace(Some(Meter { operations_allowed, operations_spent: 0, failed: None, printed: None }));
+    let outer = METER.replace(Some(Meter {
+        operations_allowed,
+        operations_spent: 0,
+        failed: None,
+        printed: None,
+    }));
     let result = inspect();
     METER.set(outer);
     result
@@ -64,7 +81,9 @@ pub(super) fn spend(operations: u64) -> bool {
 pub(super) fn print(role: Role, lines: &[String]) -> bool {
     METER.with_borrow_mut(|meter| {
         let Some(Meter { printed: Some(printed), .. }) = meter else { return false };
-        printed.extend(lines.iter().take(PRINTED_MAX + 1 - printed.len()).map(|line| (role, line.clone())));
+        printed.extend(
+            lines.iter().take(PRINTED_MAX + 1 - printed.len()).map(|line| (role, line.clone())),
+        );
         true
     })
 }

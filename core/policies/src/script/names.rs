@@ -57,6 +57,9 @@ const NAMES: &[(&[Role], &str, &str)] = &[
 impl Role {
     /// Returns the names that are useful to scripts in this role.
     pub fn names(self) -> impl Iterator<Item = Name> {
-        NAMES.iter().filter(move |(roles, ..)| roles.contains(&self)).map(|&(_, name, help)| Name { name, help })
+        NAMES
+            .iter()
+            .filter(move |(roles, ..)| roles.contains(&self))
+            .map(|&(_, name, help)| Name { name, help })
     }
 }

@@ -10,7 +10,9 @@ use switchyard_base::policy::script::ScriptSupport;
 pub(crate) const SCRIPTED: ScriptSupport<dyn Placer> = ScriptSupport {
     entry: entry("Places each task on the node with the highest `score(task, node)` of a script."),
     check: |script| super::sliders(Role::Place, script).map(drop),
-    build: |script| Box::new(ScriptedPlacer { runner: Runner::new(Role::Place, script), next_item: None }),
+    build: |script| {
+        Box::new(ScriptedPlacer { runner: Runner::new(Role::Place, script), next_item: None })
+    },
 };
 
 #[derive(Clone)]
@@ -24,16 +26,30 @@ impl Placer for ScriptedPlacer {
         self.next_item = Some(*item);
     }
 
-    fn place(&mut self, cx: &mut Context, waiting: &[Request], nodes: &[NodeState]) -> Option<Placement> {
+    fn place(
+        &mut self,
+        cx: &mut Context,
+        waiting: &[Request],
+        nodes: &[NodeState],
+    ) -> Option<Placement> {
         let request = waiting.first()?;
-        let task = records::request_record(&self.runner.script, request, self.next_item.as_ref(), cx.now);
+        let task =
+            records::request_record(&self.runner.script, request, self.next_item.as_ref(), cx.now);
         let mut best = None;
         for node in nodes.iter().filter(|node| node.can_take(request)) {
-            let value = self.runner.call("score", vec![task.clone(), records::node(node)], cx.rng.bits())?.value;
+            let value = self
+                .runner
+                .call("score", vec![task.clone(), records::node(node)], cx.rng.bits())?
+                .value;
             if value == Datum::Unit {
                 continue;
             }
-            let number = self.runner.require_number("score", &value, f64::NEG_INFINITY, "a number, or ()")?;
+            let number = self.runner.require_number(
+                "score",
+                &value,
+                f64::NEG_INFINITY,
+                "a number, or ()",
+            )?;
             cx.note(node.id, score(number));
             if best.is_none_or(|(highest, _)| number > highest) {
                 best = Some((number, node.id));

@@ -52,7 +52,8 @@ impl ScriptedQueue {
         let runner = Runner::new(Role::Queue, script);
         let rng = Rng::at(0, [0, 0]);
         Self {
-            key_reads: (runner.has_function("enqueued") || runner.has_function("dequeued")).then(KeyReads::default),
+            key_reads: (runner.has_function("enqueued") || runner.has_function("dequeued"))
+                .then(KeyReads::default),
             runner,
             rng,
             waiting: TaskHeap::default(),
@@ -81,11 +82,15 @@ impl ScriptedQueue {
                     *part = encode(value, "a number")?;
                 }
             }
-            value @ Datum::List(_) => return self.runner.reject_return_value("key", value, "a list of 1 to 4 numbers"),
+            value @ Datum::List(_) => {
+                return self.runner.reject_return_value("key", value, "a list of 1 to 4 numbers");
+            }
             value @ Datum::Unit
-                if self.runner.has_function("dequeued") && self.runner.script.source().contains(".id") =>
+                if self.runner.has_function("dequeued")
+                    && self.runner.script.source().contains(".id") =>
             {
-                let expected = "a number; attempts of one task share task.id, so keep state under task.turn";
+                let expected =
+                    "a number; attempts of one task share task.id, so keep state under task.turn";
                 return self.runner.reject_return_value("key", value, expected);
             }
             value => key[0] = encode(value, "a number")?,
@@ -118,11 +123,11 @@ impl ScriptedQueue {
     /// Calls `enqueued` or `dequeued`, if the script has it.
     fn notify(&mut self, function: &str, item: &Item) {
         if self.runner.has_function(function)
-            && let Some(returned) = self.runner.call(function, self.arguments(self.latest, item), self.rng.bits())
-            && self
-                .key_reads
-                .as_ref()
-                .is_some_and(|key_reads| returned.edits.iter().any(|edit| key_reads.is_affected_by(edit)))
+            && let Some(returned) =
+                self.runner.call(function, self.arguments(self.latest, item), self.rng.bits())
+            && self.key_reads.as_ref().is_some_and(|key_reads| {
+                returned.edits.iter().any(|edit| key_reads.is_affected_by(edit))
+            })
         {
             self.keyed_at = None;
         }
@@ -142,7 +147,9 @@ impl QueueDiscipline for ScriptedQueue {
         self.latest = now;
         if !self.is_current(now) {
             self.key_reads.iter_mut().for_each(KeyReads::clear);
-            std::mem::take(&mut self.waiting).iter().for_each(|waiting| self.push(now, waiting.item));
+            std::mem::take(&mut self.waiting)
+                .iter()
+                .for_each(|waiting| self.push(now, waiting.item));
             self.keyed_at = Some(now);
         }
         self.waiting.first().filter(|_| !meter::has_failed())
@@ -182,7 +189,8 @@ impl QueueDiscipline for ScriptedQueue {
             .take(CANDIDATES + 1)
             .find(|waiting| waiting.item.mark == item.mark && waiting.item.task == item.task);
         let cached = waiting.filter(|_| self.is_current(now)).map(|waiting| waiting.key);
-        let key = cached.unwrap_or_else(|| self.compute(now, item).map(|(key, _)| key).unwrap_or_default());
+        let key = cached
+            .unwrap_or_else(|| self.compute(now, item).map(|(key, _)| key).unwrap_or_default());
         score(f64::from_bits(total_order_bits(key[0]).cast_unsigned()))
     }
 
@@ -191,20 +199,30 @@ impl QueueDiscipline for ScriptedQueue {
     }
 
     fn preemptive(&self) -> bool {
-        let answer =
-            self.runner.has_function("preemptive").then(|| self.runner.call_pure("preemptive", Vec::new())).flatten();
+        let answer = self
+            .runner
+            .has_function("preemptive")
+            .then(|| self.runner.call_pure("preemptive", Vec::new()))
+            .flatten();
         match answer.map(|returned| returned.value) {
             Some(Datum::Flag(flag)) => flag,
             other => other
-                .and_then(|value| self.runner.reject_return_value("preemptive", &value, "true or false"))
+                .and_then(|value| {
+                    self.runner.reject_return_value("preemptive", &value, "true or false")
+                })
                 .unwrap_or(false),
         }
     }
 
     fn slice(&self, item: &Item) -> Option<Duration> {
-        let task = self.runner.has_function("quantum").then(|| records::task(&self.runner.script, item, item.mark))?;
-        let value = Some(self.runner.call_pure("quantum", vec![task])?.value).filter(|value| *value != Datum::Unit)?;
-        let seconds = self.runner.require_number("quantum", &value, 1e-6, "seconds above 0, or ()")?;
+        let task = self
+            .runner
+            .has_function("quantum")
+            .then(|| records::task(&self.runner.script, item, item.mark))?;
+        let value = Some(self.runner.call_pure("quantum", vec![task])?.value)
+            .filter(|value| *value != Datum::Unit)?;
+        let seconds =
+            self.runner.require_number("quantum", &value, 1e-6, "seconds above 0, or ()")?;
         Some(Duration((score(seconds) as u64).min(LONGEST)))
     }
 

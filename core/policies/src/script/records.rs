@@ -45,7 +45,12 @@ fn keyed_task(script: &Script, item: &Item, turn: i64, key: Datum) -> Datum {
 }
 
 /// Returns the record of a request's task. It uses `queued_item` if that is the same task, and otherwise only the request's fields.
-pub(super) fn request_record(script: &Script, request: &Request, queued_item: Option<&Item>, now: Time) -> Datum {
+pub(super) fn request_record(
+    script: &Script,
+    request: &Request,
+    queued_item: Option<&Item>,
+    now: Time,
+) -> Datum {
     let fallback = Item {
         task: request.task,
         arrival: now,

@@ -27,13 +27,17 @@ impl ScriptedRetry {
     /// Returns the delay that the script chooses, with the same contract as [`Schedule::delay`].
     pub fn delay(&mut self, turn: Turn, time_left: f64) -> Option<f64> {
         Schedule::ENDLESS.delay(turn, time_left)?;
-        let value = self.0.call("delay", vec![Datum::Integer(turn.retry.into())], turn.draw.to_bits())?.value;
+        let value = self
+            .0
+            .call("delay", vec![Datum::Integer(turn.retry.into())], turn.draw.to_bits())?
+            .value;
         let seconds = self.0.require_number(
             "delay",
             &Some(value).filter(|value| *value != Datum::Unit)?,
             0.0,
             "seconds from 0 up, or ()",
         )?;
-        Some(score(seconds) as f64).filter(|delay| *delay < time_left.min(switchyard_base::clock::LONGEST as f64))
+        Some(score(seconds) as f64)
+            .filter(|delay| *delay < time_left.min(switchyard_base::clock::LONGEST as f64))
     }
 }

@@ -21,7 +21,8 @@ pub enum Role {
 
 impl Role {
     /// All roles.
-    pub const ALL: [Self; 5] = [Self::Queue, Self::Balance, Self::Place, Self::Retry, Self::Autoscaler];
+    pub const ALL: [Self; 5] =
+        [Self::Queue, Self::Balance, Self::Place, Self::Retry, Self::Autoscaler];
 
     /// Returns the role's field name under `policies` in a scenario.
     pub fn key(self) -> &'static str {

@@ -5,7 +5,9 @@ use std::borrow::Cow;
 use std::cell::Cell;
 use std::sync::Arc;
 use switchyard_base::hint::{nearest_word, short};
-use switchyard_base::interpreter::{self, Call, CallResult, Datum, Function, Reply, Request, ScriptOutline, State};
+use switchyard_base::interpreter::{
+    self, Call, CallResult, Datum, Function, Reply, Request, ScriptOutline, State,
+};
 
 /// Base limit on the operations of one call.
 const OPERATIONS_MAX: u64 = 100_000;
@@ -38,12 +40,20 @@ pub(super) fn compile(role: Role, script: &Script) -> Result<ScriptOutline, Faul
         let named = || outline.functions.iter().filter(|function| function.name == *name);
         match named().next() {
             _ if named().any(|function| function.arguments == arguments.len()) => {}
-            Some(function) => return Err(Fault::new(function.line, format!("this function must begin {signature}"))),
+            Some(function) => {
+                return Err(Fault::new(
+                    function.line,
+                    format!("this function must begin {signature}"),
+                ));
+            }
             None if index == 0 => {
-                let missing = |line| Fault::new(line, format!("the script must define {signature}"));
+                let missing =
+                    |line| Fault::new(line, format!("the script must define {signature}"));
                 let misspelt = outline.functions.iter().find(is_similar);
-                return Err(misspelt
-                    .map_or_else(|| missing(1), |function| missing(function.line).fixing(&function.name, Some(name))));
+                return Err(misspelt.map_or_else(
+                    || missing(1),
+                    |function| missing(function.line).fixing(&function.name, Some(name)),
+                ));
             }
             None => {}
         }
@@ -81,11 +91,25 @@ impl Runner {
     }
 
     fn line(&self, function: &str) -> Option<u32> {
-        Some(self.outline.as_ref().as_ref().ok()?.functions.iter().find(|defined| defined.name == function)?.line)
+        Some(
+            self.outline
+                .as_ref()
+                .as_ref()
+                .ok()?
+                .functions
+                .iter()
+                .find(|defined| defined.name == function)?
+                .line,
+        )
     }
 
     /// Calls a function that may change the state and draw random numbers. Returns `None` after an error.
-    pub fn call(&mut self, function: &str, arguments: Vec<Datum>, random_seed: u64) -> Option<CallResult> {
+    pub fn call(
+        &mut self,
+        function: &str,
+        arguments: Vec<Datum>,
+        random_seed: u64,
+    ) -> Option<CallResult> {
         // Take the state, because the interpreter edits it in place only if it holds the sole reference.
         let state = self.state.take_if(|_| !meter::has_failed())?;
         let mut returned = self.run(function, arguments, state, Some(random_seed))?;
@@ -98,7 +122,13 @@ impl Runner {
         self.run(function, arguments, self.state.clone().filter(|_| !meter::has_failed())?, None)
     }
 
-    fn run(&self, function: &str, arguments: Vec<Datum>, state: State, random_seed: Option<u64>) -> Option<CallResult> {
+    fn run(
+        &self,
+        function: &str,
+        arguments: Vec<Datum>,
+        state: State,
+        random_seed: Option<u64>,
+    ) -> Option<CallResult> {
         match &*self.outline {
             Ok(outline) if self.has_pending_output.get() => {
                 self.has_pending_output.set(!meter::print(self.role, &outline.printed))
@@ -106,8 +136,9 @@ impl Runner {
             Ok(_) => {}
             Err(fault) => return self.fail(function, fault.clone()),
         }
-        let entries =
-            arguments.iter().map(|argument| if let Datum::List(list) = argument { list.len() as u64 } else { 0 });
+        let entries = arguments
+            .iter()
+            .map(|argument| if let Datum::List(list) = argument { list.len() as u64 } else { 0 });
         let operations = OPERATIONS_MAX + OPERATIONS_PER_ENTRY * entries.sum::<u64>();
         let call = Call { function, arguments, state, random_seed, operations };
         let reply = interpreter::ask(request(&self.script, Some(call)));
@@ -120,7 +151,10 @@ impl Runner {
                 return Some(returned);
             }
             Reply::Aborted(fault, _) | Reply::Failed(fault) => fault,
-            _ => Fault::new(0, format!("{function} took too many operations at one moment of simulated time")),
+            _ => Fault::new(
+                0,
+                format!("{function} took too many operations at one moment of simulated time"),
+            ),
         };
         self.fail(function, fault)
     }
@@ -135,7 +169,12 @@ impl Runner {
     }
 
     /// Stops the run because `function` returned an invalid `value`.
-    pub fn reject_return_value<T>(&self, function: &str, value: &Datum, expected: &str) -> Option<T> {
+    pub fn reject_return_value<T>(
+        &self,
+        function: &str,
+        value: &Datum,
+        expected: &str,
+    ) -> Option<T> {
         let value = match value {
             Datum::Unit => "()".to_owned(),
             Datum::Flag(flag) => flag.to_string(),
@@ -148,12 +187,21 @@ impl Runner {
         };
         self.fail(
             function,
-            Fault::new(self.returned_at.get(), format!("{function} returned {value}: expected {expected}")),
+            Fault::new(
+                self.returned_at.get(),
+                format!("{function} returned {value}: expected {expected}"),
+            ),
         )
     }
 
     /// Returns `value` as a number if it is one and is at least `min`. Otherwise stops the run.
-    pub fn require_number(&self, function: &str, value: &Datum, min: f64, expected: &str) -> Option<f64> {
+    pub fn require_number(
+        &self,
+        function: &str,
+        value: &Datum,
+        min: f64,
+        expected: &str,
+    ) -> Option<f64> {
         match *value {
             Datum::Integer(number) if number as f64 >= min => Some(number as f64),
             // Adding 0 turns −0 into 0, so that the two are equal under every ordering.

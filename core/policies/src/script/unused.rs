@@ -9,17 +9,26 @@ const PREFIX_LEN: usize = 5;
 
 /// Returns the definitions of `script` that none of `roles` uses, each with the signature that was probably intended.
 pub fn unused(roles: &[Role], script: &Script) -> Vec<(UnusedName, Option<String>)> {
-    let Some(outline) = roles.first().and_then(|role| runner::compile(*role, script).ok()) else { return Vec::new() };
+    let Some(outline) = roles.first().and_then(|role| runner::compile(*role, script).ok()) else {
+        return Vec::new();
+    };
     let called = || roles.iter().flat_map(|role| role.functions());
-    let missing = || called().filter(|(name, _)| outline.functions.iter().all(|function| function.name != *name));
+    let missing = || {
+        called().filter(|(name, _)| outline.functions.iter().all(|function| function.name != *name))
+    };
     let explain = |unused: &UnusedName| {
         let lower = unused.name.to_lowercase();
-        let is_similar =
-            |name: &str| lower.contains(&name[..PREFIX_LEN.min(name.len())]) || nearest_word(&lower, &[name]).is_some();
+        let is_similar = |name: &str| {
+            lower.contains(&name[..PREFIX_LEN.min(name.len())])
+                || nearest_word(&lower, &[name]).is_some()
+        };
         let intended = missing().find(|(name, _)| is_similar(name));
         let intended = intended.map(|(name, arguments)| runner::signature(name, arguments));
-        let should_report =
-            if unused.is_function { called().all(|(name, _)| *name != unused.name) } else { intended.is_some() };
+        let should_report = if unused.is_function {
+            called().all(|(name, _)| *name != unused.name)
+        } else {
+            intended.is_some()
+        };
         should_report.then(|| (unused.clone(), intended))
     };
     outline.unused.iter().filter_map(explain).collect()

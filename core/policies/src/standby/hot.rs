@@ -13,7 +13,12 @@ pub(super) const ENTRY: Entry<Spare> = Entry {
     source: TRIVEDI,
     measure: Measure::Duration,
     params: &[takeover(3_000)],
-    build: |values| Box::new(Spare { takeover: values.by_key(ENTRY.params).duration("takeover"), ..Spare::default() }),
+    build: |values| {
+        Box::new(Spare {
+            takeover: values.by_key(ENTRY.params).duration("takeover"),
+            ..Spare::default()
+        })
+    },
 };
 
 #[cfg(test)]

@@ -34,7 +34,8 @@ impl Chain {
         let mut tail_probability = 0.0;
         for down in 1..=max {
             let next = last_probability * self.failure_rate(down - 1) / self.repair_rate(down);
-            tail_probability = (tail_probability + if down > units { next } else { 0.0 }) / (1.0 + next);
+            tail_probability =
+                (tail_probability + if down > units { next } else { 0.0 }) / (1.0 + next);
             last_probability = next / (1.0 + next);
         }
         tail_probability
@@ -43,7 +44,8 @@ impl Chain {
     /// Returns the mean time from all units working until the service is down.
     pub fn mttf(&self) -> f64 {
         let step = |passage_time: &mut f64, down| {
-            *passage_time = (1.0 + self.repair_rate(down) * *passage_time) / self.failure_rate(down);
+            *passage_time =
+                (1.0 + self.repair_rate(down) * *passage_time) / self.failure_rate(down);
             Some(*passage_time)
         };
         (0..=self.spares).scan(0.0, step).sum()
@@ -51,7 +53,8 @@ impl Chain {
 
     fn failure_rate(&self, down: u32) -> f64 {
         let up = self.needed + self.spares - down;
-        f64::from(up.min(self.needed)) * self.failure + f64::from(up.saturating_sub(self.needed)) * self.spare_failure
+        f64::from(up.min(self.needed)) * self.failure
+            + f64::from(up.saturating_sub(self.needed)) * self.spare_failure
     }
 
     fn repair_rate(&self, down: u32) -> f64 {

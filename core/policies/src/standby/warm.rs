@@ -16,7 +16,13 @@ pub(super) const ENTRY: Entry<Spare> = Entry {
         takeover(30_000),
         Param::millis("lag", 0, 5_000, "Replication lag of a spare."),
         Param::real("cost", 0.0, 1.0, 0.5, "Cost of an idle spare, as a share of its price."),
-        Param::real("wear", 0.0, 1.0, 0.2, "Failure rate of an idle spare, relative to a working unit."),
+        Param::real(
+            "wear",
+            0.0,
+            1.0,
+            0.2,
+            "Failure rate of an idle spare, relative to a working unit.",
+        ),
     ],
     build: |values| {
         let values = values.by_key(ENTRY.params);

@@ -2,7 +2,10 @@
 
 use super::parts::{check_distribution, check_range, distribution_problem};
 use super::{CheckResult, Problem};
-use crate::{Additions, Binding, CallGraph, IoBurst, Scenario, ServiceKind, Source, SourceAdditions, TaskSpec};
+use crate::{
+    Additions, Binding, CallGraph, IoBurst, Scenario, ServiceKind, Source, SourceAdditions,
+    TaskSpec,
+};
 use switchyard_base::clock::{Duration, LONGEST};
 
 pub(crate) fn check(additions: &Additions, scenario: &Scenario) -> CheckResult {
@@ -19,13 +22,20 @@ pub(crate) fn check(additions: &Additions, scenario: &Scenario) -> CheckResult {
         check_source(source_additions, &scenario.workload[source])
             .and_then(|()| check_served_by(additions, scenario, source))
             .map_err(|problem| problem.within(source).within("workload"))?;
-        for (index, task_additions) in
-            source_additions.tasks.iter().enumerate().filter(|(_, task_additions)| !task_additions.io_bursts.is_empty())
+        for (index, task_additions) in source_additions
+            .tasks
+            .iter()
+            .enumerate()
+            .filter(|(_, task_additions)| !task_additions.io_bursts.is_empty())
         {
             let task = scenario.workload.get(source).and_then(|source| source.tasks.get(index));
             task.ok_or_else(|| Problem::new("", "there is no such task"))
-                .and_then(|task| check_bursts(&task_additions.io_bursts, task, scenario.policies.binding))
-                .map_err(|problem| problem.within(format_args!("workload.{source}.tasks.{index}")))?;
+                .and_then(|task| {
+                    check_bursts(&task_additions.io_bursts, task, scenario.policies.binding)
+                })
+                .map_err(|problem| {
+                    problem.within(format_args!("workload.{source}.tasks.{index}"))
+                })?;
         }
     }
     if additions.workload.iter().any(|source_additions| !source_additions.calls.is_empty()) {
@@ -35,31 +45,47 @@ pub(crate) fn check(additions: &Additions, scenario: &Scenario) -> CheckResult {
 }
 
 fn check_source(source_additions: &SourceAdditions, source: &Source) -> CheckResult {
-    if !source.has_clients() && (source_additions.patience.is_some() || !source_additions.calls.is_empty()) {
-        return Err(Problem::new("", "calls and patience need clients: join the parts with RunConfig::new"));
+    if !source.has_clients()
+        && (source_additions.patience.is_some() || !source_additions.calls.is_empty())
+    {
+        return Err(Problem::new(
+            "",
+            "calls and patience need clients: join the parts with RunConfig::new",
+        ));
     }
     for (index, call) in source_additions.calls.iter().enumerate() {
         check_range(&format!("calls.{index}.probability"), call.probability, 0.0, 1.0)?;
     }
     if let Some(time) = &source_additions.service {
-        time.sampler().map_err(|error| distribution_problem(error, time.kind()).within("service"))?;
+        time.sampler()
+            .map_err(|error| distribution_problem(error, time.kind()).within("service"))?;
     }
-    source_additions.patience.as_ref().map_or(Ok(()), |patience| check_distribution("patience", patience))
+    source_additions
+        .patience
+        .as_ref()
+        .map_or(Ok(()), |patience| check_distribution("patience", patience))
 }
 
 fn check_served_by(additions: &Additions, scenario: &Scenario, index: usize) -> CheckResult {
     let Some(name) = &additions.workload[index].served_by else { return Ok(()) };
     let Source { class, .. } = &scenario.workload[index];
     let scalers = scenario.autoscale.iter().flat_map(|autoscale| &autoscale.services);
-    let mut pairs = additions.served_classes(scenario).chain(scalers.map(|scaler| (&scaler.service, &scaler.class)));
+    let mut pairs = additions
+        .served_classes(scenario)
+        .chain(scalers.map(|scaler| (&scaler.service, &scaler.class)));
     let message = match scenario.services.iter().find(|service| service.name == *name) {
         None => format!("there is no service {name:?}"),
         Some(service) if service.kind == ServiceKind::Job => "a job serves no requests".to_owned(),
-        _ if scenario.until.is_none() => "a service never stops: set until to end the run".to_owned(),
+        _ if scenario.until.is_none() => {
+            "a service never stops: set until to end the run".to_owned()
+        }
         _ if pairs.any(|(service, other)| (service == name) != (other == class)) => {
             "a service serves one class, and a class has one service".to_owned()
         }
-        _ => return super::elastic::check_routed(scenario, class).map_err(|problem| problem.within("served_by")),
+        _ => {
+            return super::elastic::check_routed(scenario, class)
+                .map_err(|problem| problem.within("served_by"));
+        }
     };
     Err(Problem::new("served_by", message))
 }
@@ -72,13 +98,22 @@ fn check_bursts(bursts: &[IoBurst], task: &TaskSpec, binding: Binding) -> CheckR
     for (index, burst @ &IoBurst { after, length, .. }) in bursts.iter().enumerate() {
         let path = format!("io_bursts.{index}.after");
         if let Some(previous) = previous.replace(after).filter(|previous| after <= *previous) {
-            return Err(Problem::new(path, format!("{after} is out of order: expected more than {previous}")));
+            return Err(Problem::new(
+                path,
+                format!("{after} is out of order: expected more than {previous}"),
+            ));
         }
         if after > task.work {
-            return Err(Problem::new(path, format!("{after} is more than the task's work of {}", task.work)));
+            return Err(Problem::new(
+                path,
+                format!("{after} is more than the task's work of {}", task.work),
+            ));
         }
         if !burst.suits(binding, task.work) {
-            return Err(Problem::new(path, "a task begins or ends with I/O only under early binding"));
+            return Err(Problem::new(
+                path,
+                "a task begins or ends with I/O only under early binding",
+            ));
         }
         check_duration(&format!("io_bursts.{index}.length"), length)?;
     }

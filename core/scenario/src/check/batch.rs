@@ -1,6 +1,8 @@
 //! Checks of batch jobs and their queues.
 
-use super::parts::{LargestNodes, Regions, check_attributes, check_name, check_positive, check_range};
+use super::parts::{
+    LargestNodes, Regions, check_attributes, check_name, check_positive, check_range,
+};
 use super::{CheckResult, Problem};
 use crate::{Batch, BatchJob, BatchStage, Binding, Scenario};
 use switchyard_base::clock::LONGEST;
@@ -12,12 +14,23 @@ const QUEUES_MAX: f64 = 200.0;
 /// Maximum total number of tasks across all jobs.
 const TASKS_MAX: f64 = 1_000_000.0;
 
-pub(super) fn check(scenario: &Scenario, batch: &Batch, largest: &LargestNodes, regions: &Regions) -> CheckResult {
+pub(super) fn check(
+    scenario: &Scenario,
+    batch: &Batch,
+    largest: &LargestNodes,
+    regions: &Regions,
+) -> CheckResult {
     if scenario.policies.binding != Binding::Late {
-        return Err(Problem::new("policies.binding", "jobs wait until nodes have room: say binding: late"));
+        return Err(Problem::new(
+            "policies.binding",
+            "jobs wait until nodes have room: say binding: late",
+        ));
     }
     if batch.speculate && scenario.until.is_none() {
-        return Err(Problem::new("until", "speculation runs while a job is open: set until to end the run"));
+        return Err(Problem::new(
+            "until",
+            "speculation runs while a job is open: set until to end the run",
+        ));
     }
     check_rules(batch)
         .and_then(|()| check_jobs(scenario, batch, largest, regions))
@@ -32,10 +45,13 @@ fn check_rules(batch: &Batch) -> CheckResult {
             if batch.queue(Some(&queue.name)) != Some(index) {
                 return Err(Problem::new("name", "another queue has this name"));
             }
-            if queue.parent.is_some() && batch.queue(queue.parent.as_deref()).is_none_or(|parent| parent >= index) {
+            if queue.parent.is_some()
+                && batch.queue(queue.parent.as_deref()).is_none_or(|parent| parent >= index)
+            {
                 return Err(Problem::new("parent", "expected a queue listed before this one"));
             }
-            check_range("weight", queue.weight.into(), 1.0, 1e6).and(check_range("max", queue.max, 0.0, 1.0))
+            check_range("weight", queue.weight.into(), 1.0, 1e6)
+                .and(check_range("max", queue.max, 0.0, 1.0))
         };
         check().map_err(|problem| problem.within(index).within("queues"))?;
     }
@@ -48,7 +64,12 @@ fn check_rules(batch: &Batch) -> CheckResult {
     check_range("stragglers.slowdown", stragglers.slowdown, 1.0, 1_000.0)
 }
 
-fn check_jobs(scenario: &Scenario, batch: &Batch, largest: &LargestNodes, regions: &Regions) -> CheckResult {
+fn check_jobs(
+    scenario: &Scenario,
+    batch: &Batch,
+    largest: &LargestNodes,
+    regions: &Regions,
+) -> CheckResult {
     check_range("jobs", batch.jobs.len() as f64, 1.0, JOBS_MAX)?;
     let mut tasks = 0.0;
     for (index, job) in batch.jobs.iter().enumerate() {
@@ -86,7 +107,10 @@ fn check_job(batch: &Batch, job: &BatchJob, earlier_jobs: &[BatchJob]) -> CheckR
     };
     if batch.queue(Some(name)).is_none() {
         let candidates: Vec<_> = batch.queues.iter().map(|queue| queue.name.as_str()).collect();
-        return Err(Problem::new("queue", format!("there is no queue {name:?}{}", hint(name, &candidates))));
+        return Err(Problem::new(
+            "queue",
+            format!("there is no queue {name:?}{}", hint(name, &candidates)),
+        ));
     }
     if batch.queues.iter().any(|queue| queue.parent == job.queue) {
         Err(Problem::new("queue", "this queue has child queues: name one of them"))
@@ -108,13 +132,20 @@ fn check_stage(scenario: &Scenario, stage: &BatchStage) -> CheckResult {
     }
     if let Some(checkpoint) = stage.checkpoint {
         check_positive("checkpoint.every", checkpoint.every)?;
-        check_range("checkpoint.cost", checkpoint.cost.as_secs_f64(), 0.0, checkpoint.every.as_secs_f64())?;
+        check_range(
+            "checkpoint.cost",
+            checkpoint.cost.as_secs_f64(),
+            0.0,
+            checkpoint.every.as_secs_f64(),
+        )?;
     }
     // The epsilon offsets rounding errors, so that a capacity of 0.3 holds three tasks of 0.1.
-    let tasks_that_fit =
-        |capacity: f64, demand: f64| if demand > 0.0 { (capacity / demand + 1e-9).floor() } else { TASKS_MAX };
+    let tasks_that_fit = |capacity: f64, demand: f64| {
+        if demand > 0.0 { (capacity / demand + 1e-9).floor() } else { TASKS_MAX }
+    };
     let counts = scenario.nodes.iter().map(|node| {
-        f64::from(node.count) * tasks_that_fit(node.cpu, stage.cpu).min(tasks_that_fit(node.memory, stage.memory))
+        f64::from(node.count)
+            * tasks_that_fit(node.cpu, stage.cpu).min(tasks_that_fit(node.memory, stage.memory))
     });
     let max_tasks = counts.sum::<f64>();
     let may_grow = !(scenario.script.is_empty() && scenario.pools().is_empty());

@@ -17,7 +17,9 @@ pub(super) fn check(scenario: &Scenario) -> CheckResult {
         ));
     }
     if let Some(abilities) = abilities {
-        if !abilities.corruption && scenario.faults.as_ref().is_some_and(|faults| faults.random.corrupt_disk > 0.0) {
+        if !abilities.corruption
+            && scenario.faults.as_ref().is_some_and(|faults| faults.random.corrupt_disk > 0.0)
+        {
             return Err(Problem::new("faults.random.corrupt_disk", NO_CORRUPTION));
         }
         if !scenario.logs.is_empty() && !abilities.logs {
@@ -29,7 +31,10 @@ pub(super) fn check(scenario: &Scenario) -> CheckResult {
                 .map_err(|reason| Problem::new("", reason).within(index).within("script"))?;
         }
     }
-    scenario.compare.as_ref().map_or(Ok(()), |compare| check_lanes(scenario, compare, abilities.is_some()))
+    scenario
+        .compare
+        .as_ref()
+        .map_or(Ok(()), |compare| check_lanes(scenario, compare, abilities.is_some()))
 }
 
 fn check_lanes(scenario: &Scenario, compare: &Compare, is_replicated: bool) -> CheckResult {
@@ -38,18 +43,26 @@ fn check_lanes(scenario: &Scenario, compare: &Compare, is_replicated: bool) -> C
     }
     if compare.with.len() > OTHERS_MAX {
         let len = compare.with.len();
-        return Err(Problem::new("compare.with", format!("{len} entries: expected at most {OTHERS_MAX}")));
+        return Err(Problem::new(
+            "compare.with",
+            format!("{len} entries: expected at most {OTHERS_MAX}"),
+        ));
     }
     if !compare.probe.is_zero() {
         parts::check_range("compare.probe", compare.probe.as_secs_f64(), 0.001, 3_600.0)?;
     }
     parts::check_range("compare.timeout", compare.timeout.as_secs_f64(), 0.001, 3_600.0)?;
     for (index, other) in scenario.compared().iter().skip(1).enumerate() {
-        let to_problem =
-            |(param, reason)| Problem::new(param, reason).within(other.key()).within(index).within("compare.with");
+        let to_problem = |(param, reason)| {
+            Problem::new(param, reason).within(other.key()).within(index).within("compare.with")
+        };
         other.build().check().map_err(to_problem)?;
         // A lane may lack a node that the script names, or an ability that it needs.
-        let lane = Scenario { control: Some(other.clone()), compare: Some(Compare::default()), ..scenario.clone() };
+        let lane = Scenario {
+            control: Some(other.clone()),
+            compare: Some(Compare::default()),
+            ..scenario.clone()
+        };
         lane.check()?;
     }
     Ok(())

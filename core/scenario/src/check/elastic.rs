@@ -3,8 +3,8 @@
 use super::parts::{check_name, check_positive, check_range};
 use super::{CONTAINERS, CheckResult, NODES, Problem};
 use crate::{
-    Autoscale, Binding, Data, HOSTNAME, Horizontal, NodeScaling, NodeSpec, Pace, PacePolicy, Pool, Portion, REGION,
-    ScaleMetric, Scenario, ServiceKind,
+    Autoscale, Binding, Data, HOSTNAME, Horizontal, NodeScaling, NodeSpec, Pace, PacePolicy, Pool,
+    Portion, REGION, ScaleMetric, Scenario, ServiceKind,
 };
 use switchyard_base::clock::Duration;
 
@@ -17,10 +17,14 @@ const SAMPLES_MAX: f64 = 100_000.0;
 
 pub(super) fn check(scenario: &Scenario, workers: usize) -> CheckResult {
     if scenario.until.is_none() {
-        return Err(Problem::new("until", "autoscalers and data never stop: set until to end the run"));
+        return Err(Problem::new(
+            "until",
+            "autoscalers and data never stop: set until to end the run",
+        ));
     }
     if let Some(autoscale) = &scenario.autoscale {
-        check_autoscale(scenario, autoscale, workers).map_err(|problem| problem.within("autoscale"))?;
+        check_autoscale(scenario, autoscale, workers)
+            .map_err(|problem| problem.within("autoscale"))?;
     }
     let Some(data) = &scenario.data else { return Ok(()) };
     check_data(scenario, data, workers).map_err(|problem| problem.within("data"))
@@ -31,17 +35,24 @@ fn check_each(path: &str, length: usize, check: &dyn Fn(usize) -> CheckResult) -
     if length > LIST_MAX {
         return Err(Problem::new(path, format!("{length} entries: expected at most {LIST_MAX}")));
     }
-    (0..length).try_for_each(|index| check(index).map_err(|problem| problem.within(index).within(path)))
+    (0..length)
+        .try_for_each(|index| check(index).map_err(|problem| problem.within(index).within(path)))
 }
 
 fn check_autoscale(scenario: &Scenario, autoscale: &Autoscale, workers: usize) -> CheckResult {
     let Autoscale { services, pools, nodes } = autoscale;
-    check_each("services", services.len(), &|index| check_horizontal(scenario, &services[index], &services[..index]))?;
+    check_each("services", services.len(), &|index| {
+        check_horizontal(scenario, &services[index], &services[..index])
+    })?;
     check_each("pools", pools.len(), &|index| check_pool(&pools[index], &pools[..index], workers))?;
     check_nodes(nodes).map_err(|problem| problem.within("nodes"))
 }
 
-fn check_horizontal(scenario: &Scenario, scaler: &Horizontal, earlier: &[Horizontal]) -> CheckResult {
+fn check_horizontal(
+    scenario: &Scenario,
+    scaler: &Horizontal,
+    earlier: &[Horizontal],
+) -> CheckResult {
     let Horizontal { service: name, every, schedule, .. } = scaler;
     let Some(service) = scenario.services.iter().find(|service| service.name == *name) else {
         return Err(Problem::new("service", format!("there is no service {name:?}")));
@@ -53,14 +64,25 @@ fn check_horizontal(scenario: &Scenario, scaler: &Horizontal, earlier: &[Horizon
     if earlier.iter().any(|other| other.service == *name || other.class == scaler.class) {
         return Err(Problem::new("", "a service has one autoscaler, and a class one service"));
     }
-    if scaler.metric == ScaleMetric::Cpu && service.requests.cpu.or(service.limits.cpu).is_none_or(|cpu| cpu < 0.001) {
-        return Err(Problem::new("metric", "the service requests no cpu, so it has no utilisation"));
+    if scaler.metric == ScaleMetric::Cpu
+        && service.requests.cpu.or(service.limits.cpu).is_none_or(|cpu| cpu < 0.001)
+    {
+        return Err(Problem::new(
+            "metric",
+            "the service requests no cpu, so it has no utilisation",
+        ));
     }
-    let others = scenario.services.iter().filter(|other| other.name != *name).map(|other| other.replicas);
+    let others =
+        scenario.services.iter().filter(|other| other.name != *name).map(|other| other.replicas);
     let reserved: f64 = others.chain(earlier.iter().map(|other| other.max)).map(f64::from).sum();
     check_range("max", scaler.max.into(), 1.0, (CONTAINERS as f64 - reserved).max(1.0))?;
     check_range("min", scaler.min.into(), 1.0, scaler.max.into())?;
-    check_range("target", scaler.target, if scaler.metric == ScaleMetric::Cpu { 1.0 } else { 0.001 }, 1e6)?;
+    check_range(
+        "target",
+        scaler.target,
+        if scaler.metric == ScaleMetric::Cpu { 1.0 } else { 0.001 },
+        1e6,
+    )?;
     check_range("tolerance", scaler.tolerance, 0.0, 1.0)?;
     check_range("every", every.as_secs_f64(), 0.1, 1e6)?;
     check_scaling_behavior(&scaler.up, *every, u8::MAX).map_err(|problem| problem.within("up"))?;
@@ -108,7 +130,10 @@ fn check_pool(pool: &Pool, earlier: &[Pool], workers: usize) -> CheckResult {
         return Err(Problem::new("name", "another pool has this name"));
     }
     if pool.node.name.is_some() || pool.node.count != 1 {
-        return Err(Problem::new("node", "a pool names and counts its nodes: leave name and count out"));
+        return Err(Problem::new(
+            "node",
+            "a pool names and counts its nodes: leave name and count out",
+        ));
     }
     pool.node.check().map_err(|problem| problem.within("node"))?;
     let reserved = workers + earlier.iter().map(|other| usize::from(other.max)).sum::<usize>();
@@ -130,7 +155,8 @@ fn check_data(scenario: &Scenario, data: &Data, workers: usize) -> CheckResult {
     check_range("shards", data.shards.into(), 1.0, 100_000.0)?;
     check_range("replicas", data.replicas.into(), 1.0, workers.min(7) as f64)?;
     let has_label = |label: &String| {
-        let is_implied = |node: &NodeSpec| label == HOSTNAME || label == REGION && node.region.is_some();
+        let is_implied =
+            |node: &NodeSpec| label == HOSTNAME || label == REGION && node.region.is_some();
         scenario.nodes.iter().any(|node| node.labels.contains_key(label) || is_implied(node))
     };
     if let Some(label) = data.spread_by.as_ref().filter(|label| !has_label(label)) {

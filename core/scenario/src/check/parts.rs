@@ -28,14 +28,21 @@ pub(super) fn check_positive(path: &str, value: Duration) -> CheckResult {
     if (1..=LONGEST).contains(&value.0) {
         Ok(())
     } else {
-        Err(Problem::new(path, format!("{value} is out of range: expected a length of time above 0")))
+        Err(Problem::new(
+            path,
+            format!("{value} is out of range: expected a length of time above 0"),
+        ))
     }
 }
 
 pub(super) fn check_name(path: &str, name: Option<&str>) -> CheckResult {
     let Some(name) = name else { return Ok(()) };
-    if name.is_empty() || name.chars().nth(NAME_MAX).is_some() || name.chars().any(char::is_control) {
-        Err(Problem::new(path, format!("a name has 1 to {NAME_MAX} characters, none of them a control character")))
+    if name.is_empty() || name.chars().nth(NAME_MAX).is_some() || name.chars().any(char::is_control)
+    {
+        Err(Problem::new(
+            path,
+            format!("a name has 1 to {NAME_MAX} characters, none of them a control character"),
+        ))
     } else {
         Ok(())
     }
@@ -46,7 +53,10 @@ impl NodeSpec {
         check_name("name", self.name.as_deref())?;
         check_name("region", self.region.as_deref())?;
         if self.count == 0 {
-            return Err(Problem::new("count", "0 nodes: expected at least 1, or leave the entry out"));
+            return Err(Problem::new(
+                "count",
+                "0 nodes: expected at least 1, or leave the entry out",
+            ));
         }
         check_range("cpu", self.cpu, 0.001, AMOUNT_MAX)?;
         check_range("memory", self.memory, 0.0, AMOUNT_MAX)?;
@@ -77,7 +87,11 @@ impl Source {
                 largest.check(&defaults)?;
                 self.check_keys()?;
                 // A class that is only called ends with its callers.
-                self.check_generated(if self.think.is_some() { scenario.until } else { Some(Time::NEVER) })
+                self.check_generated(if self.think.is_some() {
+                    scenario.until
+                } else {
+                    Some(Time::NEVER)
+                })
             }
             (None, true) if self.service.is_some() => {
                 let class = &self.class;
@@ -88,15 +102,21 @@ impl Source {
                     ),
                 ))
             }
-            (None, true) => Err(Problem::new("", "a source has tasks, or arrivals and service: this one has neither")),
-            (Some(_), false) => {
-                Err(Problem::new("arrivals", "a source has tasks or arrivals, not both: write two sources"))
-            }
+            (None, true) => Err(Problem::new(
+                "",
+                "a source has tasks, or arrivals and service: this one has neither",
+            )),
+            (Some(_), false) => Err(Problem::new(
+                "arrivals",
+                "a source has tasks or arrivals, not both: write two sources",
+            )),
             (None, false) => self.check_listed(&defaults, largest, regions, tasks),
             (Some(arrivals), true) => {
                 largest.check(&defaults)?;
                 self.check_keys()?;
-                arrivals.check().map_err(|error| distribution_problem(error, arrivals.kind()).within("arrivals"))?;
+                arrivals.check().map_err(|error| {
+                    distribution_problem(error, arrivals.kind()).within("arrivals")
+                })?;
                 self.check_generated(scenario.until)
             }
         }
@@ -168,15 +188,19 @@ impl Source {
         };
         check_distribution("service", service)?;
         if self.limit == Some(0) {
-            return Err(Problem::new("limit", "0 tasks: expected at least 1, or leave the source out"));
+            return Err(Problem::new(
+                "limit",
+                "0 tasks: expected at least 1, or leave the source out",
+            ));
         }
         if self.end.is_some_and(|end| end <= self.start) {
             return Err(Problem::new("end", "a source ends after it starts"));
         }
         match (self.limit, self.end, until) {
-            (None, None, None) => {
-                Err(Problem::new("", "this source never ends: give it a limit or an end, or the scenario an until"))
-            }
+            (None, None, None) => Err(Problem::new(
+                "",
+                "this source never ends: give it a limit or an end, or the scenario an until",
+            )),
             _ => Ok(()),
         }
     }
@@ -184,7 +208,9 @@ impl Source {
 
 /// Runs [`Distribution::check`], and reports its error under `path`.
 pub(super) fn check_distribution(path: &str, distribution: &Distribution) -> CheckResult {
-    distribution.check().map_err(|error| distribution_problem(error, distribution.kind()).within(path))
+    distribution
+        .check()
+        .map_err(|error| distribution_problem(error, distribution.kind()).within(path))
 }
 
 pub(super) fn distribution_problem((param, message): Fault, kind: &str) -> Problem {
@@ -193,7 +219,9 @@ pub(super) fn distribution_problem((param, message): Fault, kind: &str) -> Probl
 
 /// Checks the values of task attributes. [`LargestNodes::check`] checks whether such a task fits on a node.
 pub(super) fn check_attributes(attributes: &TaskTraits, regions: &Regions) -> CheckResult {
-    for (path, amount) in [("cpu", attributes.cpu), ("memory", attributes.memory), ("disk", attributes.disk)] {
+    for (path, amount) in
+        [("cpu", attributes.cpu), ("memory", attributes.memory), ("disk", attributes.disk)]
+    {
         check_range(path, amount.unwrap_or(0.0), 0.0, AMOUNT_MAX)?;
     }
     let priority = attributes.priority.unwrap_or(0);
@@ -232,19 +260,27 @@ impl LargestNodes {
 
     /// Checks that a task with `attributes` fits on at least one node.
     pub fn check(&self, attributes: &TaskTraits) -> CheckResult {
-        let demand = [attributes.cpu.unwrap_or(1.0), attributes.memory.unwrap_or(0.0), attributes.disk.unwrap_or(0.0)];
+        let demand = [
+            attributes.cpu.unwrap_or(1.0),
+            attributes.memory.unwrap_or(0.0),
+            attributes.disk.unwrap_or(0.0),
+        ];
         if self.0.iter().any(|size| holds(size, &demand)) {
             return Ok(());
         }
         for (index, resource) in ["cpu", "memory", "disk"].into_iter().enumerate() {
             let max = self.0.iter().map(|size| size[index]).fold(0.0, f64::max);
             if demand[index] > max {
-                let message = format!("no node can ever hold {}: the largest has {max}", demand[index]);
+                let message =
+                    format!("no node can ever hold {}: the largest has {max}", demand[index]);
                 return Err(Problem::new(resource, message));
             }
         }
         let [cpu, memory, disk] = demand;
-        Err(Problem::new("", format!("no node has cpu {cpu}, memory {memory} and disk {disk} together")))
+        Err(Problem::new(
+            "",
+            format!("no node has cpu {cpu}, memory {memory} and disk {disk} together"),
+        ))
     }
 }
 
@@ -283,7 +319,8 @@ pub(super) enum RegionRule {
 impl Regions {
     pub fn from_scenario(scenario: &Scenario) -> Self {
         let nodes = all_nodes(scenario);
-        let hosting_regions = nodes.filter_map(|node| node.region.clone()).chain(scenario.network.region.clone());
+        let hosting_regions =
+            nodes.filter_map(|node| node.region.clone()).chain(scenario.network.region.clone());
         let hosting_regions = hosting_regions.chain(scenario.network.control.iter().cloned());
         let mut used = BTreeSet::new();
         used.extend(hosting_regions);
@@ -315,12 +352,27 @@ impl Regions {
 
     /// Checks that `region` contains a node, the control plane or a client, so that its latencies matter.
     pub fn check_used(&self, region: &str) -> CheckResult {
-        if self.used.contains(region) { Ok(()) } else { Err(unknown_region("", region, &self.used)) }
+        if self.used.contains(region) {
+            Ok(())
+        } else {
+            Err(unknown_region("", region, &self.used))
+        }
     }
 }
 
 fn unknown_region(path: &str, region: &str, regions: &BTreeSet<String>) -> Problem {
-    let candidates: Vec<_> = regions.iter().map(String::as_str).take(super::LISTED_NAMES_MAX).collect();
-    let listed = if candidates.is_empty() { "none: no node has one".to_owned() } else { candidates.join(", ") };
-    Problem::new(path, format!("there is no region {region:?}: the regions are {listed}{}", hint(region, &candidates)))
+    let candidates: Vec<_> =
+        regions.iter().map(String::as_str).take(super::LISTED_NAMES_MAX).collect();
+    let listed = if candidates.is_empty() {
+        "none: no node has one".to_owned()
+    } else {
+        candidates.join(", ")
+    };
+    Problem::new(
+        path,
+        format!(
+            "there is no region {region:?}: the regions are {listed}{}",
+            hint(region, &candidates)
+        ),
+    )
 }

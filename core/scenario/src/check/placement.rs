@@ -2,7 +2,10 @@
 
 use super::parts::check_name;
 use super::{CheckResult, Problem};
-use crate::{Expression, NodeSpec, Operator, PodAffinity, ServiceSpec, Toleration, TolerationOperator, Unsatisfied};
+use crate::{
+    Expression, NodeSpec, Operator, PodAffinity, ServiceSpec, Toleration, TolerationOperator,
+    Unsatisfied,
+};
 use std::collections::BTreeMap;
 
 /// Maximum number of entries in one list.
@@ -26,13 +29,19 @@ pub(super) fn check_extended(amounts: &BTreeMap<String, u64>) -> CheckResult {
         if BUILT_IN_RESOURCES.contains(&name.as_str()) {
             Err(Problem::new(name, "this is no extended resource: it has a field of its own"))
         } else if *amount > EXTENDED_MAX {
-            Err(Problem::new(name, format!("{amount} is out of range: expected 0 to {EXTENDED_MAX}")))
+            Err(Problem::new(
+                name,
+                format!("{amount} is out of range: expected 0 to {EXTENDED_MAX}"),
+            ))
         } else {
             Ok(())
         }
     };
     if amounts.len() > ENTRIES_MAX {
-        return Err(Problem::new("extended", format!("{} resources: expected at most {ENTRIES_MAX}", amounts.len())));
+        return Err(Problem::new(
+            "extended",
+            format!("{} resources: expected at most {ENTRIES_MAX}", amounts.len()),
+        ));
     }
     amounts.iter().try_for_each(check).map_err(|problem| problem.within("extended"))
 }
@@ -43,7 +52,8 @@ pub(super) fn check_service(service: &ServiceSpec) -> CheckResult {
     check_list_at("tolerations", &service.tolerations, check_toleration)?;
     let node = &service.affinity.node;
     let add_path = |problem: Problem| problem.within("node").within("affinity");
-    check_list_at("required", &node.required, |labels| check_match("", labels, true)).map_err(add_path)?;
+    check_list_at("required", &node.required, |labels| check_match("", labels, true))
+        .map_err(add_path)?;
     check_list_at("preferred", &node.preferred, |preference| {
         check_weight(preference.weight)?;
         check_match("labels", &preference.labels, true)
@@ -56,7 +66,9 @@ pub(super) fn check_service(service: &ServiceSpec) -> CheckResult {
         check_name("topology", Some(&spread.topology))?;
         match (spread.max_skew, spread.min_domains) {
             (0, _) => Err(Problem::new("max_skew", "expected at least 1")),
-            (_, Some(0)) => Err(Problem::new("min_domains", "expected at least 1, or leave it out")),
+            (_, Some(0)) => {
+                Err(Problem::new("min_domains", "expected at least 1, or leave it out"))
+            }
             _ if spread.optional && spread.unsatisfied == Unsatisfied::DoNotSchedule => {
                 Err(Problem::new("optional", "this is for unsatisfied: schedule_anyway alone"))
             }
@@ -86,9 +98,10 @@ fn check_pod_affinity(affinity: &PodAffinity) -> CheckResult {
 
 fn check_toleration(toleration: &Toleration) -> CheckResult {
     match (toleration.operator, toleration.key.is_empty(), toleration.value.is_empty()) {
-        (TolerationOperator::Equal, true, _) => {
-            Err(Problem::new("key", "a toleration without a key tolerates everything: say operator: exists"))
-        }
+        (TolerationOperator::Equal, true, _) => Err(Problem::new(
+            "key",
+            "a toleration without a key tolerates everything: say operator: exists",
+        )),
         (TolerationOperator::Exists, _, false) => {
             Err(Problem::new("value", "with the operator exists any value will do: leave it out"))
         }
@@ -114,10 +127,12 @@ fn check_expression(expression: &Expression, allow_numeric: bool) -> CheckResult
     let fail = |message: String| Err(Problem::new("values", message));
     let values = &expression.values;
     match expression.operator {
-        Operator::In | Operator::NotIn if values.is_empty() => fail("expected at least one value".to_owned()),
-        Operator::Exists | Operator::DoesNotExist if !values.is_empty() => {
-            fail("whether a label is there has nothing to do with its value: leave them out".to_owned())
+        Operator::In | Operator::NotIn if values.is_empty() => {
+            fail("expected at least one value".to_owned())
         }
+        Operator::Exists | Operator::DoesNotExist if !values.is_empty() => fail(
+            "whether a label is there has nothing to do with its value: leave them out".to_owned(),
+        ),
         Operator::Gt | Operator::Lt if !allow_numeric => Err(Problem::new(
             "operator",
             "labels of containers are not compared as numbers: expected in, not_in, exists or does_not_exist",
@@ -125,7 +140,9 @@ fn check_expression(expression: &Expression, allow_numeric: bool) -> CheckResult
         Operator::Gt | Operator::Lt if values.len() != 1 || values[0].parse::<i64>().is_err() => {
             fail("expected one whole number, in quotes".to_owned())
         }
-        _ if values.len() > ENTRIES_MAX => fail(format!("{} values: expected at most {ENTRIES_MAX}", values.len())),
+        _ if values.len() > ENTRIES_MAX => {
+            fail(format!("{} values: expected at most {ENTRIES_MAX}", values.len()))
+        }
         _ => Ok(()),
     }
 }
@@ -137,9 +154,15 @@ fn check_keys(path: &str, keys: &[String]) -> CheckResult {
 
 fn check_labels(path: &str, labels: &BTreeMap<String, String>) -> CheckResult {
     if labels.len() > ENTRIES_MAX {
-        return Err(Problem::new(path, format!("{} labels: expected at most {ENTRIES_MAX}", labels.len())));
+        return Err(Problem::new(
+            path,
+            format!("{} labels: expected at most {ENTRIES_MAX}", labels.len()),
+        ));
     }
-    labels.keys().try_for_each(|key| check_name("", Some(key))).map_err(|problem| problem.within(path))
+    labels
+        .keys()
+        .try_for_each(|key| check_name("", Some(key)))
+        .map_err(|problem| problem.within(path))
 }
 
 fn check_list_at<T>(path: &str, items: &[T], check: impl Fn(&T) -> CheckResult) -> CheckResult {
@@ -148,7 +171,13 @@ fn check_list_at<T>(path: &str, items: &[T], check: impl Fn(&T) -> CheckResult) 
 
 fn check_list<T>(items: &[T], check: impl Fn(&T) -> CheckResult) -> CheckResult {
     if items.len() > ENTRIES_MAX {
-        return Err(Problem::new("", format!("{} entries: expected at most {ENTRIES_MAX}", items.len())));
+        return Err(Problem::new(
+            "",
+            format!("{} entries: expected at most {ENTRIES_MAX}", items.len()),
+        ));
     }
-    items.iter().enumerate().try_for_each(|(index, item)| check(item).map_err(|problem| problem.within(index)))
+    items
+        .iter()
+        .enumerate()
+        .try_for_each(|(index, item)| check(item).map_err(|problem| problem.within(index)))
 }

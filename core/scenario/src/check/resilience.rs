@@ -3,7 +3,8 @@
 use super::parts::{check_name, check_positive, check_range};
 use super::{CheckResult, Problem};
 use crate::{
-    Additions, AlarmMetric, AlarmRule, Binding, CallGraph, Client, Errors, Input, Redundancy, Scenario, Source,
+    Additions, AlarmMetric, AlarmRule, Binding, CallGraph, Client, Errors, Input, Redundancy,
+    Scenario, Source,
 };
 use switchyard_base::clock::Duration;
 use switchyard_policies::detect::{Method, PEERS_MAX};
@@ -12,7 +13,8 @@ use switchyard_policies::detect::{Method, PEERS_MAX};
 const CLIENTS_MAX: f64 = 100_000.0;
 /// Maximum number of units (workers) of a redundant service.
 const UNITS_MAX: f64 = 1_000.0;
-const NEEDS_END_TIME: &str = "detectors, healing, alarms and redundancy never stop: set until to end the run";
+const NEEDS_END_TIME: &str =
+    "detectors, healing, alarms and redundancy never stop: set until to end the run";
 const CLIENTS_WITH_DEPENDENCIES: &str = "clients cannot repeat tasks that wait for each other";
 
 /// The facts about a run that determine whether it accepts an input about clients, detectors, healing or spares.
@@ -31,10 +33,15 @@ impl ResilienceContext<'_> {
     /// Checks that the run can accept `input`. An error's path is relative to the input.
     pub fn check_input(&self, input: &Input) -> CheckResult {
         match input {
-            _ if self.has_graph && input.needs_clients() => Err(Problem::new("", CLIENTS_WITH_DEPENDENCIES)),
-            Input::SetDetect(_) | Input::SetHeal(_) if !self.has_end => Err(Problem::new("", NEEDS_END_TIME)),
+            _ if self.has_graph && input.needs_clients() => {
+                Err(Problem::new("", CLIENTS_WITH_DEPENDENCIES))
+            }
+            Input::SetDetect(_) | Input::SetHeal(_) if !self.has_end => {
+                Err(Problem::new("", NEEDS_END_TIME))
+            }
             Input::SetDetect(policy)
-                if self.workers > PEERS_MAX && matches!(policy.build().method, Method::Peers(_)) =>
+                if self.workers > PEERS_MAX
+                    && matches!(policy.build().method, Method::Peers(_)) =>
             {
                 Err(Problem::new("", format!("more than {PEERS_MAX} nodes")))
             }
@@ -48,18 +55,26 @@ impl ResilienceContext<'_> {
                 let check_node_rate = |(name, rate): (&String, &f64)| {
                     self.check_worker(name, name).and(check_range(name, *rate, 0.0, 1.0))
                 };
-                check_range("rate", *rate, 0.0, 1.0)
-                    .and(nodes.iter().try_for_each(check_node_rate).map_err(|problem| problem.within("nodes")))
+                check_range("rate", *rate, 0.0, 1.0).and(
+                    nodes
+                        .iter()
+                        .try_for_each(check_node_rate)
+                        .map_err(|problem| problem.within("nodes")),
+                )
             }
-            Input::Stall(condition) | Input::Warn(condition) => {
-                self.check_worker("node", &condition.node).and(check_positive("for", condition.length))
-            }
+            Input::Stall(condition) | Input::Warn(condition) => self
+                .check_worker("node", &condition.node)
+                .and(check_positive("for", condition.length)),
             _ => Ok(()),
         }
     }
 
     fn check_worker(&self, path: &str, name: &str) -> CheckResult {
-        if (self.is_worker)(name) { Ok(()) } else { Err(Problem::new(path, format!("there is no node {name:?}"))) }
+        if (self.is_worker)(name) {
+            Ok(())
+        } else {
+            Err(Problem::new(path, format!("there is no node {name:?}")))
+        }
     }
 }
 
@@ -69,7 +84,11 @@ impl Scenario {
         workers: usize,
         is_worker: &'a dyn Fn(&str) -> bool,
     ) -> ResilienceContext<'a> {
-        let has_graph = self.workload.iter().flat_map(|source| &source.tasks).any(|task| !task.after.is_empty());
+        let has_graph = self
+            .workload
+            .iter()
+            .flat_map(|source| &source.tasks)
+            .any(|task| !task.after.is_empty());
         ResilienceContext {
             has_end: self.until.is_some(),
             has_graph,
@@ -82,7 +101,8 @@ impl Scenario {
 
 pub(super) fn check(scenario: &Scenario, workers: &[String]) -> CheckResult {
     let is_worker = |name: &str| {
-        workers.iter().any(|worker| worker == name) || scenario.select_workers(workers, &[name.to_owned()]).is_ok()
+        workers.iter().any(|worker| worker == name)
+            || scenario.select_workers(workers, &[name.to_owned()]).is_ok()
     };
     let context = scenario.resilience_context(workers.len(), &is_worker);
     let policies = &scenario.policies;
@@ -98,7 +118,9 @@ pub(super) fn check(scenario: &Scenario, workers: &[String]) -> CheckResult {
         ("policies.standby", policies.standby.clone().map(Input::SetStandby)),
         ("errors", scenario.errors.clone().map(Input::SetErrors)),
     ] {
-        input.map_or(Ok(()), |input| context.check_input(&input)).map_err(|problem| problem.within(path))?;
+        input
+            .map_or(Ok(()), |input| context.check_input(&input))
+            .map_err(|problem| problem.within(path))?;
     }
     let mut clients_left = CLIENTS_MAX;
     for (index, source) in scenario.workload.iter().enumerate() {
@@ -125,7 +147,10 @@ fn check_source(scenario: &Scenario, source: &Source, workers: &[String]) -> Che
         return Err(Problem::new("nodes", format!("there is no node {name:?}")));
     }
     if !source.nodes.is_empty() && scenario.policies.binding == Binding::Late {
-        return Err(Problem::new("nodes", "a source has workers of its own only with binding: early"));
+        return Err(Problem::new(
+            "nodes",
+            "a source has workers of its own only with binding: early",
+        ));
     }
     if let Some(think) = &source.think {
         super::parts::check_distribution("think", think)?;
@@ -150,7 +175,10 @@ fn check_alarm(alarm: &AlarmRule) -> CheckResult {
     if alarm.objective.is_some() == (alarm.metric == AlarmMetric::BurnRate) {
         check_range("objective", alarm.objective.unwrap_or(0.0), 0.0, 0.999_999_999)
     } else {
-        Err(Problem::new("objective", "burn_rate needs an objective, and no other metric takes one"))
+        Err(Problem::new(
+            "objective",
+            "burn_rate needs an objective, and no other metric takes one",
+        ))
     }
 }
 
@@ -162,7 +190,8 @@ fn check_redundancy(redundancy: &Redundancy, workers: usize) -> CheckResult {
     check_range("crews", redundancy.crews.into(), 1.0, UNITS_MAX)?;
     check_range("common_cause", redundancy.common_cause, 0.0, 1.0)?;
     check_positive("mttf", redundancy.mttf).and(check_positive("repair", redundancy.repair))?;
-    check_optional("zone_mttf", redundancy.zone_mttf).and(check_optional("region_mttf", redundancy.region_mttf))
+    check_optional("zone_mttf", redundancy.zone_mttf)
+        .and(check_optional("region_mttf", redundancy.region_mttf))
 }
 
 fn check_optional(path: &str, length: Option<Duration>) -> CheckResult {

@@ -4,8 +4,8 @@ use super::parts::{LargestNodes, Regions, check_attributes, check_range};
 use super::services::{check_rollout, check_scale, service_named};
 use super::{CheckResult, NODES, Problem, TASKS};
 use crate::{
-    ALL, CLIENT, CONTROL, FOLLOWER, GATEWAY, Impair, Input, LEADER, NodeSpec, OTHERS, Pool, ReadWay, Scenario,
-    Selector, Slow, Step, Submit,
+    ALL, CLIENT, CONTROL, FOLLOWER, GATEWAY, Impair, Input, LEADER, NodeSpec, OTHERS, Pool,
+    ReadWay, Scenario, Selector, Slow, Step, Submit,
 };
 use std::collections::{BTreeMap, BTreeSet};
 use std::iter::repeat_n;
@@ -88,7 +88,9 @@ pub(super) fn check(
                 .map_err(|problem| problem.within("cut")),
             Input::Partition(groups) => roster.check_groups(groups, step.at),
             Input::Isolate(name) => roster.check_site("isolate", name, step.at),
-            Input::Impair(impair) => check_impair(&roster, impair, step.at).map_err(|problem| problem.within("impair")),
+            Input::Impair(impair) => {
+                check_impair(&roster, impair, step.at).map_err(|problem| problem.within("impair"))
+            }
             Input::Drift { node, rate } => roster
                 .check_control("node", node)
                 .and_then(|()| check_range("rate", *rate, 0.1, 10.0))
@@ -103,9 +105,10 @@ pub(super) fn check(
             Input::CorruptDisk { node, .. } => {
                 roster.check_control("node", node).map_err(|problem| problem.within("corrupt_disk"))
             }
-            Input::CorruptResults(_) if scenario.disks.is_none() => {
-                Err(Problem::new("corrupt_results", "workers keep no results: expected disks.results"))
-            }
+            Input::CorruptResults(_) if scenario.disks.is_none() => Err(Problem::new(
+                "corrupt_results",
+                "workers keep no results: expected disks.results",
+            )),
             Input::CorruptResults(name) => roster.check("corrupt_results", name, step.at),
             Input::FillDisk(name) => roster.check_control("fill_disk", name),
             Input::FreeDisk(name) => roster.check_control("free_disk", name),
@@ -114,7 +117,10 @@ pub(super) fn check(
             Input::Read(name) => roster.check_control("read", name),
             Input::ReadAs { node, way: mode } => {
                 let lease = |()| check_lease(scenario, *mode);
-                roster.check_control("node", node).and_then(lease).map_err(|problem| problem.within("read_as"))
+                roster
+                    .check_control("node", node)
+                    .and_then(lease)
+                    .map_err(|problem| problem.within("read_as"))
             }
             Input::AddLearner(name) => roster.check_control("add_learner", name),
             Input::Promote(name) => roster.check_control("promote", name),
@@ -122,7 +128,9 @@ pub(super) fn check(
             Input::SetReplicas { voters, .. } => {
                 roster.check_voters(voters).map_err(|problem| problem.within("set_replicas"))
             }
-            Input::Update(rollout) => check_rollout(scenario, rollout).map_err(|problem| problem.within("update")),
+            Input::Update(rollout) => {
+                check_rollout(scenario, rollout).map_err(|problem| problem.within("update"))
+            }
             Input::Scale { service, replicas } => service_named(scenario, "service", service)
                 .and_then(|found| check_scale(found, *replicas))
                 .map_err(|problem| problem.within("scale")),
@@ -137,15 +145,20 @@ pub(super) fn check(
             | Input::Hold(_)
             | Input::Deliver(_)
             | Input::Heal(_) => Ok(()),
-            Input::Slow(slow) => roster.check_slow(slow, step.at).map_err(|problem| problem.within("slow")),
+            Input::Slow(slow) => {
+                roster.check_slow(slow, step.at).map_err(|problem| problem.within("slow"))
+            }
             Input::RemoveNode(name) => roster.remove(name, step.at),
-            Input::Submit(submit) => {
-                check_submit(submit, scenario, largest, regions, &mut tasks).map_err(|problem| problem.within("submit"))
-            }
-            Input::SetPlace(policy) => {
-                scenario.policies.check_place_policy(policy).map_err(|problem| problem.within("set_place"))
-            }
-            Input::AddNode(_) | Input::SetQueue(_) | Input::SetBalance(_) | Input::SetPredict(_) => Ok(()),
+            Input::Submit(submit) => check_submit(submit, scenario, largest, regions, &mut tasks)
+                .map_err(|problem| problem.within("submit")),
+            Input::SetPlace(policy) => scenario
+                .policies
+                .check_place_policy(policy)
+                .map_err(|problem| problem.within("set_place")),
+            Input::AddNode(_)
+            | Input::SetQueue(_)
+            | Input::SetBalance(_)
+            | Input::SetPredict(_) => Ok(()),
             Input::Cancel(class) if !roster.classes.contains(class) => {
                 Err(Problem::new("cancel", format!("there is no class {class:?}")))
             }
@@ -154,12 +167,16 @@ pub(super) fn check(
             {
                 roster
                     .check("node", &condition.node, step.at)
-                    .and_then(|()| scenario.resilience_context(workers.len(), &|_| true).check_input(input))
+                    .and_then(|()| {
+                        scenario.resilience_context(workers.len(), &|_| true).check_input(input)
+                    })
                     .map_err(|problem| problem.within(input.resilience_key().unwrap_or_default()))
             }
             input @ Input::SetErrors(_) => {
                 let selects_worker = |text: &str| {
-                    is_worker(text) || roster.selector(text).is_some() && roster.check("", text, step.at).is_ok()
+                    is_worker(text)
+                        || roster.selector(text).is_some()
+                            && roster.check("", text, step.at).is_ok()
                 };
                 let context = scenario.resilience_context(workers.len(), &selects_worker);
                 context.check_input(input).map_err(|problem| problem.within("set_errors"))
@@ -175,10 +192,13 @@ pub(super) fn check(
 
 /// Returns the prefixes of node names that are only determined at run time. Each pool has one. `w` is included if healing replaces nodes, or if the script adds unnamed nodes whose numbers depend on how far the pools have grown.
 fn dynamic_prefixes(scenario: &Scenario) -> Vec<String> {
-    let mut prefixes: Vec<_> = scenario.pools().iter().map(|pool| format!("{}-", pool.name)).collect();
-    let is_unnamed = |step: &Step| matches!(&step.input, Input::AddNode(NodeSpec { name: None, .. }));
+    let mut prefixes: Vec<_> =
+        scenario.pools().iter().map(|pool| format!("{}-", pool.name)).collect();
+    let is_unnamed =
+        |step: &Step| matches!(&step.input, Input::AddNode(NodeSpec { name: None, .. }));
     let replaces = |rules: &Stack<Heal>| rules.0.iter().any(|rule| rule.key() == "replace");
-    let is_replacing = |step: &Step| matches!(&step.input, Input::SetHeal(rules) if replaces(rules));
+    let is_replacing =
+        |step: &Step| matches!(&step.input, Input::SetHeal(rules) if replaces(rules));
     let heals = replaces(&scenario.policies.heal) || scenario.script.iter().any(is_replacing);
     if heals || !prefixes.is_empty() && scenario.script.iter().any(is_unnamed) {
         prefixes.push("w".to_owned());
@@ -187,9 +207,9 @@ fn dynamic_prefixes(scenario: &Scenario) -> Vec<String> {
 }
 
 fn has_prefix(name: &str, prefixes: &[String]) -> bool {
-    prefixes
-        .iter()
-        .any(|prefix| name.strip_prefix(prefix.as_str()).is_some_and(|number| number.parse::<usize>().is_ok()))
+    prefixes.iter().any(|prefix| {
+        name.strip_prefix(prefix.as_str()).is_some_and(|number| number.parse::<usize>().is_ok())
+    })
 }
 
 /// The nodes and classes that script steps may refer to.
@@ -222,16 +242,28 @@ impl<'a> Roster<'a> {
     /// Returns the control nodes in the region that `text` names.
     fn controls_in(&self, text: &str) -> impl Iterator<Item = &String> {
         let selector = Selector::parse(text).filter(|_| !self.lifetimes.contains_key(text));
-        let is_in_region =
-            move |index| selector.is_some_and(|selector| selector.matches_control(self.network.control_region(index)));
-        self.controls.iter().enumerate().filter(move |(index, _)| is_in_region(*index)).map(|(_, name)| name)
+        let is_in_region = move |index| {
+            selector.is_some_and(|selector| {
+                selector.matches_control(self.network.control_region(index))
+            })
+        };
+        self.controls
+            .iter()
+            .enumerate()
+            .filter(move |(index, _)| is_in_region(*index))
+            .map(|(_, name)| name)
     }
 
     /// Returns the workers that match `selector` and are in service at time `at`.
     fn selected(&self, selector: Selector, at: Time) -> impl Iterator<Item = &String> {
-        let is_in_service =
-            move |name: &&String| self.lifetimes[*name].joined <= at && self.lifetimes[*name].removed.is_none();
-        let nodes = self.names.iter().zip(&self.specs).filter(move |(name, spec)| selector.matches_node(name, spec));
+        let is_in_service = move |name: &&String| {
+            self.lifetimes[*name].joined <= at && self.lifetimes[*name].removed.is_none()
+        };
+        let nodes = self
+            .names
+            .iter()
+            .zip(&self.specs)
+            .filter(move |(name, spec)| selector.matches_node(name, spec));
         nodes.map(|(name, _)| name).filter(is_in_service)
     }
 
@@ -242,7 +274,11 @@ impl<'a> Roster<'a> {
         {
             return Ok(());
         }
-        let labels = self.specs.iter().flat_map(|spec| &spec.labels).map(|(key, value)| format!("{key}={value}"));
+        let labels = self
+            .specs
+            .iter()
+            .flat_map(|spec| &spec.labels)
+            .map(|(key, value)| format!("{key}={value}"));
         let labels: Vec<_> = labels.filter(|other| other != text).collect();
         let suggestion = hint(text, &labels.iter().map(String::as_str).collect::<Vec<_>>());
         Err(Problem::new(path, format!("at {at} no node has the label {text:?}{suggestion}")))
@@ -250,7 +286,10 @@ impl<'a> Roster<'a> {
 
     /// Checks that at most one end of a link is a selector. Two selectors would expand to one step for each pair of workers.
     fn check_ends(&self, from: &str, to: &str) -> CheckResult {
-        if [from, to].iter().all(|end| self.selector(end).is_some() || self.controls_in(end).next().is_some()) {
+        if [from, to]
+            .iter()
+            .all(|end| self.selector(end).is_some() || self.controls_in(end).next().is_some())
+        {
             Err(Problem::new("to", "expected a label at one end only: a partition takes more"))
         } else {
             Ok(())
@@ -272,15 +311,23 @@ impl<'a> Roster<'a> {
             Some(NodeLifetime { removed: Some(removed), .. }) => {
                 format!("{name} was taken out of service at {removed}")
             }
-            Some(NodeLifetime { joined, .. }) if *joined > at => format!("{name} joins only at {joined}"),
+            Some(NodeLifetime { joined, .. }) if *joined > at => {
+                format!("{name} joins only at {joined}")
+            }
             Some(_) => return Ok(()),
             None => {
                 let candidates: Vec<_> = self.names.iter().map(String::as_str).collect();
                 let listed = match candidates.len() {
                     0..=super::LISTED_NAMES_MAX => candidates.join(", "),
-                    count => format!("{}, ... ({count} in all)", candidates[..super::LISTED_NAMES_MAX].join(", ")),
+                    count => format!(
+                        "{}, ... ({count} in all)",
+                        candidates[..super::LISTED_NAMES_MAX].join(", ")
+                    ),
                 };
-                format!("at {at} there is no node {name:?}: the nodes are {listed}{}", hint(name, &candidates))
+                format!(
+                    "at {at} there is no node {name:?}: the nodes are {listed}{}",
+                    hint(name, &candidates)
+                )
             }
         };
         Err(Problem::new(path, message))
@@ -288,10 +335,13 @@ impl<'a> Roster<'a> {
 
     /// Registers the control nodes that a membership change creates.
     fn add_voters(&mut self, voters: &[String]) {
-        let node_number = |name: &String| name.strip_prefix('n').and_then(|digits| digits.parse::<usize>().ok());
-        let highest = voters.iter().filter_map(node_number).max().unwrap_or(0).min(CONTROL_NODES as usize);
+        let node_number =
+            |name: &String| name.strip_prefix('n').and_then(|digits| digits.parse::<usize>().ok());
+        let highest =
+            voters.iter().filter_map(node_number).max().unwrap_or(0).min(CONTROL_NODES as usize);
         if !self.controls.is_empty() {
-            self.controls.extend((self.controls.len() + 1..=highest).map(|number| format!("n{number}")));
+            self.controls
+                .extend((self.controls.len() + 1..=highest).map(|number| format!("n{number}")));
         }
     }
 
@@ -306,13 +356,20 @@ impl<'a> Roster<'a> {
         for (index, name) in voters.iter().enumerate() {
             check_voter((index, name)).map_err(|problem| problem.within(index).within("voters"))?;
         }
-        if voters.is_empty() { Err(Problem::new("voters", "expected at least one control node")) } else { Ok(()) }
+        if voters.is_empty() {
+            Err(Problem::new("voters", "expected at least one control node"))
+        } else {
+            Ok(())
+        }
     }
 
     /// Checks that `name` is a control node, `leader` or `follower`.
     fn check_control(&self, path: &str, name: &str) -> CheckResult {
         let candidates: Vec<_> = self.controls.iter().map(String::as_str).collect();
-        match (candidates.is_empty(), candidates.contains(&name) || name == LEADER || self.is_role(name, FOLLOWER)) {
+        match (
+            candidates.is_empty(),
+            candidates.contains(&name) || name == LEADER || self.is_role(name, FOLLOWER),
+        ) {
             (_, true) => Ok(()),
             (true, _) => Err(Problem::new(
                 path,
@@ -320,8 +377,10 @@ impl<'a> Roster<'a> {
             )),
             (false, _) => {
                 let listed = candidates.join(", ");
-                let message =
-                    format!("there is no control node {name:?}: they are {listed}{}", hint(name, &candidates));
+                let message = format!(
+                    "there is no control node {name:?}: they are {listed}{}",
+                    hint(name, &candidates)
+                );
                 Err(Problem::new(path, message))
             }
         }
@@ -346,7 +405,11 @@ impl<'a> Roster<'a> {
         match name {
             GATEWAY => Ok(()),
             CONTROL if self.controls.is_empty() => Ok(()),
-            _ if class.is_some_and(|class| self.classes.iter().any(|candidate| candidate == class)) => Ok(()),
+            _ if class
+                .is_some_and(|class| self.classes.iter().any(|candidate| candidate == class)) =>
+            {
+                Ok(())
+            }
             _ => self.check_any(path, name, at),
         }
     }
@@ -358,14 +421,19 @@ impl<'a> Roster<'a> {
         if self.check_control("node", node).is_ok() && self.check("node", node, at).is_err() {
             return match (factor, delay) {
                 (Some(_), _) => fail("factor", "workers have a factor; a control node has a delay"),
-                (None, None) => fail("delay", "expected how long the control node takes over each message"),
+                (None, None) => {
+                    fail("delay", "expected how long the control node takes over each message")
+                }
                 (None, Some(delay)) => check_range("delay", delay.as_secs_f64(), 0.0, 3_600.0),
             };
         }
         self.check("node", node, at)?;
         match (factor, delay) {
             (_, Some(_)) => fail("delay", "control nodes have a delay; a worker has a factor"),
-            (None, None) => fail("factor", "expected the worker's new speed, as a factor of the one it was made with"),
+            (None, None) => fail(
+                "factor",
+                "expected the worker's new speed, as a factor of the one it was made with",
+            ),
             (Some(factor), None) => check_range("factor", *factor, 0.001, 100.0),
         }
     }
@@ -375,12 +443,16 @@ impl<'a> Roster<'a> {
         let mut seen = BTreeMap::new();
         for (index, group) in groups.iter().enumerate() {
             for (member, name) in group.iter().enumerate() {
-                let add_path = |problem: Problem| problem.within(member).within(index).within("partition");
+                let add_path =
+                    |problem: Problem| problem.within(member).within(index).within("partition");
                 if !self.is_role(name, OTHERS) {
                     self.check_site("", name, at).map_err(add_path)?;
                 }
                 // Selectors may overlap within a group.
-                let selected = self.selector(name).into_iter().flat_map(|selector| self.selected(selector, at));
+                let selected = self
+                    .selector(name)
+                    .into_iter()
+                    .flat_map(|selector| self.selected(selector, at));
                 for name in selected.chain(self.controls_in(name)).chain([name]) {
                     if seen.insert(name, index).is_some_and(|other| other != index) {
                         return Err(add_path(Problem::new("", format!("{name} is in two groups"))));
@@ -403,8 +475,15 @@ impl<'a> Roster<'a> {
         spec.name_into(&mut self.names);
         self.specs.resize(self.names.len(), spec);
         for name in &self.names[first..] {
-            if self.lifetimes.insert(name.clone(), NodeLifetime { joined: at, removed: None }).is_some() {
-                return Err(Problem::new("name", format!("there is already a node called {name:?}")));
+            if self
+                .lifetimes
+                .insert(name.clone(), NodeLifetime { joined: at, removed: None })
+                .is_some()
+            {
+                return Err(Problem::new(
+                    "name",
+                    format!("there is already a node called {name:?}"),
+                ));
             }
         }
         Ok(())
@@ -412,7 +491,8 @@ impl<'a> Roster<'a> {
 
     fn remove(&mut self, name: &str, at: Time) -> CheckResult {
         self.check("remove_node", name, at)?;
-        let selected = self.selector(name).map(|selector| self.selected(selector, at).cloned().collect());
+        let selected =
+            self.selector(name).map(|selector| self.selected(selector, at).cloned().collect());
         for name in selected.unwrap_or_else(|| vec![name.to_owned()]) {
             if let Some(lifetime) = self.lifetimes.get_mut(&name) {
                 lifetime.removed = Some(at);
@@ -424,7 +504,9 @@ impl<'a> Roster<'a> {
 
 /// Checks that a lease read is only requested from a control plane that is configured to use leases.
 fn check_lease(scenario: &Scenario, mode: ReadWay) -> CheckResult {
-    let Some(abilities) = scenario.control.as_ref().and_then(ControlPolicy::abilities) else { return Ok(()) };
+    let Some(abilities) = scenario.control.as_ref().and_then(ControlPolicy::abilities) else {
+        return Ok(());
+    };
     if mode == ReadWay::Lease && !abilities.leases {
         Err(Problem::new("way", "there are no leases: set reads: lease on the control plane"))
     } else {
@@ -435,7 +517,9 @@ fn check_lease(scenario: &Scenario, mode: ReadWay) -> CheckResult {
 fn check_impair(roster: &Roster, impair: &Impair, at: Time) -> CheckResult {
     roster.check_ends(&impair.from, &impair.to)?;
     match (impair.from == ALL, impair.to == ALL) {
-        (true, true) => return Err(Problem::new("to", "expected one site at least: not all at both ends")),
+        (true, true) => {
+            return Err(Problem::new("to", "expected one site at least: not all at both ends"));
+        }
         (from_all, to_all) => {
             if !from_all {
                 roster.check_site("from", &impair.from, at)?;
@@ -460,7 +544,8 @@ fn check_submit(
     if !classes.contains(&submit.class.as_str()) {
         let listed = if classes.is_empty() { "none".to_owned() } else { classes.join(", ") };
         let hint = hint(&submit.class, &classes);
-        let message = format!("there is no class {:?}: the classes are {listed}{hint}", submit.class);
+        let message =
+            format!("there is no class {:?}: the classes are {listed}{hint}", submit.class);
         return Err(Problem::new("class", message));
     }
     check_range("count", submit.count.into(), 1.0, 100_000.0)?;

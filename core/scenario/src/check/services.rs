@@ -3,8 +3,8 @@
 use super::parts::{AMOUNT_MAX, check_name, check_positive, check_range};
 use super::{CONTAINERS, CheckResult, Problem, placement};
 use crate::{
-    Amounts, Budget, Condition, EvictionDelay, Fails, Health, Image, Restart, RestartPolicy, Rollout, Scenario,
-    ServiceKind, ServiceSpec, Unhealthy,
+    Amounts, Budget, Condition, EvictionDelay, Fails, Health, Image, Restart, RestartPolicy,
+    Rollout, Scenario, ServiceKind, ServiceSpec, Unhealthy,
 };
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::clock::{Duration, LONGEST};
@@ -32,26 +32,40 @@ pub(super) fn check(scenario: &Scenario) -> CheckResult {
             _ => usize::from(service.replicas),
         };
         if containers > CONTAINERS {
-            return Err(add_path(Problem::new("replicas", format!("more than {CONTAINERS} containers in all"))));
+            return Err(add_path(Problem::new(
+                "replicas",
+                format!("more than {CONTAINERS} containers in all"),
+            )));
         }
         if by_name.insert(service.name.as_str(), service).is_some() {
-            return Err(add_path(Problem::new("name", format!("two services are called {:?}", service.name))));
+            return Err(add_path(Problem::new(
+                "name",
+                format!("two services are called {:?}", service.name),
+            )));
         }
     }
     for (index, service) in services.iter().enumerate() {
         for (name, condition) in &service.depends_on {
             let to_problem = |message: String| {
-                Problem::new("", message).within(name).within("depends_on").within(index).within("services")
+                Problem::new("", message)
+                    .within(name)
+                    .within("depends_on")
+                    .within(index)
+                    .within("services")
             };
             let Some(other) = by_name.get(name.as_str()) else {
                 return Err(to_problem(unknown_service_message(scenario, name)));
             };
             match condition {
                 Condition::Healthy if !other.has_readiness() => {
-                    return Err(to_problem(format!("{name} has no health check, so it never becomes healthy")));
+                    return Err(to_problem(format!(
+                        "{name} has no health check, so it never becomes healthy"
+                    )));
                 }
                 Condition::Completed if other.kind != ServiceKind::Job => {
-                    return Err(to_problem(format!("{name} never completes: it is a service, not a job")));
+                    return Err(to_problem(format!(
+                        "{name} never completes: it is a service, not a job"
+                    )));
                 }
                 _ => {}
             }
@@ -59,22 +73,32 @@ pub(super) fn check(scenario: &Scenario) -> CheckResult {
     }
     match scenario.waves() {
         Ok(_) => Ok(()),
-        Err((index, message)) => Err(Problem::new("depends_on", message).within(index).within("services")),
+        Err((index, message)) => {
+            Err(Problem::new("depends_on", message).within(index).within("services"))
+        }
     }
 }
 
 fn unknown_service_message(scenario: &Scenario, name: &str) -> String {
-    let candidates: Vec<_> = scenario.services.iter().map(|service| service.name.as_str()).collect();
+    let candidates: Vec<_> =
+        scenario.services.iter().map(|service| service.name.as_str()).collect();
     let listed = match candidates.len() {
         0 => "there are none".to_owned(),
         1..=super::LISTED_NAMES_MAX => format!("they are {}", candidates.join(", ")),
-        count => format!("they are {}, ... ({count} in all)", candidates[..super::LISTED_NAMES_MAX].join(", ")),
+        count => format!(
+            "they are {}, ... ({count} in all)",
+            candidates[..super::LISTED_NAMES_MAX].join(", ")
+        ),
     };
     format!("there is no service {name:?}: {listed}{}", hint(name, &candidates))
 }
 
 /// Returns the service called `name`, or an error at `path` if there is none.
-pub(super) fn service_named<'s>(scenario: &'s Scenario, path: &str, name: &str) -> Result<&'s ServiceSpec, Problem> {
+pub(super) fn service_named<'s>(
+    scenario: &'s Scenario,
+    path: &str,
+    name: &str,
+) -> Result<&'s ServiceSpec, Problem> {
     let found = scenario.services.iter().find(|service| service.name == name);
     found.ok_or_else(|| Problem::new(path, unknown_service_message(scenario, name)))
 }
@@ -82,12 +106,19 @@ pub(super) fn service_named<'s>(scenario: &'s Scenario, path: &str, name: &str) 
 pub(super) fn check_rollout(scenario: &Scenario, rollout: &Rollout) -> CheckResult {
     service_named(scenario, "service", &rollout.service)?;
     rollout.image.check().map_err(|problem| problem.within("image"))?;
-    rollout.fails.as_ref().map_or(Ok(()), |fails| fails.check()).map_err(|problem| problem.within("fails"))
+    rollout
+        .fails
+        .as_ref()
+        .map_or(Ok(()), |fails| fails.check())
+        .map_err(|problem| problem.within("fails"))
 }
 
 pub(super) fn check_scale(service: &ServiceSpec, replicas: u16) -> CheckResult {
     if service.kind == ServiceKind::Daemon {
-        return Err(Problem::new("service", format!("{} has one container on each node that takes it", service.name)));
+        return Err(Problem::new(
+            "service",
+            format!("{} has one container on each node that takes it", service.name),
+        ));
     }
     check_range("replicas", replicas.into(), 0.0, CONTAINERS as f64)
 }
@@ -128,18 +159,22 @@ impl ServiceSpec {
             if ["startup", "liveness"].contains(&path)
                 && check.as_ref().is_some_and(|check| check.unhealthy == Unhealthy::Mark)
             {
-                let message = format!("a container that fails its {path} check is started again: expected restart");
+                let message = format!(
+                    "a container that fails its {path} check is started again: expected restart"
+                );
                 return Err(Problem::new("unhealthy", message).within(path));
             }
         }
         at_path("fails", self.fails.as_ref().map(Fails::check))?;
         at_path("restart", Some(self.restart.check()))?;
         if self.update.surge.is_zero() && self.update.unavailable.is_zero() {
-            let message = "surge and unavailable are both 0: then no container could ever be replaced";
+            let message =
+                "surge and unavailable are both 0: then no container could ever be replaced";
             return Err(Problem::new("update", message));
         }
         at_path("budget", self.budget.as_ref().map(Budget::check))?;
-        if self.eviction_delay > EvictionDelay::After(Duration::LONGEST) && self.eviction_delay != EvictionDelay::Never
+        if self.eviction_delay > EvictionDelay::After(Duration::LONGEST)
+            && self.eviction_delay != EvictionDelay::Never
         {
             return Err(Problem::new("eviction_delay", "a time beyond 285 years: say never"));
         }
@@ -148,19 +183,29 @@ impl ServiceSpec {
 
     /// Checks the initial placement in `placed_on` against the names in `nodes`.
     fn check_placement(&self, nodes: &BTreeSet<&str>) -> CheckResult {
-        let fail = |index: usize, message: String| Err(Problem::new("", message).within(index).within("placed_on"));
+        let fail = |index: usize, message: String| {
+            Err(Problem::new("", message).within(index).within("placed_on"))
+        };
         if self.kind != ServiceKind::Daemon && self.placed_on.len() > usize::from(self.replicas) {
-            let message = format!("{} places for {} containers", self.placed_on.len(), self.replicas);
+            let message =
+                format!("{} places for {} containers", self.placed_on.len(), self.replicas);
             return Err(Problem::new("placed_on", message));
         }
         let mut used_nodes = BTreeSet::new();
-        for (index, name) in self.placed_on.iter().enumerate().filter(|(_, name)| !name.is_empty()) {
+        for (index, name) in self.placed_on.iter().enumerate().filter(|(_, name)| !name.is_empty())
+        {
             if !nodes.contains(name.as_str()) {
                 let candidates: Vec<_> = nodes.iter().copied().collect();
-                return fail(index, format!("there is no node {name:?}{}", hint(name, &candidates)));
+                return fail(
+                    index,
+                    format!("there is no node {name:?}{}", hint(name, &candidates)),
+                );
             }
             if !used_nodes.insert(name) && self.kind == ServiceKind::Daemon {
-                return fail(index, format!("a daemon has one container on each node, and {name} has one already"));
+                return fail(
+                    index,
+                    format!("a daemon has one container on each node, and {name} has one already"),
+                );
             }
         }
         Ok(())
@@ -169,12 +214,14 @@ impl ServiceSpec {
     fn check_kind(&self) -> CheckResult {
         let fail = |path: &str, message: &str| Err(Problem::new(path, message));
         match (self.kind, self.work) {
-            (ServiceKind::Daemon, _) if self.replicas != 1 => {
-                fail("replicas", "a daemon has one container on each node that takes it: leave replicas out")
-            }
-            (ServiceKind::Daemon, _) if self.ordered => {
-                fail("ordered", "the containers of a daemon start when their nodes are there: leave it out")
-            }
+            (ServiceKind::Daemon, _) if self.replicas != 1 => fail(
+                "replicas",
+                "a daemon has one container on each node that takes it: leave replicas out",
+            ),
+            (ServiceKind::Daemon, _) if self.ordered => fail(
+                "ordered",
+                "the containers of a daemon start when their nodes are there: leave it out",
+            ),
             (ServiceKind::Service | ServiceKind::Daemon, Some(_)) => {
                 fail("work", "work belongs to a job, and this is a service: say kind: job")
             }
@@ -184,11 +231,16 @@ impl ServiceSpec {
             (ServiceKind::Service | ServiceKind::Daemon, None) if self.backoff_limit.is_some() => {
                 fail("backoff_limit", "backoff_limit belongs to a job, and this is a service")
             }
-            (ServiceKind::Job, None) => fail("", "\"work\" is missing: how much work is each container of the job?"),
-            (ServiceKind::Job, Some(work)) if work.0 > LONGEST => fail("work", "a time beyond 285 years"),
-            (ServiceKind::Job, _) if self.restart.policy == Some(RestartPolicy::Always) => {
-                fail("restart.policy", "a job that is always restarted never completes: expected on_failure or never")
+            (ServiceKind::Job, None) => {
+                fail("", "\"work\" is missing: how much work is each container of the job?")
             }
+            (ServiceKind::Job, Some(work)) if work.0 > LONGEST => {
+                fail("work", "a time beyond 285 years")
+            }
+            (ServiceKind::Job, _) if self.restart.policy == Some(RestartPolicy::Always) => fail(
+                "restart.policy",
+                "a job that is always restarted never completes: expected on_failure or never",
+            ),
             (ServiceKind::Job, _) if self.parallelism == Some(0) => {
                 fail("parallelism", "0 containers at a time: expected at least 1, or leave it out")
             }
@@ -212,9 +264,9 @@ impl Amounts {
     }
 
     fn check(&self) -> CheckResult {
-        self.named_amounts()
-            .into_iter()
-            .try_for_each(|(path, amount)| check_range(path, amount.unwrap_or(0.0), 0.0, AMOUNT_MAX))?;
+        self.named_amounts().into_iter().try_for_each(|(path, amount)| {
+            check_range(path, amount.unwrap_or(0.0), 0.0, AMOUNT_MAX)
+        })?;
         placement::check_extended(&self.extended)
     }
 }
@@ -224,7 +276,9 @@ impl Health {
         check_positive("interval", self.interval)?;
         check_positive("timeout", self.timeout)?;
         check_positive("start_interval", self.start_interval.unwrap_or(self.interval))?;
-        for (path, time) in [("start_period", self.start_period), ("delay", self.delay.unwrap_or_default())] {
+        for (path, time) in
+            [("start_period", self.start_period), ("delay", self.delay.unwrap_or_default())]
+        {
             if time.0 > LONGEST {
                 return Err(Problem::new(path, "a time beyond 285 years"));
             }
@@ -248,7 +302,10 @@ impl Restart {
             return Err(Problem::new("first", "a time beyond 285 years"));
         }
         if self.max < self.backoff {
-            Err(Problem::new("max", format!("{} is less than the backoff of {}", self.max, self.backoff)))
+            Err(Problem::new(
+                "max",
+                format!("{} is less than the backoff of {}", self.max, self.backoff),
+            ))
         } else {
             check_positive("max", self.max)
         }
@@ -259,7 +316,9 @@ impl Budget {
     fn check(&self) -> CheckResult {
         match (self.min_available, self.max_unavailable) {
             (None, None) => Err(Problem::new("", "expected min_available or max_unavailable")),
-            (Some(_), Some(_)) => Err(Problem::new("", "min_available and max_unavailable: expected one of them")),
+            (Some(_), Some(_)) => {
+                Err(Problem::new("", "min_available and max_unavailable: expected one of them"))
+            }
             _ => Ok(()),
         }
     }

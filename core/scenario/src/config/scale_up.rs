@@ -45,7 +45,8 @@ impl Additions {
     /// Returns, for each scale-up policy of the autoscaler at `index`, its percentage if that is above 255. The iterator
     /// ends after the last such policy.
     pub fn scale_up_percents(&self, index: usize) -> impl Iterator<Item = Option<u32>> {
-        let policies = self.autoscale.services.get(index).into_iter().flat_map(|scaler| &scaler.up.policies);
+        let policies =
+            self.autoscale.services.get(index).into_iter().flat_map(|scaler| &scaler.up.policies);
         policies.map(|policy| parse_large_percent(policy.by.as_ref()?))
     }
 }
@@ -58,11 +59,16 @@ impl AutoscaleAdditions {
         for (scaler_index, scaler) in self.services.iter().enumerate() {
             for (index, policy) in scaler.up.policies.iter().enumerate() {
                 let Some(text) = &policy.by else { continue };
-                let released = scalers.get(scaler_index).and_then(|scaler| scaler.up.policies.get(index));
-                let has_placeholder = released.is_some_and(|policy| policy.by == Portion::Percent(u8::MAX));
+                let released =
+                    scalers.get(scaler_index).and_then(|scaler| scaler.up.policies.get(index));
+                let has_placeholder =
+                    released.is_some_and(|policy| policy.by == Portion::Percent(u8::MAX));
                 if !has_placeholder || parse_large_percent(text).is_none() {
                     let path = format!("autoscale.services.{scaler_index}.up.policies.{index}");
-                    return Err(Problem::new(path, "the scenario and its additions disagree about this policy"));
+                    return Err(Problem::new(
+                        path,
+                        "the scenario and its additions disagree about this policy",
+                    ));
                 }
             }
         }

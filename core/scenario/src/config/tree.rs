@@ -35,7 +35,8 @@ const TASK: AddedKeys = AddedKeys { keys: &["io_bursts"], forms: &[], children: 
 const AUTOSCALE: AddedKeys = AddedKeys { keys: &[], forms: &[], children: &[("services", SCALER)] };
 const SCALER: AddedKeys = AddedKeys { keys: &[], forms: &[], children: &[("up", PACE)] };
 const PACE: AddedKeys = AddedKeys { keys: &[], forms: &[], children: &[("policies", PACE_POLICY)] };
-const PACE_POLICY: AddedKeys = AddedKeys { keys: &[], forms: &[("by", AddedForm::LargePercent)], children: &[] };
+const PACE_POLICY: AddedKeys =
+    AddedKeys { keys: &[], forms: &[("by", AddedForm::LargePercent)], children: &[] };
 
 impl AddedKeys {
     /// Removes the additions from `node` and returns them as a tree with the same paths, or `None` if there are none.
@@ -45,23 +46,32 @@ impl AddedKeys {
                 let mut extracted = Vec::new();
                 for (index, item) in items.iter_mut().enumerate() {
                     if let Some(added) = self.split(item) {
-                        extracted.resize(index, Node { mark: Mark::default(), value: Value::Map(Vec::new()) });
+                        extracted.resize(
+                            index,
+                            Node { mark: Mark::default(), value: Value::Map(Vec::new()) },
+                        );
                         extracted.push(added);
                     }
                 }
                 (!extracted.is_empty()).then_some(Value::List(extracted))
             }
             Value::Map(pairs) => {
-                let mut extracted: Vec<_> = pairs.extract_if(.., |pair| self.is_added(pair)).collect();
-                for pair in
-                    extracted.iter().filter(|pair| matches!(self.form(&pair.key), Some(AddedForm::LargePercent)))
+                let mut extracted: Vec<_> =
+                    pairs.extract_if(.., |pair| self.is_added(pair)).collect();
+                for pair in extracted
+                    .iter()
+                    .filter(|pair| matches!(self.form(&pair.key), Some(AddedForm::LargePercent)))
                 {
                     let node = Node { mark: pair.node.mark, value: Value::Text("255%".into()) };
                     pairs.push(Pair { node, ..pair.clone() });
                 }
                 for Pair { key, key_mark, node } in pairs {
                     let nested = self.child(key).and_then(|level| level.split(node));
-                    extracted.extend(nested.map(|node| Pair { key: key.clone(), key_mark: *key_mark, node }));
+                    extracted.extend(nested.map(|node| Pair {
+                        key: key.clone(),
+                        key_mark: *key_mark,
+                        node,
+                    }));
                 }
                 (!extracted.is_empty()).then_some(Value::Map(extracted))
             }
@@ -72,8 +82,9 @@ impl AddedKeys {
 
     /// Returns the first added key in a tree that [`Self::split`] returned.
     pub fn first_added_key<'n, 'a>(&self, extracted: &'n Node<'a>) -> Option<&'n Pair<'a>> {
-        let first_in_pair =
-            |pair: &'n Pair<'a>| self.child(&pair.key).map_or(Some(pair), |level| level.first_added_key(&pair.node));
+        let first_in_pair = |pair: &'n Pair<'a>| {
+            self.child(&pair.key).map_or(Some(pair), |level| level.first_added_key(&pair.node))
+        };
         match &extracted.value {
             Value::List(items) => items.iter().find_map(|item| self.first_added_key(item)),
             Value::Map(pairs) => pairs.iter().find_map(first_in_pair),
@@ -84,12 +95,16 @@ impl AddedKeys {
     /// Merges `additions` back into `node`, reversing [`Self::split`]. An added value replaces the released key's value.
     pub fn merge<'a>(&self, node: &mut Node<'a>, additions: Node<'a>) {
         match (&mut node.value, additions.value) {
-            (Value::List(items), Value::List(added_entries)) => {
-                items.iter_mut().zip(added_entries).for_each(|(item, added)| self.merge(item, added))
-            }
+            (Value::List(items), Value::List(added_entries)) => items
+                .iter_mut()
+                .zip(added_entries)
+                .for_each(|(item, added)| self.merge(item, added)),
             (Value::Map(pairs), Value::Map(added_entries)) => {
                 for added in added_entries {
-                    match (pairs.iter_mut().find(|pair| pair.key == added.key), self.child(&added.key)) {
+                    match (
+                        pairs.iter_mut().find(|pair| pair.key == added.key),
+                        self.child(&added.key),
+                    ) {
                         (Some(pair), Some(level)) => level.merge(&mut pair.node, added.node),
                         (Some(pair), None) => *pair = added,
                         (None, _) => pairs.push(added),

@@ -2,8 +2,8 @@
 
 use super::{Context, NO_TASKS, Note};
 use crate::{
-    Autoscale, Batch, Call, CallGraph, EvictionDelay, Faults, Input, NodeSpec, ServiceKind, ServiceSpec, Source,
-    elastic, is_default,
+    Autoscale, Batch, Call, CallGraph, EvictionDelay, Faults, Input, NodeSpec, ServiceKind,
+    ServiceSpec, Source, elastic, is_default,
 };
 use switchyard_policies::partition::Partitioner;
 use switchyard_policies::scale::expander::Expander;
@@ -32,17 +32,30 @@ fn general(cx: &Context, section: &mut Section) {
         section.note("policies.client", policies.client.is_some(), NO_TASKS);
         section.note("errors", scenario.errors.is_some(), NO_TASKS);
         for (index, alarm) in scenario.alarms.iter().enumerate() {
-            section.note(&format!("alarms.{index}"), alarm.counts_requests() && alarm.above.is_some(), NO_TASKS);
+            section.note(
+                &format!("alarms.{index}"),
+                alarm.counts_requests() && alarm.above.is_some(),
+                NO_TASKS,
+            );
         }
     } else if scenario.workload.iter().all(|source| source.timeout.is_some()) {
         let is_set = policies.client.is_some_and(|client| client.timeout.is_some());
         section.note("policies.client.timeout", is_set, "every source sets its own");
     }
     if scenario.autoscale.as_ref().is_none_or(|autoscale| autoscale.services.is_empty()) {
-        section.note("policies.autoscaler", policies.script(Role::Autoscaler).is_some(), "autoscale.services is empty");
+        section.note(
+            "policies.autoscaler",
+            policies.script(Role::Autoscaler).is_some(),
+            "autoscale.services is empty",
+        );
     }
-    if let Some(data) = scenario.data.as_ref().filter(|data| data.partitioner != Partitioner::Ring) {
-        section.note("data.points", data.points != elastic::points(), "only the partitioner ring has points");
+    if let Some(data) = scenario.data.as_ref().filter(|data| data.partitioner != Partitioner::Ring)
+    {
+        section.note(
+            "data.points",
+            data.points != elastic::points(),
+            "only the partitioner ring has points",
+        );
     }
 }
 
@@ -51,9 +64,11 @@ fn step(cx: &Context, section: &mut Section, input: &Input) {
         Input::SetClient(_) => section.note("set_client", !cx.has_tasks, NO_TASKS),
         Input::SetErrors(_) => section.note("set_errors", !cx.has_tasks, NO_TASKS),
         Input::Cancel(_) if !cx.has_tasks => section.note("cancel", true, NO_TASKS),
-        Input::Cancel(_) => {
-            section.note("cancel", !cx.has_clients, "no client waits for an answer without policies.client")
-        }
+        Input::Cancel(_) => section.note(
+            "cancel",
+            !cx.has_clients,
+            "no client waits for an answer without policies.client",
+        ),
         Input::AddNode(added) => node(cx, &mut section.within("add_node"), added),
         _ => {}
     }
@@ -90,15 +105,20 @@ fn tiers(cx: &Context, root: &mut Section) {
     let Context { scenario, additions, .. } = cx;
     root.note(
         "warm_up",
-        !additions.warm_up.is_zero() && !cx.has_tasks && scenario.batch.is_none() && scenario.compare.is_none(),
+        !additions.warm_up.is_zero()
+            && !cx.has_tasks
+            && scenario.batch.is_none()
+            && scenario.compare.is_none(),
         NO_TASKS,
     );
     let Ok(graph) = CallGraph::new(scenario, additions) else { return };
-    let always_shares = cx.policy_uses.iter().all(|used| used.family != "queue" || used.key == "processor_sharing");
+    let always_shares =
+        cx.policy_uses.iter().all(|used| used.family != "queue" || used.key == "processor_sharing");
     let scalers = || scenario.autoscale.iter().flat_map(|autoscale| &autoscale.services);
     for (index, source) in scenario.workload.iter().enumerate() {
         let section = &mut root.within(&format!("workload.{index}"));
-        let has_arrivals = source.arrivals.is_some() || source.think.is_some() || !source.tasks.is_empty();
+        let has_arrivals =
+            source.arrivals.is_some() || source.think.is_some() || !source.tasks.is_empty();
         section.note(
             "service",
             !has_arrivals && graph.depths[index] == 0,
@@ -115,23 +135,36 @@ fn tiers(cx: &Context, root: &mut Section) {
             added.holds_worker && always_shares,
             "under processor_sharing no task has a CPU of its own",
         );
-        let is_scaled = added.served_by.is_some() && scalers().any(|scaler| scaler.class == source.class);
+        let is_scaled =
+            added.served_by.is_some() && scalers().any(|scaler| scaler.class == source.class);
         section.note("served_by", is_scaled, "autoscale.services says the same");
-        let is_alone =
-            Call::stages(&added.calls).flat_map(|stage| stage.iter().map(|call| call.parallel && stage.len() == 1));
+        let is_alone = Call::stages(&added.calls)
+            .flat_map(|stage| stage.iter().map(|call| call.parallel && stage.len() == 1));
         for (index, is_alone) in is_alone.enumerate() {
-            section.note(&format!("calls.{index}.parallel"), is_alone, "no call next to it is parallel");
+            section.note(
+                &format!("calls.{index}.parallel"),
+                is_alone,
+                "no call next to it is parallel",
+            );
         }
     }
 }
 
 fn service(section: &mut Section, service: &ServiceSpec) {
-    let is_delayed = matches!(service.eviction_delay, EvictionDelay::After(delay) if !delay.is_zero());
-    section.note("eviction_delay", is_delayed && service.kind == ServiceKind::Daemon, "a daemon is never evicted");
+    let is_delayed =
+        matches!(service.eviction_delay, EvictionDelay::After(delay) if !delay.is_zero());
+    section.note(
+        "eviction_delay",
+        is_delayed && service.kind == ServiceKind::Daemon,
+        "a daemon is never evicted",
+    );
     let ServiceSpec { health, startup, liveness, readiness, .. } = service;
-    for (field, probe) in [("health", health), ("startup", startup), ("liveness", liveness), ("readiness", readiness)] {
-        let is_ignored =
-            probe.as_ref().is_some_and(|probe| probe.start_interval.is_some() && probe.start_period.is_zero());
+    for (field, probe) in
+        [("health", health), ("startup", startup), ("liveness", liveness), ("readiness", readiness)]
+    {
+        let is_ignored = probe
+            .as_ref()
+            .is_some_and(|probe| probe.start_interval.is_some() && probe.start_period.is_zero());
         section.within(field).note("start_interval", is_ignored, "there is no start_period");
     }
     let is_ignored = liveness.as_ref().is_some_and(|probe| probe.successes != 1);
@@ -144,16 +177,29 @@ fn faults(cx: &Context, section: &mut Section, faults: &Faults) {
     if !cx.scenario.is_replicated() {
         for (kind, rate) in faults.random.named() {
             let is_ignored = rate > 0.0 && !["worker_crash", "isolate"].contains(&kind);
-            section.note(kind, is_ignored, "only worker_crash and isolate occur without a replicated control plane");
+            section.note(
+                kind,
+                is_ignored,
+                "only worker_crash and isolate occur without a replicated control plane",
+            );
         }
     }
 }
 
 fn autoscale(cx: &Context, section: &mut Section, autoscale: &Autoscale) {
-    section.note("nodes", !is_default(&autoscale.nodes) && autoscale.pools.is_empty(), "autoscale.pools is empty");
+    section.note(
+        "nodes",
+        !is_default(&autoscale.nodes) && autoscale.pools.is_empty(),
+        "autoscale.pools is empty",
+    );
     section.for_each("services", &autoscale.services, |section, scaler| {
-        let is_ignored = scaler.tolerance != elastic::tolerance() && cx.policies.script(Role::Autoscaler).is_some();
-        section.note("tolerance", is_ignored, "the script of policies.autoscaler recommends the replicas");
+        let is_ignored = scaler.tolerance != elastic::tolerance()
+            && cx.policies.script(Role::Autoscaler).is_some();
+        section.note(
+            "tolerance",
+            is_ignored,
+            "the script of policies.autoscaler recommends the replicas",
+        );
     });
     section.for_each("pools", &autoscale.pools, |section, pool| {
         let is_ignored = pool.priority != 0 && autoscale.nodes.expander != Expander::Priority;
@@ -163,10 +209,15 @@ fn autoscale(cx: &Context, section: &mut Section, autoscale: &Autoscale) {
 }
 
 fn batch(cx: &Context, section: &mut Section, batch: &Batch) {
-    let has_input = batch.jobs.iter().flat_map(|job| &job.stages).any(|stage| stage.input.is_some());
+    let has_input =
+        batch.jobs.iter().flat_map(|job| &job.stages).any(|stage| stage.input.is_some());
     section.note("late", !is_default(&batch.late) && !batch.speculate, "batch.speculate is false");
     section.note("reclaim", batch.reclaim && batch.queues.len() < 2, "there is only 1 queue");
-    section.note("locality_wait", !batch.locality_wait.is_zero() && !has_input, "no stage has an input");
+    section.note(
+        "locality_wait",
+        !batch.locality_wait.is_zero() && !has_input,
+        "no stage has an input",
+    );
     if cx.scenario.network.bandwidth.is_none() {
         section.for_each("jobs", &batch.jobs, |section, job| {
             section.for_each("stages", &job.stages, |section, stage| {

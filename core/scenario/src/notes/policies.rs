@@ -10,28 +10,39 @@ use switchyard_policies::queue::LevelDiscipline;
 fn idle_reason(cx: &Context, policy: &PolicyUse) -> Option<&'static str> {
     Some(match (policy.family, policy.key) {
         ("queue", _)
-            if !(cx.has_tasks || cx.scenario.batch.is_some() && cx.policy_uses.iter().any(PolicyUse::affects_jobs)) =>
+            if !(cx.has_tasks
+                || cx.scenario.batch.is_some()
+                    && cx.policy_uses.iter().any(PolicyUse::affects_jobs)) =>
         {
             NO_TASKS
         }
         // Containers are always placed by these rules.
         ("place", "kube")
-            if !cx.has_tasks && !cx.scenario.services.is_empty() && policy.changed_params().count() == 0 =>
+            if !cx.has_tasks
+                && !cx.scenario.services.is_empty()
+                && policy.changed_params().count() == 0 =>
         {
             return None;
         }
-        ("balance" | "place" | "predict" | "retry" | "guard" | "admit", _) if !cx.has_tasks => NO_TASKS,
-        ("balance" | "place", _) if cx.backfills => "backfilling chooses the node of each task itself",
+        ("balance" | "place" | "predict" | "retry" | "guard" | "admit", _) if !cx.has_tasks => {
+            NO_TASKS
+        }
+        ("balance" | "place", _) if cx.backfills => {
+            "backfilling chooses the node of each task itself"
+        }
         ("balance", _) if !cx.has_balancer => "policies.place chooses the nodes",
         ("retry", _)
-            if policy.path == "policies.retry" && cx.scenario.workload.iter().all(|source| source.retry.is_some()) =>
+            if policy.path == "policies.retry"
+                && cx.scenario.workload.iter().all(|source| source.retry.is_some()) =>
         {
             "every source sets its own"
         }
         ("guard", "finagle_budget" | "grpc_budget" | "envoy_budget") if !cx.has_retries => {
             "it limits retries, and there is no retry policy"
         }
-        ("heal", "restart" | "replace") if !cx.has_detector => "no node is declared dead without policies.detect",
+        ("heal", "restart" | "replace") if !cx.has_detector => {
+            "no node is declared dead without policies.detect"
+        }
         _ => return None,
     })
 }
@@ -50,10 +61,14 @@ fn unread_reason(cx: &Context, policy: &PolicyUse, param: &str) -> Option<String
         ("max_min" | "drf", "reclaim") if cx.policies.binding == Binding::Early => {
             return Some("only the central queue of late binding reclaims".to_owned());
         }
-        ("round_robin", "quantum" | "arrival_first") | ("canary", "percent" | "tolerance") if !cx.has_tasks => {
+        ("round_robin", "quantum" | "arrival_first") | ("canary", "percent" | "tolerance")
+            if !cx.has_tasks =>
+        {
             return Some(NO_TASKS.to_owned());
         }
-        ("first_fit" | "next_fit" | "best_fit" | "worst_fit", "window") => ("decreasing", &["false"]),
+        ("first_fit" | "next_fit" | "best_fit" | "worst_fit", "window") => {
+            ("decreasing", &["false"])
+        }
         ("sjf" | "srtf", "next_burst") if !cx.has_io => return Some("no task does I/O".to_owned()),
         ("mlfq", _) => return unread_by_levels(policy, param).map(str::to_owned),
         ("priority", "preempted_to_back") => ("preemptive", &["false"]),
@@ -62,21 +77,28 @@ fn unread_reason(cx: &Context, policy: &PolicyUse, param: &str) -> Option<String
         ("phi_accrual", "pause" | "min_deviation") => ("formula", &["cassandra"]),
         _ => return None,
     };
-    let value = policy.param_text(controlling_param).filter(|value| disabling_values.contains(value))?;
+    let value =
+        policy.param_text(controlling_param).filter(|value| disabling_values.contains(value))?;
     Some(format!("it is not read while {controlling_param} is {value}"))
 }
 
 /// Returns the reason why a multilevel feedback queue never reads `param`, if it does not. Tasks never move past the first level that has no quantum.
 fn unread_by_levels(policy: &PolicyUse, param: &str) -> Option<&'static str> {
-    let (_, &Value::Integer(count)) = policy.params().find(|(param, _)| param.key == "num_queues")? else {
+    let (_, &Value::Integer(count)) =
+        policy.params().find(|(param, _)| param.key == "num_queues")?
+    else {
         return None;
     };
     let levels = (0..count as usize).map(|level| LevelDiscipline::for_level(level, policy.values));
-    let last = levels.enumerate().find(|(_, discipline)| *discipline != LevelDiscipline::RoundRobin);
+    let last =
+        levels.enumerate().find(|(_, discipline)| *discipline != LevelDiscipline::RoundRobin);
     match (param, last) {
-        ("fcfs_levels", Some((_, LevelDiscipline::Fcfs))) | ("sjf_levels", Some((_, LevelDiscipline::Sjf))) => None,
+        ("fcfs_levels", Some((_, LevelDiscipline::Fcfs)))
+        | ("sjf_levels", Some((_, LevelDiscipline::Sjf))) => None,
         ("fcfs_levels" | "sjf_levels", _) => Some("no task comes to such a level"),
-        ("quantum" | "allotment", Some((0, _))) => Some("level 1 has no quantum, so no task leaves it"),
+        ("quantum" | "allotment", Some((0, _))) => {
+            Some("level 1 has no quantum, so no task leaves it")
+        }
         _ => None,
     }
 }
@@ -87,12 +109,16 @@ fn uncharged_reason(cx: &Context) -> Option<&'static str> {
         return Some(NO_TASKS);
     }
     let mut queues = cx.policy_uses.iter().filter(|policy| policy.family == "queue");
-    queues.all(PolicyUse::affects_jobs).then_some("the queue discipline shares the processors, or sets its own")
+    queues
+        .all(PolicyUse::affects_jobs)
+        .then_some("the queue discipline shares the processors, or sets its own")
 }
 
 pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     if !cx.additions.context_switch.is_zero() {
-        notes.extend(uncharged_reason(cx).map(|cause| Note::no_effect("context_switch".to_owned(), cause)));
+        notes.extend(
+            uncharged_reason(cx).map(|cause| Note::no_effect("context_switch".to_owned(), cause)),
+        );
     }
     for policy in cx.policy_uses.iter().filter(|policy| !policy.is_default()) {
         if let Some(cause) = idle_reason(cx, policy) {
@@ -135,14 +161,19 @@ impl<'a> PolicyUse<'a> {
 
     /// Returns whether this is its family's default policy. A scenario does not record whether a default was set explicitly.
     fn is_default(&self) -> bool {
-        const DEFAULTS: [(&str, &str); 4] =
-            [("queue", "fcfs"), ("balance", "round_robin"), ("place", "balancer"), ("predict", "exact")];
+        const DEFAULTS: [(&str, &str); 4] = [
+            ("queue", "fcfs"),
+            ("balance", "round_robin"),
+            ("place", "balancer"),
+            ("predict", "exact"),
+        ];
         DEFAULTS.contains(&(self.family, self.key))
     }
 
     /// Returns whether this queue discipline affects batch jobs, which only use its processor sharing and its context switch cost.
     fn affects_jobs(&self) -> bool {
-        self.key == "processor_sharing" || self.changed_params().any(|param| param == "context_switch")
+        self.key == "processor_sharing"
+            || self.changed_params().any(|param| param == "context_switch")
     }
 
     /// Returns the parameters that differ from their defaults.
@@ -183,7 +214,12 @@ pub(super) fn policy_uses<'a>(
     uses.extend(PolicyUse::from_stack("policies.admit", &policies.admit));
     uses.extend(PolicyUse::from_stack("policies.heal", &policies.heal));
     for (index, source) in scenario.workload.iter().enumerate() {
-        uses.extend(source.retry.as_ref().map(|policy| PolicyUse::new(&format!("workload.{index}.retry"), policy)));
+        uses.extend(
+            source
+                .retry
+                .as_ref()
+                .map(|policy| PolicyUse::new(&format!("workload.{index}.retry"), policy)),
+        );
     }
     for (step, input) in steps {
         let path = |family: &str| format!("{step}.set_{family}");

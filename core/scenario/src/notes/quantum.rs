@@ -13,7 +13,8 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
         Some(Value::Durations(quanta)) => quanta.first().copied().unwrap_or_default(),
         _ => return,
     };
-    if !quantum.0.is_multiple_of(SECOND) || workload.iter().any(|source| source.arrivals.is_some()) {
+    if !quantum.0.is_multiple_of(SECOND) || workload.iter().any(|source| source.arrivals.is_some())
+    {
         return;
     }
     let lengths = || workload.iter().flat_map(|source| &source.tasks).map(|task| task.work);

@@ -9,10 +9,16 @@ use switchyard_policies::script::{Role, Script, unused, xor_line};
 pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     for role in Role::ALL.into_iter().filter(|role| cx.policies.script(*role).is_some()) {
         let mut at_start = cx.scenario.script.iter().filter(|step| step.at == Time::ZERO);
-        let replaces = |input: &Input| input.replaced_role().is_some_and(|(replaced, _)| replaced == role);
+        let replaces =
+            |input: &Input| input.replaced_role().is_some_and(|(replaced, _)| replaced == role);
         // `RunConfig::notes_at` leaves the steps that replace policies out of `cx.steps`, so it never gives this note.
-        if cx.steps.iter().any(|(_, input)| replaces(input)) && at_start.any(|step| replaces(&step.input)) {
-            notes.push(Note::no_effect(format!("policies.{}", role.key()), "a step of script replaces it at time 0"));
+        if cx.steps.iter().any(|(_, input)| replaces(input))
+            && at_start.any(|step| replaces(&step.input))
+        {
+            notes.push(Note::no_effect(
+                format!("policies.{}", role.key()),
+                "a step of script replaces it at time 0",
+            ));
         }
     }
     let entries = scripts(cx);
@@ -25,8 +31,10 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
             notes.push(Note::new("", reason));
         }
         // One file may serve several roles.
-        let same_source_roles =
-            entries.iter().filter(|(.., other)| other.source() == script.source()).map(|(_, role, _)| *role);
+        let same_source_roles = entries
+            .iter()
+            .filter(|(.., other)| other.source() == script.source())
+            .map(|(_, role, _)| *role);
         let roles: Vec<_> = Role::ALL
             .into_iter()
             .filter(|candidate| same_source_roles.clone().any(|other| other == *candidate))
@@ -37,10 +45,14 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
             let reason = match (intended, unused.is_function) {
                 (None, _) => format!("the function {name:?} in line {line} is never called"),
                 (Some(intended), true) => {
-                    format!("the function {name:?} in line {line} is never called; the simulation calls {intended}")
+                    format!(
+                        "the function {name:?} in line {line} is never called; the simulation calls {intended}"
+                    )
                 }
                 (Some(intended), false) => {
-                    format!("the value {name:?} in line {line} is never read; the simulation calls {intended}")
+                    format!(
+                        "the value {name:?} in line {line} is never read; the simulation calls {intended}"
+                    )
                 }
             };
             notes.push(Note::new(path, reason));
@@ -53,7 +65,9 @@ fn scripts<'a>(cx: &Context<'a>) -> Vec<(String, Role, &'a Script)> {
     let mut entries: Vec<(String, Role, &Script)> = Vec::new();
     for (path, role, script) in cx.scenario.scripts_under(cx.policies, cx.steps.iter().copied()) {
         if entries.len() < NOTES_MAX
-            && !entries.iter().any(|(_, other_role, other)| *other_role == role && other.source() == script.source())
+            && !entries.iter().any(|(_, other_role, other)| {
+                *other_role == role && other.source() == script.source()
+            })
         {
             entries.push((path, role, script));
         }

@@ -15,19 +15,26 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     let Some(control) = &cx.scenario.control else { return };
     let Plan::Replicas { nodes: nodes @ 2.., sync, params, .. } = *control.build() else { return };
     let network = &cx.scenario.network;
-    let latency = network.latency.as_ref().map_or(Network::REPLICATED_LATENCY, |latency| latency.mean());
+    let latency =
+        network.latency.as_ref().map_or(Network::REPLICATED_LATENCY, |latency| latency.mean());
     let one_way = latency + longest_distance(network, nodes.into());
     // A request for a vote waits for a disk on both sides. The pings of primary-backup wait for none, unless a disk stalls.
     let [timeout, _] = params.patience();
     let write = if params.waits_for_all() && sync < timeout { Duration::ZERO } else { sync };
     let round_trip = one_way + one_way + write + write;
     let limit = params.round_trip_max();
-    let heartbeat_gap = control.entry().params.iter().zip(&control.values().0).find_map(|(param, value)| match value {
-        Value::Duration(heartbeat) if param.key == "heartbeat" => Some(*heartbeat + latency_range(network)),
-        _ => None,
-    });
+    let heartbeat_gap = control.entry().params.iter().zip(&control.values().0).find_map(
+        |(param, value)| match value {
+            Value::Duration(heartbeat) if param.key == "heartbeat" => {
+                Some(*heartbeat + latency_range(network))
+            }
+            _ => None,
+        },
+    );
     let cause = if round_trip >= limit {
-        format!("a round trip with its disk writes takes {round_trip}, and has to take less than {limit}")
+        format!(
+            "a round trip with its disk writes takes {round_trip}, and has to take less than {limit}"
+        )
     } else if let Some(gap) = heartbeat_gap.filter(|gap| *gap >= timeout) {
         format!("heartbeats can arrive {gap} apart, and the shortest timeout is {timeout}")
     } else {
@@ -35,22 +42,31 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     };
     notes.push(Note::new(
         "",
-        format!("the timeouts of the control plane are too short to rely on a stable leader: {cause}"),
+        format!(
+            "the timeouts of the control plane are too short to rely on a stable leader: {cause}"
+        ),
     ));
 }
 
 /// Returns the extra latency between the two control nodes that are furthest apart.
 fn longest_distance(network: &Network, nodes: usize) -> Duration {
-    let distance = |from, to| network.regions.get(network.control_region(from)?)?.get(network.control_region(to)?);
-    let pairs = (0..nodes).flat_map(|from| (0..nodes).map(move |to| (from, to))).filter(|(from, to)| from != to);
+    let distance = |from, to| {
+        network.regions.get(network.control_region(from)?)?.get(network.control_region(to)?)
+    };
+    let pairs = (0..nodes)
+        .flat_map(|from| (0..nodes).map(move |to| (from, to)))
+        .filter(|(from, to)| from != to);
     pairs.filter_map(|(from, to)| distance(from, to)).copied().max().unwrap_or_default()
 }
 
 /// Returns the difference between a long and a short latency, in whole milliseconds.
 fn latency_range(network: &Network) -> Duration {
-    let Some(Ok(sampler)) = network.latency.as_ref().map(Sampler::new) else { return Duration::ZERO };
+    let Some(Ok(sampler)) = network.latency.as_ref().map(Sampler::new) else {
+        return Duration::ZERO;
+    };
     let mut rng = Rng::stream(0, "latency");
     let samples = (0..SAMPLES).map(|_| sampler.sample(&mut rng).0);
-    let (min, max) = samples.fold((u64::MAX, 0), |(min, max), sample| (min.min(sample), max.max(sample)));
+    let (min, max) =
+        samples.fold((u64::MAX, 0), |(min, max), sample| (min.min(sample), max.max(sample)));
     Duration::from_millis((max - min) / 1_000)
 }

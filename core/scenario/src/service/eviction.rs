@@ -42,9 +42,10 @@ impl<'de> Deserialize<'de> for EvictionDelay {
             fn visit_str<E: de::Error>(self, text: &str) -> Result<EvictionDelay, E> {
                 match text {
                     NEVER => Ok(EvictionDelay::Never),
-                    _ => {
-                        text.parse().map(EvictionDelay::After).map_err(|error| E::custom(format!("{error}, or never")))
-                    }
+                    _ => text
+                        .parse()
+                        .map(EvictionDelay::After)
+                        .map_err(|error| E::custom(format!("{error}, or never"))),
                 }
             }
             fn visit_f64<E: de::Error>(self, seconds: f64) -> Result<EvictionDelay, E> {

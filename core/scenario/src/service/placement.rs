@@ -279,7 +279,11 @@ pub enum NodeTaintsPolicy {
 
 impl fmt::Display for Taint {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if self.value.is_empty() { f.write_str(&self.key) } else { write!(f, "{}={}", self.key, self.value) }
+        if self.value.is_empty() {
+            f.write_str(&self.key)
+        } else {
+            write!(f, "{}={}", self.key, self.value)
+        }
     }
 }
 
@@ -301,7 +305,8 @@ impl Expression {
         let value = labels.get(&self.key);
         let is_listed = |value: &String| self.values.contains(value);
         let compare = |predicate: fn(i64, i64) -> bool| {
-            let numbers = value.and_then(|value| value.parse().ok()).zip(self.values.first()?.parse().ok());
+            let numbers =
+                value.and_then(|value| value.parse().ok()).zip(self.values.first()?.parse().ok());
             numbers.map(|(actual, bound)| predicate(actual, bound))
         };
         match self.operator {
@@ -333,7 +338,8 @@ impl Default for Spread {
 
 impl Default for PodPreference {
     fn default() -> Self {
-        let PodTerm { labels, topology, match_label_keys, mismatch_label_keys } = PodTerm::default();
+        let PodTerm { labels, topology, match_label_keys, mismatch_label_keys } =
+            PodTerm::default();
         Self { weight: 1, labels, topology, match_label_keys, mismatch_label_keys }
     }
 }

@@ -127,7 +127,9 @@ impl<'de> Deserialize<'de> for Portion {
 
 impl Portion {
     /// Deserialises a change in replicas, which may exceed 100 %.
-    pub(crate) fn deserialize_change<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+    pub(crate) fn deserialize_change<'de, D: Deserializer<'de>>(
+        deserializer: D,
+    ) -> Result<Self, D::Error> {
         deserializer.deserialize_any(PortionVisitor { max: u8::MAX })
     }
 }
@@ -145,7 +147,9 @@ impl Visitor<'_> for PortionVisitor {
     }
 
     fn visit_u64<E: de::Error>(self, count: u64) -> Result<Portion, E> {
-        u16::try_from(count).map(Portion::Count).map_err(|_| E::custom(format!("{count} containers")))
+        u16::try_from(count)
+            .map(Portion::Count)
+            .map_err(|_| E::custom(format!("{count} containers")))
     }
 
     fn visit_str<E: de::Error>(self, text: &str) -> Result<Portion, E> {
@@ -154,7 +158,9 @@ impl Visitor<'_> for PortionVisitor {
         let error = || {
             // Valid scale-up percentages above 255 never reach this visitor, because they are read into `Additions`.
             E::custom(if max == u8::MAX {
-                format!("{text:?} is not a valid change: expected a number, or at most {PERCENT_MAX}% up and 100% down")
+                format!(
+                    "{text:?} is not a valid change: expected a number, or at most {PERCENT_MAX}% up and 100% down"
+                )
             } else {
                 format!("{text:?} is not a percentage: expected 0% to {max}%, or a number")
             })

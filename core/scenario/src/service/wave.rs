@@ -10,16 +10,25 @@ impl Scenario {
     /// # Errors
     /// Returns an error if the dependencies form a cycle. The error holds the index of a service on the cycle, and a message that lists the cycle.
     pub fn waves(&self) -> Result<Vec<u16>, (usize, String)> {
-        let index_by_name: BTreeMap<_, _> =
-            self.services.iter().enumerate().map(|(index, service)| (service.name.as_str(), index)).gather();
-        let dependencies =
-            |index: usize| self.services[index].depends_on.keys().filter_map(|name| index_by_name.get(name.as_str()));
+        let index_by_name: BTreeMap<_, _> = self
+            .services
+            .iter()
+            .enumerate()
+            .map(|(index, service)| (service.name.as_str(), index))
+            .gather();
+        let dependencies = |index: usize| {
+            self.services[index]
+                .depends_on
+                .keys()
+                .filter_map(|name| index_by_name.get(name.as_str()))
+        };
         let mut waves: Vec<Option<u16>> = vec![None; self.services.len()];
         // One wave at a time: there are at most as many waves as services.
         for wave in 0..=self.services.len() as u16 {
             let earlier = |other: &usize| waves[*other].is_some_and(|other| other < wave);
-            let ready: Vec<_> =
-                (0..waves.len()).filter(|index| waves[*index].is_none() && dependencies(*index).all(earlier)).collect();
+            let ready: Vec<_> = (0..waves.len())
+                .filter(|index| waves[*index].is_none() && dependencies(*index).all(earlier))
+                .collect();
             if ready.is_empty() {
                 break;
             }
@@ -29,7 +38,8 @@ impl Scenario {
             return Ok(waves);
         }
         // A service without a wave depends on another without one: following these leads into a cycle.
-        let blocked_by = |index: usize| dependencies(index).copied().find(|other| waves[*other].is_none());
+        let blocked_by =
+            |index: usize| dependencies(index).copied().find(|other| waves[*other].is_none());
         let mut path = Vec::new();
         let mut current = waves.iter().position(Option::is_none);
         while let Some(index) = current.filter(|index| !path.contains(index)) {
@@ -38,7 +48,8 @@ impl Scenario {
         }
         let start = path.iter().position(|index| Some(*index) == current).unwrap_or(0);
         let cycle = &path[start..];
-        let names = cycle.iter().chain(cycle.first()).map(|index| self.services[*index].name.as_str());
+        let names =
+            cycle.iter().chain(cycle.first()).map(|index| self.services[*index].name.as_str());
         let cycle_text = names.collect::<Vec<_>>().join(" → ");
         Err((cycle[0], format!("services wait for each other: {cycle_text}")))
     }

@@ -35,16 +35,40 @@ fn small_scenario_parses_from_yaml_and_json() {
 #[test]
 fn malformed_documents_are_rejected() {
     assert_error("", "line 1, column 1: there is nothing here");
-    assert_error("hello", "line 1, column 1: a scenario was expected: a map that begins with version: 1");
-    assert_error("nodes: []", "line 1, column 1: \"version\" is missing: a scenario begins with version: 1");
-    assert_error("version: 2", "line 1, column 10, version: this program reads format version 1 only");
+    assert_error(
+        "hello",
+        "line 1, column 1: a scenario was expected: a map that begins with version: 1",
+    );
+    assert_error(
+        "nodes: []",
+        "line 1, column 1: \"version\" is missing: a scenario begins with version: 1",
+    );
+    assert_error(
+        "version: 2",
+        "line 1, column 10, version: this program reads format version 1 only",
+    );
     assert_error("version: 1", "line 1, column 1: \"nodes\" is missing");
-    assert_error("a: {b: ]", "line 1, column 4, a: this is not YAML: mismatched bracket '{' closed by ']'");
-    assert_error("version: 1\n---\nversion: 1\n", "line 2, column 1: a second document starts here: expected one only");
+    assert_error(
+        "a: {b: ]",
+        "line 1, column 4, a: this is not YAML: mismatched bracket '{' closed by ']'",
+    );
+    assert_error(
+        "version: 1\n---\nversion: 1\n",
+        "line 2, column 1: a second document starts here: expected one only",
+    );
     let nested = format!("{}{}", "[".repeat(100), "]".repeat(100));
-    assert_error(&nested, "line 1, column 66, 0.0.0.0.0.0.0.0.0.0.0.0....: nested more than 64 deep");
-    assert_error(&"[".repeat(2_000), "line 1, column 256: this is not YAML: recursion limit exceeded");
-    assert_error("version: 1\nversion: 1\n", "line 2, column 1: \"version\" is a duplicate key, first in line 1");
+    assert_error(
+        &nested,
+        "line 1, column 66, 0.0.0.0.0.0.0.0.0.0.0.0....: nested more than 64 deep",
+    );
+    assert_error(
+        &"[".repeat(2_000),
+        "line 1, column 256: this is not YAML: recursion limit exceeded",
+    );
+    assert_error(
+        "version: 1\nversion: 1\n",
+        "line 2, column 1: \"version\" is a duplicate key, first in line 1",
+    );
     assert_error(&" ".repeat(11_000_000), "the text has 11 MB: expected at most 10 MB");
 }
 
@@ -90,16 +114,29 @@ fn parameter_list_and_io_errors_name_the_entry() {
         "policies: {queue: {mlfq: {quantum: [1s, 0s]}}}",
         "line 3, column 36, policies.queue.mlfq.quantum: quantum of mlfq takes a length of time from 1us up, or a list of them",
     );
-    let single = Scenario::parse(&format!("{NODE}policies: {{queue: {{mlfq: {{quantum: 10ms}}}}}}\n")).unwrap();
-    let listed = Scenario::parse(&format!("{NODE}policies: {{queue: {{mlfq: {{quantum: [10ms]}}}}}}\n")).unwrap();
+    let single =
+        Scenario::parse(&format!("{NODE}policies: {{queue: {{mlfq: {{quantum: 10ms}}}}}}\n"))
+            .unwrap();
+    let listed =
+        Scenario::parse(&format!("{NODE}policies: {{queue: {{mlfq: {{quantum: [10ms]}}}}}}\n"))
+            .unwrap();
     assert_eq!(single, listed);
 }
 
 #[test]
 fn wrong_types_are_named_in_plain_words() {
-    assert_error_after_node("seed: -1", "line 3, column 7, seed: -1 where a whole number from 0 up was expected");
-    assert_error("version: 1\nnodes: [[A, 1]]", "line 2, column 9, nodes.0: a list where a map was expected");
-    assert_error_after_node("workload: {}", "line 3, column 11, workload: a map where a list was expected");
+    assert_error_after_node(
+        "seed: -1",
+        "line 3, column 7, seed: -1 where a whole number from 0 up was expected",
+    );
+    assert_error(
+        "version: 1\nnodes: [[A, 1]]",
+        "line 2, column 9, nodes.0: a list where a map was expected",
+    );
+    assert_error_after_node(
+        "workload: {}",
+        "line 3, column 11, workload: a map where a list was expected",
+    );
     assert_error_after_node(
         "workload: [{tasks: [{work: -1s}]}]",
         "line 3, column 28, workload.0.tasks.0.work: \"-1s\" is not a time: expected a number of seconds from 0 up, or one \
@@ -129,7 +166,10 @@ fn wrong_types_are_named_in_plain_words() {
 
 #[test]
 fn numbers_out_of_range_are_refused() {
-    assert_error("version: 1\nnodes: []", "line 2, column 8, nodes: a scenario needs at least one node");
+    assert_error(
+        "version: 1\nnodes: []",
+        "line 2, column 8, nodes: a scenario needs at least one node",
+    );
     assert_error(
         "version: 1\nnodes: [{cpu: 0}]",
         "line 2, column 15, nodes.0.cpu: 0 is out of range: expected 0.001 to 4000000",
@@ -154,7 +194,10 @@ fn numbers_out_of_range_are_refused() {
         "version: 1\nnodes: [{count: 10001}]",
         "line 2, column 17, nodes.0.count: more than 10000 nodes in all",
     );
-    assert_error("version: 1\nnodes: [{name: w2}, {}]", "line 2, column 21, nodes.1.name: two nodes are called \"w2\"");
+    assert_error(
+        "version: 1\nnodes: [{name: w2}, {}]",
+        "line 2, column 21, nodes.1.name: two nodes are called \"w2\"",
+    );
     assert_error_after_node(
         "workload: [{tasks: [{work: 1, cpu: 8}]}]",
         "line 3, column 36, workload.0.tasks.0.cpu: no node can ever hold 8: the largest has 4",
@@ -167,7 +210,10 @@ fn numbers_out_of_range_are_refused() {
         "network: {loss: 1}",
         "line 3, column 17, network.loss: 1 is out of range: expected 0 to 0.9",
     );
-    assert_error_after_node("until: 0", "line 3, column 8, until: a run ends after its start, and within 285 years");
+    assert_error_after_node(
+        "until: 0",
+        "line 3, column 8, until: a run ends after its start, and within 285 years",
+    );
 }
 
 #[test]
@@ -289,16 +335,29 @@ fn overrides_replace_values_and_name_their_path() {
     assert_eq!(with("nodes.0.count", "4").unwrap().nodes[0].count, 4);
     assert_eq!(with("nodes[0].cpu", "2").unwrap().nodes[0].cpu, 2.0);
     assert_eq!(with("seed", "7").unwrap().seed, 7);
-    assert_eq!(with("policies.balance", "round_robin").unwrap().policies.balance.key(), "round_robin");
+    assert_eq!(
+        with("policies.balance", "round_robin").unwrap().policies.balance.key(),
+        "round_robin"
+    );
     let error = |path, value| with(path, value).unwrap_err().to_string();
     let unknown = error("policies.queue", "fifo");
     assert!(
-        unknown.starts_with("policies.queue: there is no queue policy \"fifo\": expected one of fcfs"),
+        unknown
+            .starts_with("policies.queue: there is no queue policy \"fifo\": expected one of fcfs"),
         "{unknown}"
     );
-    assert_eq!(error("nodes.1.cpu", "2"), "nodes.1.cpu: \"1\" is not an index in a list of 1: indexes start at 0");
-    assert_eq!(error("nodes.0.cpu", "-2"), "nodes.0.cpu: -2 is out of range: expected 0.001 to 4000000");
-    assert_eq!(error("nodes.0.cpu", "[1"), "nodes.0.cpu: \"[1\": this is not YAML: unclosed bracket '['");
+    assert_eq!(
+        error("nodes.1.cpu", "2"),
+        "nodes.1.cpu: \"1\" is not an index in a list of 1: indexes start at 0"
+    );
+    assert_eq!(
+        error("nodes.0.cpu", "-2"),
+        "nodes.0.cpu: -2 is out of range: expected 0.001 to 4000000"
+    );
+    assert_eq!(
+        error("nodes.0.cpu", "[1"),
+        "nodes.0.cpu: \"[1\": this is not YAML: unclosed bracket '['"
+    );
     assert_eq!(error("", "1"), "an override needs a path, such as policies.queue=sjf");
 }
 
@@ -331,7 +390,9 @@ fn misplaced_policy_parameter_gets_a_suggestion() {
         ),
         ("policies: {queue: {quantum: 1s}}", "(did you mean {round_robin: {quantum: "),
     ] {
-        let message = Scenario::parse(&format!("version: 1\nnodes: [{{}}]\n{yaml}\n")).unwrap_err().to_string();
+        let message = Scenario::parse(&format!("version: 1\nnodes: [{{}}]\n{yaml}\n"))
+            .unwrap_err()
+            .to_string();
         assert!(message.contains(suggestion), "{yaml}: {message}");
     }
 }
@@ -341,10 +402,15 @@ fn script_override_matches_set_script() {
     use switchyard_policies::script::{Role, Script};
     let start = Scenario::parse(&format!("{NODE}policies: {{}}")).unwrap();
     let with_placement = start.with(&[("policies", "{place: best_fit, binding: late}")]).unwrap();
-    for (role, start) in Role::ALL.into_iter().flat_map(|role| [(role, &start), (role, &with_placement)]) {
+    for (role, start) in
+        Role::ALL.into_iter().flat_map(|role| [(role, &start), (role, &with_placement)])
+    {
         let mut direct = start.policies.clone();
         direct.set_script(role, Script::new("1"));
-        let overridden = start.with(switchyard_scenario::Policies::script_override(role).as_slice()).unwrap().policies;
+        let overridden = start
+            .with(switchyard_scenario::Policies::script_override(role).as_slice())
+            .unwrap()
+            .policies;
         assert_eq!(direct.binding, overridden.binding, "{role:?}");
         assert!(role == Role::Place || direct.place == overridden.place, "{role:?}");
     }

@@ -87,7 +87,10 @@ fn waves_follow_the_longest_dependency_chain() {
 
 #[test]
 fn invalid_service_fields_are_reported_with_their_position() {
-    assert_error(&["name: a", "name: a"], "line 6, column 10, services.1.name: two services are called \"a\"");
+    assert_error(
+        &["name: a", "name: a"],
+        "line 6, column 10, services.1.name: two services are called \"a\"",
+    );
     assert_error(
         &["name: a, replicas: 4000", "name: b, replicas: 1001"],
         "line 6, column 23, services.1.replicas: more than 5000 containers in all",
@@ -153,13 +156,18 @@ fn invalid_service_fields_are_reported_with_their_position() {
 #[test]
 fn containers_need_an_end_of_the_run() {
     let error = Scenario::parse("version: 1\nnodes: [{}]\nservices: [{name: a}]\n").unwrap_err();
-    assert_eq!(error.to_string(), "line 1, column 1, until: containers never stop: set until to end the run");
+    assert_eq!(
+        error.to_string(),
+        "line 1, column 1, until: containers never stop: set until to end the run"
+    );
 }
 
 #[test]
 fn script_steps_must_name_existing_services_and_nodes() {
     let text = text(&["name: web"]);
-    let error = |step: &str| Scenario::parse(&format!("{text}script: [{{at: 1s, {step}}}]\n")).unwrap_err().to_string();
+    let error = |step: &str| {
+        Scenario::parse(&format!("{text}script: [{{at: 1s, {step}}}]\n")).unwrap_err().to_string()
+    };
     assert_eq!(
         error("update: {service: wep, image: x}"),
         "line 6, column 37, script.0.update.service: there is no service \"wep\": they are web (did you mean \"web\"?)"
@@ -177,7 +185,10 @@ fn script_steps_must_name_existing_services_and_nodes() {
 #[test]
 fn update_and_budget_percentages_round_as_in_kubernetes() {
     assert_eq!(UpdateStrategy::default().bounds(10), (3, 2), "25 % up and 25 % down");
-    assert_eq!(UpdateStrategy { surge: Portion::Count(0), unavailable: Portion::Percent(25) }.bounds(3), (0, 1));
+    assert_eq!(
+        UpdateStrategy { surge: Portion::Count(0), unavailable: Portion::Percent(25) }.bounds(3),
+        (0, 1)
+    );
     let min = |portion| Budget { min_available: Some(portion), max_unavailable: None };
     let max = |portion| Budget { min_available: None, max_unavailable: Some(portion) };
     assert_eq!(min(Portion::Percent(67)).must_stay(3), 3, "67 % of 3 is 3: nothing may be evicted");

@@ -3,28 +3,35 @@
 use switchyard_scenario::RunConfig;
 
 fn parse(keys: &str) -> Result<RunConfig, String> {
-    RunConfig::parse(&format!("{{version: 1, until: 1m, nodes: [{{}}], {keys}}}")).map_err(|error| error.to_string())
+    RunConfig::parse(&format!("{{version: 1, until: 1m, nodes: [{{}}], {keys}}}"))
+        .map_err(|error| error.to_string())
 }
 
 #[test]
 fn a_plain_duration_is_a_fixed_distribution() {
     let short = parse("workload: [{think: 2, service: 0.5s, patience: 20s}]").unwrap();
-    let long = parse("workload: [{think: {fixed: 2s}, service: {fixed: 500ms}, patience: {fixed: 20s}}]").unwrap();
+    let long =
+        parse("workload: [{think: {fixed: 2s}, service: {fixed: 500ms}, patience: {fixed: 20s}}]")
+            .unwrap();
     assert_eq!(short, long);
 }
 
 #[test]
 fn a_tier_that_nobody_calls_is_refused_with_advice() {
-    let error = parse("workload: [{think: 1s, service: 1s}, {class: db, service: 1s}]").unwrap_err();
+    let error =
+        parse("workload: [{think: 1s, service: 1s}, {class: db, service: 1s}]").unwrap_err();
     assert!(
-        error.contains("workload.1: nothing sends work to \"db\": give it arrivals, or name it in the calls"),
+        error.contains(
+            "workload.1: nothing sends work to \"db\": give it arrivals, or name it in the calls"
+        ),
         "{error}"
     );
 }
 
 #[test]
 fn errors_of_an_unknown_group_are_refused() {
-    for keys in ["errors: {nodes: {db: 1}}", "script: [{at: 1s, set_errors: {nodes: {zone=a: 1}}}]"] {
+    for keys in ["errors: {nodes: {db: 1}}", "script: [{at: 1s, set_errors: {nodes: {zone=a: 1}}}]"]
+    {
         let error = parse(keys).unwrap_err();
         assert!(error.contains("there is no node"), "{error}");
     }
@@ -34,11 +41,15 @@ fn errors_of_an_unknown_group_are_refused() {
 fn each_of_2000_batch_jobs_may_be_a_class() {
     let with_stages = |stages: &str| {
         let jobs: Vec<_> = (0..2_000)
-            .map(|index| format!("{{name: j#, stages: [{stages}]}}").replace('#', &index.to_string()))
+            .map(|index| {
+                format!("{{name: j#, stages: [{stages}]}}").replace('#', &index.to_string())
+            })
             .collect();
         parse(&format!("policies: {{binding: late}}, batch: {{jobs: [{}]}}", jobs.join(", ")))
     };
     assert_eq!(with_stages("{tasks: 1, service: 1s}").unwrap().scenario.classes().len(), 2_000);
-    let error = with_stages("{name: map#, tasks: 1, service: 1s}, {name: reduce#, tasks: 1, service: 1s}").unwrap_err();
+    let error =
+        with_stages("{name: map#, tasks: 1, service: 1s}, {name: reduce#, tasks: 1, service: 1s}")
+            .unwrap_err();
     assert!(error.ends_with("batch.jobs: 4000 classes: expected at most 3000"), "{error}");
 }

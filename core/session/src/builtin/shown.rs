@@ -85,7 +85,10 @@ optional_slots! {
 
 /// Returns the entries before and after `index` in the policy table of family `F`.
 pub fn neighbours<F: Family>(index: usize) -> impl Iterator<Item = &'static Entry<F::Object>> {
-    [index.checked_sub(1), Some(index + 1)].into_iter().flatten().filter_map(|index| F::TABLE.get(index))
+    [index.checked_sub(1), Some(index + 1)]
+        .into_iter()
+        .flatten()
+        .filter_map(|index| F::TABLE.get(index))
 }
 
 /// The older name of [`neighbours`].
@@ -96,9 +99,10 @@ pub fn outcome(scenario: &Scenario, overrides: &[(&str, &str)]) -> Option<Vec<Cl
     let scenario = match (overrides, &scenario.control) {
         ([], _) => scenario.clone(),
         // The new protocol keeps the cluster size, timers and disks of the current one.
-        ([(Consensus::PATH, key)], Some(current)) => {
-            Scenario { control: Some(Policy::new(key)?.with_settings_of(current)), ..scenario.clone() }
-        }
+        ([(Consensus::PATH, key)], Some(current)) => Scenario {
+            control: Some(Policy::new(key)?.with_settings_of(current)),
+            ..scenario.clone()
+        },
         _ => scenario.with(overrides).ok()?,
     };
     let mut world = World::new(&scenario).ok()?;
@@ -117,8 +121,9 @@ fn failing_count<F: Slot>(scenario: &Scenario, alternatives: &[&str]) -> usize {
 
 /// Returns whether the built-in scenario `name` uses the policy `key` and fails its expectations under each of `alternatives`.
 pub fn shows<F: Slot>(name: &str, key: &str, alternatives: &[&str]) -> bool {
-    matching::<F>(name, key)
-        .is_some_and(|(candidate, _)| failing_count::<F>(&candidate, alternatives) == alternatives.len())
+    matching::<F>(name, key).is_some_and(|(candidate, _)| {
+        failing_count::<F>(&candidate, alternatives) == alternatives.len()
+    })
 }
 
 /// Counts the scenario's non-default features, as a measure of its complexity. A family's default is the first policy in its table, which is the simplest.
@@ -139,7 +144,10 @@ fn non_default_count(scenario: &Scenario) -> usize {
 }
 
 /// Returns the scenario among `names` that best demonstrates the policy at `index` in its family's table. At least one adjacent policy in the table must fail the scenario's expectations. Prefers the fewest non-default features, then the most failing adjacent policies, then the shortest source.
-pub fn best_example<F: Slot>(index: usize, names: impl IntoIterator<Item = &'static str>) -> Option<&'static str> {
+pub fn best_example<F: Slot>(
+    index: usize,
+    names: impl IntoIterator<Item = &'static str>,
+) -> Option<&'static str> {
     let key = F::TABLE.get(index)?.key;
     let alternatives: Vec<_> = neighbours::<F>(index).map(|entry| entry.key).collect();
     let candidates = names.into_iter().filter_map(|name| Some((name, matching::<F>(name, key)?)));
@@ -162,10 +170,12 @@ pub use self::best_example as shown;
 /// Returns the built-in scenario `name` and the length of its source, if it uses the policy `key`. Scenarios with autoscalers, data or batch jobs are excluded, because their expectations test those features and not the policies.
 fn matching<F: Slot>(name: &str, key: &str) -> Option<(Scenario, usize)> {
     let may_have = |text: &str| text.contains(key) || F::key_in(&Scenario::default()) == key;
-    let (_, text) = SCENARIOS.iter().find(|(entry_name, text)| *entry_name == name && may_have(text))?;
+    let (_, text) =
+        SCENARIOS.iter().find(|(entry_name, text)| *entry_name == name && may_have(text))?;
     Some((
-        scenario(name)
-            .filter(|candidate| F::key_in(candidate) == key && !candidate.is_elastic() && candidate.batch.is_none())?,
+        scenario(name).filter(|candidate| {
+            F::key_in(candidate) == key && !candidate.is_elastic() && candidate.batch.is_none()
+        })?,
         text.len(),
     ))
 }
@@ -182,7 +192,10 @@ mod tests {
         assert!(!shows::<Balance>("sixteen-queues", "greedy", &["round_robin"]));
         assert!(!shows::<Balance>("nowhere", "random", &[]));
         // `exaggeration` (wrong predictions) also demonstrates shortest job first, but is more complex.
-        assert_eq!(best_example::<Queue>(1, ["convoy-fcfs", "exaggeration", "convoy-sjf"]), Some("convoy-sjf"));
+        assert_eq!(
+            best_example::<Queue>(1, ["convoy-fcfs", "exaggeration", "convoy-sjf"]),
+            Some("convoy-sjf")
+        );
         assert_eq!(best_example::<Queue>(usize::MAX, ["convoy-sjf"]), None);
     }
 

@@ -113,7 +113,11 @@ enum Entity {
 
 impl<'a> CausalHistory<'a> {
     fn from_session(session: &'a Session) -> Self {
-        Self { trace: session.trace(), script: &session.scenario().script, user_inputs: session.inputs() }
+        Self {
+            trace: session.trace(),
+            script: &session.scenario().script,
+            user_inputs: session.inputs(),
+        }
     }
 
     fn chain(&self, seq: Seq) -> Option<Chain> {
@@ -128,7 +132,8 @@ impl<'a> CausalHistory<'a> {
                 }
             };
             links.push(Link { seq: event.seq, how: edge, beside: contributing });
-            match self.trace.get(earlier).filter(|_| earlier < event.seq && links.len() < LINKS_MAX) {
+            match self.trace.get(earlier).filter(|_| earlier < event.seq && links.len() < LINKS_MAX)
+            {
                 Some(next) => event = next,
                 None => return Some(Chain { links, origin: Origin::Forgotten }),
             }
@@ -151,8 +156,9 @@ impl<'a> CausalHistory<'a> {
         if !may_be_input(event) {
             return None;
         }
-        let is_caused_by =
-            |steps: &[Step]| steps.iter().any(|step| step.at == event.at && can_cause(&step.input, &event.kind));
+        let is_caused_by = |steps: &[Step]| {
+            steps.iter().any(|step| step.at == event.at && can_cause(&step.input, &event.kind))
+        };
         if is_caused_by(self.user_inputs) {
             Some(Origin::Hand)
         } else if is_caused_by(self.script) {
@@ -171,7 +177,11 @@ impl<'a> CausalHistory<'a> {
         let trace = self.trace;
         if let Some(cause) = event.cause {
             let omission = explain_loss(trace, event).or_else(|| explain_death(trace, event));
-            return Some(omission.unwrap_or((EdgeKind::Cause, cause, self.implicit_cause(event, cause))));
+            return Some(omission.unwrap_or((
+                EdgeKind::Cause,
+                cause,
+                self.implicit_cause(event, cause),
+            )));
         }
         let omission = explain_campaign(trace, event).or_else(|| explain_death(trace, event));
         omission.or_else(|| self.periodic_cause(event)).or_else(|| {
@@ -194,12 +204,15 @@ impl<'a> CausalHistory<'a> {
     /// Returns the event in which a task released the processor at the instant when the task of `event` started.
     fn freed_by(&self, event: &Event) -> Option<(EdgeKind, Seq)> {
         let EventKind::TaskStarted { .. } = event.kind else { return None };
-        let simultaneous = events_before(self.trace, event.seq).take_while(|earlier| earlier.at == event.at);
+        let simultaneous =
+            events_before(self.trace, event.seq).take_while(|earlier| earlier.at == event.at);
         let mut at_same_site = simultaneous.filter(|earlier| earlier.site == event.site);
         let release = at_same_site.find(|earlier| {
             matches!(
                 earlier.kind,
-                EventKind::TaskFinished { .. } | EventKind::TaskPreempted { .. } | EventKind::TaskBlocked { .. }
+                EventKind::TaskFinished { .. }
+                    | EventKind::TaskPreempted { .. }
+                    | EventKind::TaskBlocked { .. }
             )
         })?;
         Some((EdgeKind::Room, release.seq))
@@ -209,13 +222,16 @@ impl<'a> CausalHistory<'a> {
     fn periodic_cause(&self, event: &Event) -> Option<Reason> {
         let since_last = |predicate: fn(&EventKind) -> bool| {
             let mut earlier = events_before(self.trace, event.seq);
-            let found = earlier.find(|earlier| earlier.site == event.site && predicate(&earlier.kind))?;
+            let found =
+                earlier.find(|earlier| earlier.site == event.site && predicate(&earlier.kind))?;
             Some((EdgeKind::Since, found.seq, None))
         };
         let is_join = |kind: &EventKind| {
             matches!(
                 kind,
-                EventKind::NodeRestarted { .. } | EventKind::NodeResumed { .. } | EventKind::NodeAdded { .. }
+                EventKind::NodeRestarted { .. }
+                    | EventKind::NodeResumed { .. }
+                    | EventKind::NodeAdded { .. }
             )
         };
         match (&event.kind, event.site) {
@@ -225,22 +241,28 @@ impl<'a> CausalHistory<'a> {
                 Some((EdgeKind::Again, earlier, None))
             }
             (
-                EventKind::MessageSent { .. } | EventKind::Consensus { .. } | EventKind::Protocol { .. },
+                EventKind::MessageSent { .. }
+                | EventKind::Consensus { .. }
+                | EventKind::Protocol { .. },
                 Site::Control(_),
-            ) => since_last(|kind| matches!(kind.milestone(), Some(Milestone::Became(Role::Leader, _)))),
+            ) => since_last(|kind| {
+                matches!(kind.milestone(), Some(Milestone::Became(Role::Leader, _)))
+            }),
             _ => None,
         }
     }
 
     /// Returns the previous event of `subject`, preferring a recent one at the same site as `event`.
     fn previous_event(&self, event: &Event, subject: Entity) -> Option<Seq> {
-        let concerns_subject = |earlier: &&Event| self.subject(earlier) == Some(subject) && is_not_in_transit(earlier);
+        let concerns_subject =
+            |earlier: &&Event| self.subject(earlier) == Some(subject) && is_not_in_transit(earlier);
         let subject_events = events_before(self.trace, event.seq).filter(concerns_subject);
         let mut at_same_site = None;
         let mut anywhere = None;
         for earlier in subject_events.take(RECENT_EVENTS_MAX) {
             anywhere = anywhere.or(Some(earlier.seq));
-            at_same_site = at_same_site.or_else(|| (earlier.site == event.site).then_some(earlier.seq));
+            at_same_site =
+                at_same_site.or_else(|| (earlier.site == event.site).then_some(earlier.seq));
         }
         at_same_site.or(anywhere)
     }

@@ -26,7 +26,10 @@ impl Cone {
 
     /// Returns whether `event` is in the causal future of the cone's event.
     pub fn has_future(&self, event: &Event, trace: &Trace) -> bool {
-        match send_seq(&event.kind).filter(|_| is_loss(&event.kind)).and_then(|sent| trace.get(sent)) {
+        match send_seq(&event.kind)
+            .filter(|_| is_loss(&event.kind))
+            .and_then(|sent| trace.get(sent))
+        {
             Some(sent) => sent.seq == self.of || self.has_future(sent, trace),
             None => self.future.get(&event.site).is_some_and(|first| event.seq >= *first),
         }
@@ -38,12 +41,16 @@ pub fn cone(trace: &Trace, target: Seq, window: Range<Seq>) -> Option<Cone> {
     let first = window.start.max(trace.first());
     let event = trace.get(target).filter(|event| event.seq >= first && event.seq < window.end)?;
     let count = (window.end.0 - first.0) as usize;
-    let index_of = |seq: Seq| seq.0.checked_sub(first.0).map(|index| index as usize).filter(|index| *index < count);
+    let index_of = |seq: Seq| {
+        seq.0.checked_sub(first.0).map(|index| index as usize).filter(|index| *index < count)
+    };
     let mut marked = vec![false; count];
 
     let mut past = BTreeMap::new();
     let mark_causes = |event: &Event, marked: &mut [bool]| {
-        for earlier in [event.cause, send_seq(&event.kind)].into_iter().flatten().filter_map(index_of) {
+        for earlier in
+            [event.cause, send_seq(&event.kind)].into_iter().flatten().filter_map(index_of)
+        {
             marked[earlier] = true;
         }
     };
@@ -52,7 +59,8 @@ pub fn cone(trace: &Trace, target: Seq, window: Range<Seq>) -> Option<Cone> {
         past.insert(event.site, target);
     }
     for earlier in trace.since(first).take((target.0 - first.0) as usize).rev() {
-        let is_in_past = marked[(earlier.seq.0 - first.0) as usize] || past.contains_key(&earlier.site);
+        let is_in_past =
+            marked[(earlier.seq.0 - first.0) as usize] || past.contains_key(&earlier.site);
         if is_in_past && !is_loss(&earlier.kind) {
             past.entry(earlier.site).or_insert(earlier.seq);
             mark_causes(earlier, &mut marked);
@@ -67,7 +75,8 @@ pub fn cone(trace: &Trace, target: Seq, window: Range<Seq>) -> Option<Cone> {
         let later = trace.since(Seq(target.0 + 1)).take((window.end.0 - target.0 - 1) as usize);
         for later in later.filter(|later| !is_loss(&later.kind)) {
             let causes = [later.cause, send_seq(&later.kind)];
-            let has_marked_cause = causes.into_iter().flatten().filter_map(index_of).any(|cause| marked[cause]);
+            let has_marked_cause =
+                causes.into_iter().flatten().filter_map(index_of).any(|cause| marked[cause]);
             if has_marked_cause || future.contains_key(&later.site) {
                 future.entry(later.site).or_insert(later.seq);
                 marked[(later.seq.0 - first.0) as usize] = true;
@@ -80,7 +89,9 @@ pub fn cone(trace: &Trace, target: Seq, window: Range<Seq>) -> Option<Cone> {
 /// Returns the sequence number of the send event, if `kind` is the delivery or loss of a message.
 pub(super) fn send_seq(kind: &EventKind) -> Option<Seq> {
     match *kind {
-        EventKind::MessageDelivered { message, .. } | EventKind::MessageDropped { message, .. } => Some(message),
+        EventKind::MessageDelivered { message, .. } | EventKind::MessageDropped { message, .. } => {
+            Some(message)
+        }
         _ => None,
     }
 }
@@ -110,13 +121,19 @@ mod tests {
                     (None, EventKind::MessageSent { to, due: Time(0), what: heartbeat, task: None })
                 }
                 "<" => (Some(message), EventKind::MessageDelivered { message, what: heartbeat }),
-                "x" => {
-                    (Some(message), EventKind::MessageDropped { message, what: heartbeat, reason: DropReason::Lost })
-                }
+                "x" => (
+                    Some(message),
+                    EventKind::MessageDropped {
+                        message,
+                        what: heartbeat,
+                        reason: DropReason::Lost,
+                    },
+                ),
                 _ => (None, EventKind::TaskReleased { task: TaskId(0) }),
             };
             let site = Site::Worker(NodeId(*site));
-            trace.emit(Event { seq: Seq(seq as u64), at: Time(seq as u64), site, cause, kind }, &[]);
+            trace
+                .emit(Event { seq: Seq(seq as u64), at: Time(seq as u64), site, cause, kind }, &[]);
         }
         trace
     }
@@ -131,14 +148,30 @@ mod tests {
 
     #[test]
     fn cone_extends_across_sites_through_messages() {
-        let steps = [(0, "."), (0, ">1"), (2, "."), (1, "<1"), (1, ">2"), (0, "."), (2, "<4"), (1, "."), (0, ".")];
+        let steps = [
+            (0, "."),
+            (0, ">1"),
+            (2, "."),
+            (1, "<1"),
+            (1, ">2"),
+            (0, "."),
+            (2, "<4"),
+            (1, "."),
+            (0, "."),
+        ];
         let trace = trace(&steps);
         let cone = cone(&trace, Seq(4), Seq(0)..Seq(9)).unwrap();
         assert_eq!(as_pairs(&cone.past), [(0, 1), (1, 4)]);
         assert_eq!(as_pairs(&cone.future), [(1, 4), (2, 6)]);
         let event = |seq| trace.get(Seq(seq)).unwrap();
-        assert_eq!([0, 1, 2, 3, 5].map(|seq| cone.has_past(event(seq))), [true, true, false, true, false]);
-        assert_eq!([2, 5, 6, 7, 8].map(|seq| cone.has_future(event(seq), &trace)), [false, false, true, true, false]);
+        assert_eq!(
+            [0, 1, 2, 3, 5].map(|seq| cone.has_past(event(seq))),
+            [true, true, false, true, false]
+        );
+        assert_eq!(
+            [2, 5, 6, 7, 8].map(|seq| cone.has_future(event(seq), &trace)),
+            [false, false, true, true, false]
+        );
     }
 
     #[test]

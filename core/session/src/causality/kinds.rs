@@ -34,7 +34,11 @@ pub(super) fn may_be_input(event: &Event) -> bool {
 pub(super) fn is_fault(kind: &EventKind) -> bool {
     matches!(
         kind.incident(),
-        Some(Incident::CommonFailure { .. } | Incident::FailurePredicted { .. } | Incident::Reconfigured { .. })
+        Some(
+            Incident::CommonFailure { .. }
+                | Incident::FailurePredicted { .. }
+                | Incident::Reconfigured { .. }
+        )
     ) || matches!(
         kind,
         EventKind::NodeCrashed { .. }
@@ -72,7 +76,13 @@ pub(super) fn can_cause(input: &Input, kind: &EventKind) -> bool {
         return is_arrival(kind) == matches!(input, Input::Submit(_));
     }
     if is_candidacy(kind) {
-        matches!(input, Input::Timeout(_) | Input::SplitVote(_) | Input::AlignTimers(_) | Input::SpreadTimers(_))
+        matches!(
+            input,
+            Input::Timeout(_)
+                | Input::SplitVote(_)
+                | Input::AlignTimers(_)
+                | Input::SpreadTimers(_)
+        )
     } else {
         !matches!(input, Input::Submit(_) | Input::Crash(_) | Input::Partition(_) | Input::Heal(_))
     }
@@ -81,7 +91,10 @@ pub(super) fn can_cause(input: &Input, kind: &EventKind) -> bool {
 /// Returns whether a control node becomes a candidate or pre-candidate for leader, or would if it were not barred.
 pub(super) fn is_candidacy(kind: &EventKind) -> bool {
     let milestone = kind.milestone();
-    matches!(milestone, Some(Milestone::Became(Role::PreCandidate | Role::Candidate, _) | Milestone::Barred))
+    matches!(
+        milestone,
+        Some(Milestone::Became(Role::PreCandidate | Role::Candidate, _) | Milestone::Barred)
+    )
 }
 
 /// Returns whether `kind` is the arrival of new work from a client.
@@ -89,6 +102,9 @@ pub(super) fn is_arrival(kind: &EventKind) -> bool {
     matches!(kind, EventKind::TaskArrived { .. })
         || matches!(
             kind.incident(),
-            Some(Incident::RequestStarted { .. } | Incident::Batch(JobEvent::StageBegan { stage: 0, .. }))
+            Some(
+                Incident::RequestStarted { .. }
+                    | Incident::Batch(JobEvent::StageBegan { stage: 0, .. })
+            )
         )
 }

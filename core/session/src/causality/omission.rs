@@ -37,9 +37,12 @@ pub(super) fn explain_loss(trace: &Trace, event: &Event) -> Option<Reason> {
 pub(super) fn explain_death(trace: &Trace, event: &Event) -> Option<Reason> {
     let EventKind::NodeDown { node, .. } = event.kind else { return None };
     let last_received = events_before(trace, event.seq).find(|earlier| {
-        let sent = matches!(earlier.site, Site::Control(_)).then(|| send_seq(&earlier.kind)).flatten();
+        let sent =
+            matches!(earlier.site, Site::Control(_)).then(|| send_seq(&earlier.kind)).flatten();
         matches!(earlier.kind, EventKind::MessageDelivered { .. })
-            && sent.and_then(|sent| trace.get(sent)).is_some_and(|sent| sent.site == Site::Worker(node))
+            && sent
+                .and_then(|sent| trace.get(sent))
+                .is_some_and(|sent| sent.site == Site::Worker(node))
     });
     explain_silence(trace, event, Site::Worker(node), last_received)
 }
@@ -49,31 +52,42 @@ pub(super) fn explain_campaign(trace: &Trace, event: &Event) -> Option<Reason> {
     if !is_candidacy(&event.kind) {
         return None;
     }
-    let timer_reset = events_before(trace, event.seq)
-        .find(|earlier| earlier.site == event.site && sets_timer(&earlier.kind) && !keeps_timer(trace, earlier))?;
+    let timer_reset = events_before(trace, event.seq).find(|earlier| {
+        earlier.site == event.site && sets_timer(&earlier.kind) && !keeps_timer(trace, earlier)
+    })?;
     let is_leader_message = |event: &&Event| is_from_leader(&event.kind);
     let last_received = Some(timer_reset)
         .filter(is_leader_message)
         .or_else(|| timer_reset.cause.and_then(|cause| trace.get(cause)).filter(is_leader_message));
-    if let Some(leader) = last_received.and_then(|last_received| trace.get(send_seq(&last_received.kind)?)) {
+    if let Some(leader) =
+        last_received.and_then(|last_received| trace.get(send_seq(&last_received.kind)?))
+    {
         return explain_silence(trace, event, leader.site, last_received);
     }
-    let was_candidate =
-        matches!(timer_reset.kind.milestone(), Some(Milestone::Became(Role::PreCandidate | Role::Candidate, _)));
+    let was_candidate = matches!(
+        timer_reset.kind.milestone(),
+        Some(Milestone::Became(Role::PreCandidate | Role::Candidate, _))
+    );
     Some((if was_candidate { EdgeKind::Undecided } else { EdgeKind::Timer }, timer_reset.seq, None))
 }
 
 /// Finds the fault that silenced `sender` after the message `last_received`. Falls back to a message from `sender` that was lost since, and then to `last_received` itself.
-fn explain_silence(trace: &Trace, event: &Event, sender: Site, last_received: Option<&Event>) -> Option<Reason> {
+fn explain_silence(
+    trace: &Trace,
+    event: &Event,
+    sender: Site,
+    last_received: Option<&Event>,
+) -> Option<Reason> {
     let sent = last_received.and_then(|last_received| send_seq(&last_received.kind));
     let from = sent.map_or(trace.first(), |sent| Seq(sent.0 + 1));
-    let events_since = || trace.until(event.seq).rev().take_while(|later| later.seq >= from).take(LOOK_BACK_MAX);
+    let events_since =
+        || trace.until(event.seq).rev().take_while(|later| later.seq >= from).take(LOOK_BACK_MAX);
     let silences_sender = |later: &&Event| match later.kind {
         EventKind::NetworkCut { .. } => true,
         EventKind::LinkImpaired { to } => later.site == sender && to == event.site,
-        EventKind::NodeSlowed { .. } | EventKind::ReplicaSlowed { .. } | EventKind::DiskChanged { full: true } => {
-            later.site == sender
-        }
+        EventKind::NodeSlowed { .. }
+        | EventKind::ReplicaSlowed { .. }
+        | EventKind::DiskChanged { full: true } => later.site == sender,
         ref kind => later.site == sender && is_node_stop(kind),
     };
     let contributing = last_received.map(|last_received| (EdgeKind::LastHeard, last_received.seq));
@@ -111,7 +125,8 @@ fn is_from_leader(kind: &EventKind) -> bool {
 fn keeps_timer(trace: &Trace, event: &Event) -> bool {
     let later = |count| trace.get(Seq(event.seq.0 + count));
     let is_refusal = |next: &Event| {
-        next.cause == Some(event.seq) && next.kind.milestone() == Some(Milestone::Voted { binds: false })
+        next.cause == Some(event.seq)
+            && next.kind.milestone() == Some(Milestone::Voted { binds: false })
     };
     matches!(event.kind, EventKind::Consensus { .. })
         && later(1).is_some_and(is_refusal)

@@ -3,7 +3,9 @@
 //! A link is `e1.` followed by the file as JSON, compressed and encoded like the link to a run. A teacher's exercise is named `own-` plus 12 hex digits of a hash of its rules, so completion codes identify it and stay valid when only its wording changes.
 
 use super::file::{ExerciseFile, INPUTS, parse_goals};
-use super::{CODE_EXERCISES, Coding, EXERCISES, Exercise, Grade, Refused, RuleViolation, Solved, code};
+use super::{
+    CODE_EXERCISES, Coding, EXERCISES, Exercise, Grade, Refused, RuleViolation, Solved, code,
+};
 use crate::session::{Advanced, Session, Watch};
 use crate::{builtin, link};
 use serde_json::Value;
@@ -47,7 +49,8 @@ impl Assignment {
         if let Some((key, text)) = CODE_EXERCISES.iter().find(|(entry_key, _)| *entry_key == key) {
             let file = ExerciseFile::parse(text).ok()?;
             let exercise = file.to_exercise(key, builtin::SCENARIOS).ok()?;
-            let coding = Some(Coding::new(file.write?, &file, &exercise.scenario.clone().into()).ok()?);
+            let coding =
+                Some(Coding::new(file.write?, &file, &exercise.scenario.clone().into()).ok()?);
             return Some(Self { coding, ..Self::from_parts(exercise, file) });
         }
         let (_, text) = EXERCISES.iter().find(|(entry_key, _)| *entry_key == key)?;
@@ -57,7 +60,9 @@ impl Assignment {
     /// Wraps any released version of a built-in exercise, with the texts of the current version and no student.
     pub fn released(mut exercise: Exercise) -> Option<Self> {
         let mut file = Self::builtin(exercise.key)?.file;
-        if let Some((released, student_seeds)) = super::released::find_version(exercise.key, exercise.version) {
+        if let Some((released, student_seeds)) =
+            super::released::find_version(exercise.key, exercise.version)
+        {
             exercise.scenario.seed = released.scenario.seed;
             file.student_seeds = student_seeds;
         }
@@ -95,7 +100,9 @@ impl Assignment {
         match Self::link_payload(trimmed) {
             Some(packed) => {
                 let json = link::unpack(packed).ok().filter(|json| json.len() <= TEXT_MAX);
-                Self::new(ExerciseFile::parse(&json.ok_or("the link of the exercise was cut or changed")?)?)
+                Self::new(ExerciseFile::parse(
+                    &json.ok_or("the link of the exercise was cut or changed")?,
+                )?)
             }
             None => Self::new(ExerciseFile::parse(text)?),
         }
@@ -115,7 +122,9 @@ impl Assignment {
 
     /// Returns whether `text` looks like an exercise file, valid or not. A scenario file never has a `scenario` field.
     pub fn is_file(text: &str) -> bool {
-        let has_key = |key: &str| text.lines().any(|line| line.trim_start_matches('\u{feff}').starts_with(key));
+        let has_key = |key: &str| {
+            text.lines().any(|line| line.trim_start_matches('\u{feff}').starts_with(key))
+        };
         has_key("scenario:") && ["task:", "may:", "choices:", "write:"].into_iter().any(has_key)
     }
 
@@ -137,36 +146,56 @@ impl Assignment {
             return Err(format!("an exercise has at most {PARTS_MAX} tests"));
         }
         if file.write.is_none()
-            && (!file.tests.is_empty() || !file.start.is_empty() || file.seeds > 0 || !file.variants.is_empty())
+            && (!file.tests.is_empty()
+                || !file.start.is_empty()
+                || file.seeds > 0
+                || !file.variants.is_empty())
         {
-            return Err("start, seeds and tests need write: queue, balance, place, retry or autoscaler".to_owned());
+            return Err(
+                "start, seeds and tests need write: queue, balance, place, retry or autoscaler"
+                    .to_owned(),
+            );
         }
         if let Some(name) = file.may.iter().find(|name| !INPUTS.contains(&name.as_str())) {
             let name = hint::short(name);
             let allowed = INPUTS.join(", ");
             return Err(format!("may names {name:?}: expected {allowed}"));
         }
-        let is_exercise = goal_count > 0 && choice_count == 0 && !file.may.is_empty() && file.inputs_max > 0;
+        let is_exercise =
+            goal_count > 0 && choice_count == 0 && !file.may.is_empty() && file.inputs_max > 0;
         if !is_exercise && file.write.is_none() && (goal_count > 0 || choice_count < 2) {
-            return Err("expected a goal with may and inputs_max, or 2 or more choices and no goal".to_owned());
+            return Err(
+                "expected a goal with may and inputs_max, or 2 or more choices and no goal"
+                    .to_owned(),
+            );
         }
         let (exercise, additions) = file.to_rules(CUSTOM_KEY, builtin::SCENARIOS)?;
         let config = RunConfig::new(exercise.scenario.clone(), additions);
         let coding = file.write.map(|role| Coding::new(role, &file, &config)).transpose()?;
         let mut world = crate::start::world(&config).map_err(|problem| problem.to_string())?;
         if !world.run_some(Time::NEVER, STEPS_MAX, &mut ()) {
-            return Err(format!("the run of an exercise has at most {STEPS_MAX} steps: let it end earlier"));
+            return Err(format!(
+                "the run of an exercise has at most {STEPS_MAX} steps: let it end earlier"
+            ));
         }
         world.check_scripts().map_err(|problem| problem.to_string())?;
         let choices = parse_goals(&file.choices, &exercise.scenario)?;
         // Hash only the rules, so that rewording the exercise does not change its name.
-        let conditions =
-            [&file.reach, &file.never, &file.end].map(|goals| goals.iter().map(|goal| &goal.when).collect::<Vec<_>>());
-        let mut rules = serde_json::json!([file.scenario, file.set, file.may, file.inputs_max, conditions]);
+        let conditions = [&file.reach, &file.never, &file.end]
+            .map(|goals| goals.iter().map(|goal| &goal.when).collect::<Vec<_>>());
+        let mut rules =
+            serde_json::json!([file.scenario, file.set, file.may, file.inputs_max, conditions]);
         if let Some(coding) = &coding {
-            let tests =
-                file.tests.iter().map(|test| serde_json::json!([test.metric, test.min, test.max, test.reference]));
-            rules = serde_json::json!([rules, file.write, coding.seeds().len(), tests.collect::<Value>()]);
+            let tests = file
+                .tests
+                .iter()
+                .map(|test| serde_json::json!([test.metric, test.min, test.max, test.reference]));
+            rules = serde_json::json!([
+                rules,
+                file.write,
+                coding.seeds().len(),
+                tests.collect::<Value>()
+            ]);
             normalize_integers(&mut rules);
         }
         let guards: Vec<_> = file.tests.iter().map(|test| test.guard).collect();
@@ -175,8 +204,13 @@ impl Assignment {
         }
         rules.sort_all_objects();
         let name = format!("{CUSTOM_KEY}-{:012x}", xxh64(rules.to_string().as_bytes(), 0) >> 16);
-        let assignment =
-            Self { name, choices, coding, additions: config.additions, ..Self::from_parts(exercise, file) };
+        let assignment = Self {
+            name,
+            choices,
+            coding,
+            additions: config.additions,
+            ..Self::from_parts(exercise, file)
+        };
         if is_exercise || assignment.coding.is_some() || assignment.answer().is_some() {
             Ok(assignment)
         } else {
@@ -236,7 +270,8 @@ impl Assignment {
     /// Returns the value of the `exercise=` URL parameter that opens this exercise.
     pub fn link(&self) -> String {
         if self.is_custom() {
-            LINK_PREFIX.to_owned() + &link::pack(&serde_json::to_vec(&self.file).expect("a file has text keys"))
+            LINK_PREFIX.to_owned()
+                + &link::pack(&serde_json::to_vec(&self.file).expect("a file has text keys"))
         } else {
             self.exercise.key.to_owned()
         }
@@ -244,9 +279,14 @@ impl Assignment {
 
     /// Returns the index of a prediction's correct choice, and the time at which it becomes true.
     pub fn answer(&self) -> Option<(usize, Time)> {
-        let mut session = Session::from_config(self.config()).ok().filter(|_| !self.choices.is_empty())?;
+        let mut session =
+            Session::from_config(self.config()).ok().filter(|_| !self.choices.is_empty())?;
         session.seek(self.file.at);
-        match session.advance_until(session.until(), u64::MAX, &mut Watch::new(self.choices.clone())) {
+        match session.advance_until(
+            session.until(),
+            u64::MAX,
+            &mut Watch::new(self.choices.clone()),
+        ) {
             Advanced::Stopped(hit) => Some((hit.sentence, session.now())),
             _ => None,
         }
@@ -255,10 +295,13 @@ impl Assignment {
     /// Returns the assignment for one student. Completion codes then contain `id`, which also selects one of the file's `student_seeds`. The ID is truncated to 100 characters, and an empty ID means no student.
     #[must_use]
     pub fn for_student(mut self, id: &str) -> Self {
-        let id: String = id.trim().chars().filter(|ch| !ch.is_control()).take(STUDENT_MAX).collect();
+        let id: String =
+            id.trim().chars().filter(|ch| !ch.is_control()).take(STUDENT_MAX).collect();
         self.student = Some(id).filter(|id| !id.is_empty());
-        let seed =
-            self.student().filter(|_| self.has_codes()).and_then(|id| code::seed_of(id, &self.file.student_seeds));
+        let seed = self
+            .student()
+            .filter(|_| self.has_codes())
+            .and_then(|id| code::seed_of(id, &self.file.student_seeds));
         self.exercise.scenario.seed = seed.unwrap_or(self.seed);
         self
     }
@@ -295,7 +338,8 @@ impl Assignment {
     pub fn verify(&self, text: &str) -> Result<Solved, Refused> {
         let rules = || (self.clone().for_student("").exercise, self.file.student_seeds.clone());
         let earlier_version = |name: &str| {
-            code::find_exercise(name).filter(|(exercise, _)| !self.is_custom() && exercise.key == self.exercise.key)
+            code::find_exercise(name)
+                .filter(|(exercise, _)| !self.is_custom() && exercise.key == self.exercise.key)
         };
         code::verify_among(text, &self.additions, |name| {
             if name == self.name { self.has_codes().then(rules) } else { earlier_version(name) }
@@ -309,7 +353,8 @@ fn normalize_integers(value: &mut Value) {
         Value::Array(items) => items.iter_mut().for_each(normalize_integers),
         Value::Object(fields) => fields.values_mut().for_each(normalize_integers),
         _ => {
-            if let Some(integer) = value.as_f64().filter(|number| value.is_f64() && *number == (*number as i64) as f64)
+            if let Some(integer) =
+                value.as_f64().filter(|number| value.is_f64() && *number == (*number as i64) as f64)
             {
                 *value = (integer as i64).into();
             }

@@ -94,7 +94,8 @@ pub fn is_code(text: &str) -> bool {
 /// Returns whether the checksum of `code` matches, whatever its exercise. Nothing is replayed.
 pub fn is_intact(code: &str) -> bool {
     let content = code.trim().splitn(3, '.').nth(2).filter(|content| content.len() <= CODE_LIMIT);
-    let bytes = content.and_then(|content| URL_SAFE_NO_PAD.decode(content).ok()).unwrap_or_default();
+    let bytes =
+        content.and_then(|content| URL_SAFE_NO_PAD.decode(content).ok()).unwrap_or_default();
     name_in(code)
         .zip(bytes.split_last_chunk::<4>())
         .is_some_and(|(name, (body, stored_checksum))| *stored_checksum == checksum(name, body))
@@ -128,7 +129,10 @@ pub fn student_in(code: &str) -> Option<String> {
 
 /// Selects one of `seeds` by hashing the student ID. Case is ignored, since course management systems change it.
 pub(super) fn seed_of(student: &str, seeds: &[u64]) -> Option<u64> {
-    Some(seeds[xxh64(student.to_lowercase().as_bytes(), 0).checked_rem(seeds.len() as u64)? as usize])
+    Some(
+        seeds
+            [xxh64(student.to_lowercase().as_bytes(), 0).checked_rem(seeds.len() as u64)? as usize],
+    )
 }
 
 pub(super) fn make_code(
@@ -151,9 +155,11 @@ pub(super) fn make_code(
 
 /// Returns the exercise version that `name` refers to in a code, with its student seeds.
 pub(super) fn find_exercise(name: &str) -> Option<(Exercise, Vec<u64>)> {
-    let parse_version =
-        |(key, version): (&str, &str)| Some((key.to_owned(), version.parse().ok().filter(|number| *number > 1)?));
-    let (key, version) = name.rsplit_once('-').and_then(parse_version).unwrap_or_else(|| (name.to_owned(), 1));
+    let parse_version = |(key, version): (&str, &str)| {
+        Some((key.to_owned(), version.parse().ok().filter(|number| *number > 1)?))
+    };
+    let (key, version) =
+        name.rsplit_once('-').and_then(parse_version).unwrap_or_else(|| (name.to_owned(), 1));
     released::find_version(&key, version)
 }
 
@@ -173,19 +179,23 @@ pub(super) fn verify_among(
 ) -> Result<Solved, Refused> {
     let text = text.trim();
     let mut parts = text.splitn(3, '.');
-    let (Some(FORMAT), Some(name), Some(content)) = (parts.next(), parts.next(), parts.next()) else {
+    let (Some(FORMAT), Some(name), Some(content)) = (parts.next(), parts.next(), parts.next())
+    else {
         return Err(Refused::NoCode(short(text)));
     };
     let (mut exercise, seeds) = lookup(name).ok_or_else(|| Refused::Unknown(short(name)))?;
     let Content { fingerprint, student, inputs } = unpack(name, content).ok_or(Refused::Changed)?;
-    exercise.scenario.seed = student.and_then(|student| seed_of(&student, &seeds)).unwrap_or(exercise.scenario.seed);
+    exercise.scenario.seed =
+        student.and_then(|student| seed_of(&student, &seeds)).unwrap_or(exercise.scenario.seed);
     let grade = exercise.grade_with(additions, &inputs).map_err(Refused::Foul)?;
     let is_same_run = low_bytes(grade.fingerprint) == fingerprint;
     let (grade, replayed) = match (grade.is_solved(&exercise), is_same_run) {
         (true, true) => (grade, Replayed::Same),
         (true, false) => (grade, Replayed::Changed),
         (false, true) => return Err(Refused::Unsolved(grade)),
-        (false, false) => (solved_nearby(&exercise, additions, &inputs).ok_or(Refused::OtherRun)?, Replayed::Near),
+        (false, false) => {
+            (solved_nearby(&exercise, additions, &inputs).ok_or(Refused::OtherRun)?, Replayed::Near)
+        }
     };
     Ok(Solved { exercise, inputs, grade, replayed })
 }
@@ -200,11 +210,16 @@ fn solved_nearby(exercise: &Exercise, additions: &Additions, inputs: &[Step]) ->
             (_, 0) => 100 + shift_percent,
             _ => 100 - shift_percent,
         };
-        let shift = |step: &Step| Step { at: Time(step.at.0.saturating_mul(time_percent) / 100), ..step.clone() };
+        let shift = |step: &Step| Step {
+            at: Time(step.at.0.saturating_mul(time_percent) / 100),
+            ..step.clone()
+        };
         let inputs: Vec<Step> = inputs.iter().map(shift).collect();
         let grade_if_solved = |inputs: &[Step]| {
             let grade = exercise
-                .grade_in(additions, inputs, |config| World::from_config_with_seed_offset(config, seed_offset))
+                .grade_in(additions, inputs, |config| {
+                    World::from_config_with_seed_offset(config, seed_offset)
+                })
                 .ok()?;
             grade.is_solved(exercise).then_some(grade)
         };
@@ -275,10 +290,16 @@ mod tests {
         // The first eight codes are each for a different exercise.
         for code in RELEASED.lines().take(8) {
             let before = verify(code).unwrap_or_else(|refused| panic!("{code}: {refused}"));
-            let after = with_perturbed_seeds(|| verify(code)).unwrap_or_else(|refused| panic!("{code}: {refused}"));
+            let after = with_perturbed_seeds(|| verify(code))
+                .unwrap_or_else(|refused| panic!("{code}: {refused}"));
             assert_eq!(before.inputs, after.inputs);
             let run_differs = before.grade.fingerprint != after.grade.fingerprint;
-            assert_eq!(run_differs, after.replayed != Replayed::Same, "{code}: {:?}", after.replayed);
+            assert_eq!(
+                run_differs,
+                after.replayed != Replayed::Same,
+                "{code}: {:?}",
+                after.replayed
+            );
         }
     }
 
@@ -291,7 +312,8 @@ mod tests {
         let (reopened, divergence) = decode(&link).unwrap().open().unwrap();
         assert_eq!(reopened.fingerprint(), session.fingerprint());
         assert_eq!(divergence, None);
-        let (perturbed, divergence) = with_perturbed_seeds(|| decode(&link).unwrap().open()).unwrap();
+        let (perturbed, divergence) =
+            with_perturbed_seeds(|| decode(&link).unwrap().open()).unwrap();
         let divergence = divergence.expect("it says that it is another run");
         assert_eq!(perturbed.now(), session.now());
         assert!(perturbed.fingerprint() != session.fingerprint(), "{divergence}");
@@ -306,13 +328,18 @@ mod tests {
             ("packing", "[]"),
             ("queues", r#"[{"at": "5s", "pause": "server"}]"#),
         ] {
-            assert_eq!(verify(&forged(key, inputs)).unwrap_err(), Refused::OtherRun, "{key}: {inputs}");
+            assert_eq!(
+                verify(&forged(key, inputs)).unwrap_err(),
+                Refused::OtherRun,
+                "{key}: {inputs}"
+            );
         }
     }
 
     #[test]
     fn a_code_names_the_version_of_its_exercise() {
-        let inputs = from_text::<Vec<Step>>("[{at: 4s, isolate: n1}, {at: 8s, heal: all}]").unwrap();
+        let inputs =
+            from_text::<Vec<Step>>("[{at: 4s, isolate: n1}, {at: 8s, heal: all}]").unwrap();
         let second = Exercise { version: 2, ..exercise("partition").unwrap() };
         let code = code(&second, &inputs).unwrap();
         assert!(code.starts_with("SY1.partition-2."), "{code}");

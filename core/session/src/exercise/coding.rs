@@ -59,9 +59,13 @@ pub(super) struct Variant {
 impl Coding {
     /// Checks the rules of a file that asks for a script in `role`. Nothing is run or compiled.
     pub(super) fn new(role: Role, file: &ExerciseFile, config: &RunConfig) -> Result<Self, String> {
-        let has_non_coding_fields = file.goals().count() + file.choices.len() + file.may.len() + file.inputs_max > 0;
+        let has_non_coding_fields =
+            file.goals().count() + file.choices.len() + file.may.len() + file.inputs_max > 0;
         if has_non_coding_fields || file.tests.is_empty() || file.start.trim().is_empty() {
-            return Err("a code exercise has write, start and tests, and no goals, choices or inputs".to_owned());
+            return Err(
+                "a code exercise has write, start and tests, and no goals, choices or inputs"
+                    .to_owned(),
+            );
         }
         if file.seeds > SEEDS_MAX {
             return Err(format!("an exercise has at most {SEEDS_MAX} seeds"));
@@ -74,26 +78,44 @@ impl Coding {
             return Err("a code exercise has a test that is no guard".to_owned());
         }
         let variant = |overrides: &[String]| {
-            let overrides = overrides.iter().map(|assignment| assignment.split_once('=')).collect::<Option<Vec<_>>>();
-            let baseline = match overrides.ok_or("an exercise ends, and replaces values by path=value")? {
-                overrides if overrides.is_empty() => config.clone(),
-                overrides => config.clone().changed(&overrides).map_err(|error| error.to_string())?,
-            };
-            let references = file.tests.iter().map(|test| check(test, role, &baseline)).collect::<Result<_, _>>()?;
+            let overrides = overrides
+                .iter()
+                .map(|assignment| assignment.split_once('='))
+                .collect::<Option<Vec<_>>>();
+            let baseline =
+                match overrides.ok_or("an exercise ends, and replaces values by path=value")? {
+                    overrides if overrides.is_empty() => config.clone(),
+                    overrides => {
+                        config.clone().changed(&overrides).map_err(|error| error.to_string())?
+                    }
+                };
+            let references = file
+                .tests
+                .iter()
+                .map(|test| check(test, role, &baseline))
+                .collect::<Result<_, _>>()?;
             Ok(Variant { baseline, references })
         };
         let variants = [&[][..]].into_iter().chain(file.variants.iter().map(Vec::as_slice));
         let variants: Vec<_> = variants.map(variant).collect::<Result<_, String>>()?;
         let seeds = if file.seeds == 0 { DEFAULT_SEEDS } else { file.seeds };
         if variants.len() > seeds as usize {
-            return Err("a code exercise has more seeds than variants, so that each is run".to_owned());
+            return Err(
+                "a code exercise has more seeds than variants, so that each is run".to_owned()
+            );
         }
-        Ok(Self { role, starter_script: file.start.clone(), seed_count: seeds, tests: file.tests.clone(), variants })
+        Ok(Self {
+            role,
+            starter_script: file.start.clone(),
+            seed_count: seeds,
+            tests: file.tests.clone(),
+            variants,
+        })
     }
 
     pub(super) fn variant(&self, seed: u64) -> &Variant {
-        &self.variants
-            [(seed.wrapping_sub(self.variants[0].baseline.scenario.seed) % self.variants.len() as u64) as usize]
+        &self.variants[(seed.wrapping_sub(self.variants[0].baseline.scenario.seed)
+            % self.variants.len() as u64) as usize]
     }
 
     /// Returns the kind of policy that the script implements.
@@ -118,7 +140,8 @@ impl Coding {
 
     /// Returns the scenario that runs `script` with `seed`.
     pub fn scenario(&self, script: &Script, seed: u64) -> Scenario {
-        Scenario { seed, ..self.variant(seed).baseline.scenario.clone() }.scripted(self.role, script.clone())
+        Scenario { seed, ..self.variant(seed).baseline.scenario.clone() }
+            .scripted(self.role, script.clone())
     }
 
     /// Returns the configuration that runs `script` with `seed`, including the scenario keys added after 0.1.0.
@@ -133,7 +156,9 @@ impl Coding {
         let baseline = &self.variants[0].baseline;
         let baseline_notes = baseline.notes();
         let mut notes = self.config(script, baseline.scenario.seed).notes();
-        notes.retain(|note| (note.path == path || note.path.is_empty()) && !baseline_notes.contains(note));
+        notes.retain(|note| {
+            (note.path == path || note.path.is_empty()) && !baseline_notes.contains(note)
+        });
         notes
     }
 
@@ -144,9 +169,13 @@ impl Coding {
             Role::Balance => ("pick(task, nodes)", &["nodes[0]", "nodes[random(nodes.len())]"]),
             Role::Place => ("score(task, node)", &["0", "random()"]),
             Role::Retry => ("delay(attempt)", &["()", "1"]),
-            _ => ("replicas(metrics)", &["metrics.replicas", "1000", "if metrics.now < 60 { 1000 } else { 1 }"]),
+            _ => (
+                "replicas(metrics)",
+                &["metrics.replicas", "1000", "if metrics.now < 60 { 1000 } else { 1 }"],
+            ),
         };
-        let trivial = bodies.iter().map(|body| Script::new(&format!("fn {signature} {{ {body} }}")));
+        let trivial =
+            bodies.iter().map(|body| Script::new(&format!("fn {signature} {{ {body} }}")));
         [self.start()].into_iter().chain(trivial).collect()
     }
 
@@ -166,7 +195,9 @@ fn check(test: &Test, role: Role, config: &RunConfig) -> Result<Option<RunConfig
     }
     if metric != turn_waits::METRIC {
         let expect = [(metric.clone(), Bounds::exactly(1.0))].into();
-        Scenario { expect, ..config.scenario.clone() }.check().map_err(|problem| problem.message)?;
+        Scenario { expect, ..config.scenario.clone() }
+            .check()
+            .map_err(|problem| problem.message)?;
     }
     let with_policy = |policy: &Value| match policy.as_str() {
         Some(AS_IS) => Ok(config.clone()),

@@ -139,7 +139,8 @@ impl Words {
 
     /// Returns the text for the tag `language`, falling back to the other language if it is missing.
     pub fn translate(&self, language: &str) -> &str {
-        let is_chinese = self.english.is_empty() || language.starts_with("zh") && !self.chinese.is_empty();
+        let is_chinese =
+            self.english.is_empty() || language.starts_with("zh") && !self.chinese.is_empty();
         if is_chinese { &self.chinese } else { &self.english }
     }
 
@@ -163,9 +164,9 @@ impl TryFrom<Value> for Words {
         match &value {
             Value::String(text) => Ok(text.as_str().into()),
             Value::Object(translations)
-                if translations
-                    .iter()
-                    .all(|(language, text)| ["en", "zh"].contains(&&**language) && text.is_string()) =>
+                if translations.iter().all(|(language, text)| {
+                    ["en", "zh"].contains(&&**language) && text.is_string()
+                }) =>
             {
                 Ok(Self { english: text("en"), chinese: text("zh") })
             }
@@ -176,7 +177,11 @@ impl TryFrom<Value> for Words {
 
 impl From<Words> for Value {
     fn from(Words { english, chinese }: Words) -> Self {
-        if chinese.is_empty() { english.into() } else { serde_json::json!({ "en": english, "zh": chinese }) }
+        if chinese.is_empty() {
+            english.into()
+        } else {
+            serde_json::json!({ "en": english, "zh": chinese })
+        }
     }
 }
 
@@ -213,11 +218,17 @@ impl TryFrom<Value> for Goal {
     type Error = &'static str;
 
     fn try_from(value: Value) -> Result<Self, Self::Error> {
-        let has_valid_keys =
-            value.as_object().is_none_or(|fields| fields.keys().all(|key| key == "when" || key == "say"));
+        let has_valid_keys = value
+            .as_object()
+            .is_none_or(|fields| fields.keys().all(|key| key == "when" || key == "say"));
         let when = value.as_str().or(value["when"].as_str()).filter(|_| has_valid_keys);
-        let when = when.ok_or("expected a sentence, or one under when with its words under say")?.to_owned();
-        Ok(Self { when, say: value.get("say").cloned().map_or(Ok(Words::default()), Words::try_from)? })
+        let when = when
+            .ok_or("expected a sentence, or one under when with its words under say")?
+            .to_owned();
+        Ok(Self {
+            when,
+            say: value.get("say").cloned().map_or(Ok(Words::default()), Words::try_from)?,
+        })
     }
 }
 
@@ -236,9 +247,16 @@ impl ExerciseFile {
     }
 
     /// Builds the exercise's rules. `scenarios` holds the key and source of each scenario that the file may refer to.
-    pub(super) fn to_exercise(&self, key: &'static str, scenarios: &[(&str, &str)]) -> Result<Exercise, String> {
+    pub(super) fn to_exercise(
+        &self,
+        key: &'static str,
+        scenarios: &[(&str, &str)],
+    ) -> Result<Exercise, String> {
         let (exercise, additions) = self.to_rules(key, scenarios)?;
-        additions.is_empty().then_some(exercise).ok_or_else(|| "this scenario needs an Assignment".to_owned())
+        additions
+            .is_empty()
+            .then_some(exercise)
+            .ok_or_else(|| "this scenario needs an Assignment".to_owned())
     }
 
     /// Builds the exercise's rules like `to_exercise`, and also returns the scenario keys added after 0.1.0.
@@ -250,7 +268,9 @@ impl ExerciseFile {
         let text = match self.scenario.as_str() {
             Some(name) => match scenarios.iter().find(|(entry_name, _)| *entry_name == name) {
                 Some((_, text)) => (*text).to_owned(),
-                None => return Err(format!("there is no built-in scenario {:?}", hint::short(name))),
+                None => {
+                    return Err(format!("there is no built-in scenario {:?}", hint::short(name)));
+                }
             },
             None => self.scenario.to_string(),
         };
@@ -260,19 +280,32 @@ impl ExerciseFile {
         if scenario.until.is_none() || overrides.len() < self.set.len() {
             return Err("an exercise ends, and replaces values by path=value".to_owned());
         }
-        let [reach, never, end] = [&self.reach, &self.never, &self.end].map(|goals| parse_goals(goals, &scenario));
+        let [reach, never, end] =
+            [&self.reach, &self.never, &self.end].map(|goals| parse_goals(goals, &scenario));
         let version = self.version.unwrap_or(1);
         let may = self.may.clone();
         let inputs_max = self.inputs_max;
-        Ok((Exercise { key, version, may, inputs_max, reach: reach?, never: never?, end: end?, scenario }, additions))
+        Ok((
+            Exercise {
+                key,
+                version,
+                may,
+                inputs_max,
+                reach: reach?,
+                never: never?,
+                end: end?,
+                scenario,
+            },
+            additions,
+        ))
     }
 }
 
 /// Parses the predicates of `goals` and checks that the names in them exist in `scenario`.
 pub(super) fn parse_goals(goals: &[Goal], scenario: &Scenario) -> Result<Vec<Predicate>, String> {
     let parse_goal = |Goal { when: text, .. }: &Goal| {
-        let predicate =
-            Predicate::parse(text).and_then(|predicate| predicate.check(&scenario.names()).map(|()| predicate));
+        let predicate = Predicate::parse(text)
+            .and_then(|predicate| predicate.check(&scenario.names()).map(|()| predicate));
         predicate.map_err(|error| format!("{text:?}: {error}"))
     };
     goals.iter().map(parse_goal).collect()

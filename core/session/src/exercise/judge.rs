@@ -37,13 +37,19 @@ pub struct Judged {
 impl Judged {
     /// Converts the value and its bounds to an expectation about `metric`, which displays them with a label and unit.
     pub fn claim(&self, metric: &str) -> Claim {
-        Claim { name: metric.to_owned(), bounds: Bounds { min: self.min, max: self.max }, value: self.value }
+        Claim {
+            name: metric.to_owned(),
+            bounds: Bounds { min: self.min, max: self.max },
+            value: self.value,
+        }
     }
 
     /// Returns the distance from the value to the nearer bound, which is negative if the value is out of bounds.
     fn slack(&self) -> f64 {
         let Some(value) = self.value else { return f64::NEG_INFINITY };
-        self.min.map_or(f64::INFINITY, |min| value - min).min(self.max.map_or(f64::INFINITY, |max| max - value))
+        self.min
+            .map_or(f64::INFINITY, |min| value - min)
+            .min(self.max.map_or(f64::INFINITY, |max| max - value))
     }
 }
 
@@ -87,7 +93,10 @@ impl Judge {
     /// Creates a judge by running the reference policies with `seeds`, or with the exercise's seeds if `seeds` is empty.
     pub fn new(coding: &Coding, seeds: &[u64]) -> Self {
         let seeds = if seeds.is_empty() { coding.seeds() } else { seeds.to_vec() };
-        Self { coding: coding.clone(), trials: seeds.into_iter().map(|seed| Trial::new(coding, seed)).collect() }
+        Self {
+            coding: coding.clone(),
+            trials: seeds.into_iter().map(|seed| Trial::new(coding, seed)).collect(),
+        }
     }
 
     /// Returns the index of the first test whose reference policy yields no value with some seed. No script can pass that test.
@@ -107,11 +116,16 @@ impl Judge {
 
     /// Continues grading for at most `steps` steps. Returns the results after the last seed or the first invalid run, and `None` until then.
     pub fn advance(&self, judging: &mut Judging, steps: u64) -> Option<Vec<Judged>> {
-        let Some(trial) = self.trials.get(judging.trial) else { return Some(judging.worst.clone()) };
+        let Some(trial) = self.trials.get(judging.trial) else {
+            return Some(judging.worst.clone());
+        };
         let values = match trial.advance(&self.coding, judging, steps).transpose()? {
             Ok(values) => values,
             Err(fault) => {
-                let failed = |test_index| Judged { fault: Some(fault.clone()), ..trial.judge_value(test_index, None) };
+                let failed = |test_index| Judged {
+                    fault: Some(fault.clone()),
+                    ..trial.judge_value(test_index, None)
+                };
                 return Some((0..trial.bounds.len()).map(failed).collect());
             }
         };
@@ -152,16 +166,31 @@ impl Trial {
         let mut runs = Vec::<(&RunConfig, Option<Measurement>)>::new();
         for config in [&variant.baseline].into_iter().chain(variant.references.iter().flatten()) {
             if runs.iter().all(|(run_config, _)| *run_config != config) {
-                let world =
-                    World::from_config(&config.with_scenario(Scenario { seed, ..config.scenario.clone() })).ok();
-                runs.push((config, world.and_then(|world| measure(coding, &mut Run::new(world), STEPS_MAX).ok()?)));
+                let world = World::from_config(
+                    &config.with_scenario(Scenario { seed, ..config.scenario.clone() }),
+                )
+                .ok();
+                runs.push((
+                    config,
+                    world
+                        .and_then(|world| measure(coding, &mut Run::new(world), STEPS_MAX).ok()?),
+                ));
             }
         }
-        let measured = |config: &RunConfig| runs.iter().find(|(run_config, _)| *run_config == config)?.1.as_ref();
-        let bounds = coding.tests.iter().zip(&variant.references).enumerate().map(|(test_index, (test, reference))| {
-            let scale = reference.as_ref().map_or(Some(1.0), |config| measured(config)?.values[test_index])?;
-            Some(Bounds { min: test.min.map(|min| min * scale), max: test.max.map(|max| max * scale) })
-        });
+        let measured = |config: &RunConfig| {
+            runs.iter().find(|(run_config, _)| *run_config == config)?.1.as_ref()
+        };
+        let bounds = coding.tests.iter().zip(&variant.references).enumerate().map(
+            |(test_index, (test, reference))| {
+                let scale = reference
+                    .as_ref()
+                    .map_or(Some(1.0), |config| measured(config)?.values[test_index])?;
+                Some(Bounds {
+                    min: test.min.map(|min| min * scale),
+                    max: test.max.map(|max| max * scale),
+                })
+            },
+        );
         Self {
             seed,
             baseline_completed: measured(&variant.baseline).map_or(0.0, |baseline| baseline.done),
@@ -170,7 +199,12 @@ impl Trial {
     }
 
     /// Runs the script for at most `steps` steps. Returns the metric of each test once the run has ended.
-    fn advance(&self, coding: &Coding, judging: &mut Judging, steps: u64) -> Result<Option<Vec<Option<f64>>>, Fault> {
+    fn advance(
+        &self,
+        coding: &Coding,
+        judging: &mut Judging,
+        steps: u64,
+    ) -> Result<Option<Vec<Option<f64>>>, Fault> {
         let start_run = || {
             script::sliders(coding.role(), &judging.script)?;
             World::from_config(&coding.config(&judging.script, self.seed))
@@ -184,13 +218,17 @@ impl Trial {
         };
         let needed = libm::ceil(self.baseline_completed * COMPLETED_PERCENT_MIN / 100.0);
         if done < needed {
-            return Err(Fault::new(0, format!("only {done} tasks were completed: expected at least {needed}")));
+            return Err(Fault::new(
+                0,
+                format!("only {done} tasks were completed: expected at least {needed}"),
+            ));
         }
         Ok(Some(values))
     }
 
     fn judge_value(&self, test_index: usize, value: Option<f64>) -> Judged {
-        let Bounds { min, max } = self.bounds[test_index].unwrap_or(Bounds { min: None, max: None });
+        let Bounds { min, max } =
+            self.bounds[test_index].unwrap_or(Bounds { min: None, max: None });
         let value = value.filter(|value| value.is_finite() && self.bounds[test_index].is_some());
         let judged = Judged { passed: false, seed: self.seed, value, min, max, fault: None };
         Judged { passed: judged.slack() >= 0.0, ..judged }
@@ -211,16 +249,22 @@ fn measure(coding: &Coding, run: &mut Run, steps: u64) -> Result<Option<Measurem
         return Err(halt.fault.clone());
     }
     if world.steps() >= STEPS_MAX {
-        return Err(Fault::new(0, format!("the run took more than {STEPS_MAX} steps: the script is too slow")));
+        return Err(Fault::new(
+            0,
+            format!("the run took more than {STEPS_MAX} steps: the script is too slow"),
+        ));
     }
     if !has_ended {
         return Ok(None);
     }
     let view = world.view();
     // In a scenario with clients, each task is one attempt at a request, so count answered requests instead.
-    let done = expect::metric_value(&view, "clients.answered").unwrap_or(view.tally.completed as f64);
+    let done =
+        expect::metric_value(&view, "clients.answered").unwrap_or(view.tally.completed as f64);
     let value = |metric: &str| match metric {
-        turn_waits::METRIC => Some(turn_waits.longest(expect::measured(&view, world, "all.response.max")?)),
+        turn_waits::METRIC => {
+            Some(turn_waits.longest(expect::measured(&view, world, "all.response.max")?))
+        }
         _ => expect::measured(&view, world, metric),
     };
     let values = coding.tests.iter().map(|test| value(&test.metric)).collect();

@@ -33,7 +33,10 @@ pub fn code(key: &str, choices: &[u8]) -> Option<String> {
 }
 
 fn encode_code(key: &str, choices: &[u8]) -> String {
-    format!("{FORMAT}.{key}.{}", URL_SAFE_NO_PAD.encode([choices, &checksum(key, choices)].concat()))
+    format!(
+        "{FORMAT}.{key}.{}",
+        URL_SAFE_NO_PAD.encode([choices, &checksum(key, choices)].concat())
+    )
 }
 
 /// Verifies a completion code and returns the key of the puzzle that it solves.
@@ -42,18 +45,27 @@ fn encode_code(key: &str, choices: &[u8]) -> String {
 /// Returns an error if the code does not prove a solution. A code for an exercise that is not a puzzle gives [`Refused::Unknown`].
 pub fn verify(text: &str) -> Result<&'static str, Refused> {
     let mut parts = text.trim().splitn(3, '.');
-    let (Some(FORMAT), Some(name), Some(content)) = (parts.next(), parts.next(), parts.next()) else {
+    let (Some(FORMAT), Some(name), Some(content)) = (parts.next(), parts.next(), parts.next())
+    else {
         return Err(Refused::NoCode(short(text)));
     };
-    let &(key, solutions) =
-        SOLUTIONS.iter().find(|(key, _)| *key == name).ok_or_else(|| Refused::Unknown(short(name)))?;
+    let &(key, solutions) = SOLUTIONS
+        .iter()
+        .find(|(key, _)| *key == name)
+        .ok_or_else(|| Refused::Unknown(short(name)))?;
     let bytes = URL_SAFE_NO_PAD.decode(content).unwrap_or_default();
-    let checked =
-        bytes.split_last_chunk::<4>().filter(|(choices, stored_checksum)| **stored_checksum == checksum(key, choices));
+    let checked = bytes
+        .split_last_chunk::<4>()
+        .filter(|(choices, stored_checksum)| **stored_checksum == checksum(key, choices));
     if solutions.contains(&checked.ok_or(Refused::Changed)?.0) {
         Ok(key)
     } else {
-        Err(Refused::Unsolved(Grade { reached: Vec::new(), broken: None, end: vec![false], fingerprint: 0 }))
+        Err(Refused::Unsolved(Grade {
+            reached: Vec::new(),
+            broken: None,
+            end: vec![false],
+            fingerprint: 0,
+        }))
     }
 }
 

@@ -66,8 +66,9 @@ pub(super) fn current() -> impl Iterator<Item = (Exercise, Vec<u64>)> {
 
 /// Returns `version` of the exercise `key`, with its student seeds. Also finds a current version that is not yet released.
 pub(super) fn find_version(key: &str, version: u32) -> Option<(Exercise, Vec<u64>)> {
-    if let Some((key, _, text, scenarios)) =
-        RELEASED.iter().find(|(entry_key, entry_version, ..)| (*entry_key, *entry_version) == (key, version))
+    if let Some((key, _, text, scenarios)) = RELEASED
+        .iter()
+        .find(|(entry_key, entry_version, ..)| (*entry_key, *entry_version) == (key, version))
     {
         return Some(read(key, text, scenarios));
     }
@@ -89,7 +90,8 @@ mod tests {
     /// Formats everything that determines whether inputs solve `exercise`, which excludes the scenario's title and summary.
     fn describe(exercise: &Exercise) -> String {
         let Exercise { may, inputs_max, reach, never, end, .. } = exercise;
-        let scenario = Scenario { title: String::new(), summary: String::new(), ..exercise.scenario.clone() };
+        let scenario =
+            Scenario { title: String::new(), summary: String::new(), ..exercise.scenario.clone() };
         format!("{may:?} {inputs_max} {reach:?} {never:?} {end:?}\n{}", scenario.to_yaml())
     }
 
@@ -109,6 +111,9 @@ mod tests {
                 latest.version + 1
             );
         }
-        assert!(all().all(|(released, _)| exercise(released.key).is_some()), "a released exercise stays");
+        assert!(
+            all().all(|(released, _)| exercise(released.key).is_some()),
+            "a released exercise stays"
+        );
     }
 }

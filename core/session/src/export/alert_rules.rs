@@ -34,22 +34,31 @@ pub fn text(alarms: &[AlarmRule]) -> String {
 
 fn expression(alarm: &AlarmRule) -> String {
     let error_ratio = |window| {
-        format!("{} / {}", rate_over("requests_total{outcome='failed'}", window), rate_over("requests_total", window))
+        format!(
+            "{} / {}",
+            rate_over("requests_total{outcome='failed'}", window),
+            rate_over("requests_total", window)
+        )
     };
     let rate = |series| rate_over(series, alarm.over);
     let answered = rate("requests_total{outcome='answered'}");
-    let (comparison, conjunction) = alarm
-        .above
-        .map_or_else(|| (format!("< {}", alarm.below.unwrap_or(0.0)), "or"), |above| (format!("> {above}"), "and"));
+    let (comparison, conjunction) = alarm.above.map_or_else(
+        || (format!("< {}", alarm.below.unwrap_or(0.0)), "or"),
+        |above| (format!("> {above}"), "and"),
+    );
     let value = match alarm.metric {
         AlarmMetric::Waiting => "switchyard_tasks_waiting".to_owned(),
         AlarmMetric::WorkersDown => "switchyard_workers_down".to_owned(),
         AlarmMetric::Goodput => answered,
         AlarmMetric::ErrorRatio => error_ratio(alarm.over),
-        AlarmMetric::Amplification => format!("{} / {}", rate("attempts_total"), rate("requests_started_total")),
+        AlarmMetric::Amplification => {
+            format!("{} / {}", rate("attempts_total"), rate("requests_started_total"))
+        }
         AlarmMetric::Latency => format!("{} / {answered}", rate("request_duration_seconds_sum")),
         AlarmMetric::BurnRate => {
-            let burn = |window| format!("{} / (1 - {})", error_ratio(window), alarm.objective.unwrap_or(0.0));
+            let burn = |window| {
+                format!("{} / (1 - {})", error_ratio(window), alarm.objective.unwrap_or(0.0))
+            };
             format!(
                 "{} {comparison} {conjunction} {}",
                 burn(alarm.over),
@@ -74,6 +83,7 @@ fn rate_over(series: &str, window: Duration) -> String {
 fn format_duration(length: Duration) -> String {
     let millis = length.0.div_ceil(1_000);
     let fits = |unit: &(u64, &str)| millis >= unit.0 && millis.is_multiple_of(unit.0);
-    let (size, name) = [(3_600_000, "h"), (60_000, "m"), (1_000, "s")].into_iter().find(fits).unwrap_or((1, "ms"));
+    let (size, name) =
+        [(3_600_000, "h"), (60_000, "m"), (1_000, "s")].into_iter().find(fits).unwrap_or((1, "ms"));
     format!("{}{name}", millis / size)
 }

@@ -12,8 +12,10 @@ pub(super) fn write_batch(out: &mut String, view: &View) -> Result {
     let Some(batch) = view.metrics.batch.as_deref() else { return Ok(()) };
     writeln!(out, "{:<20}{:>16}{:>12}{:>12}", "job", "tasks done", "wait", "turnaround")?;
     for job in batch.jobs.iter().take(JOBS_MAX) {
-        let [done, tasks] =
-            job.stages.iter().fold([0; 2], |[done, tasks], stage| [done + stage.done, tasks + stage.tasks]);
+        let [done, tasks] = job
+            .stages
+            .iter()
+            .fold([0; 2], |[done, tasks], stage| [done + stage.done, tasks + stage.tasks]);
         let outcome = match (job.status, job.turnaround) {
             (BatchStatus::Failed, _) => "failed".to_owned(),
             (_, Some(turnaround)) => format_seconds(turnaround),
@@ -37,11 +39,16 @@ pub(super) fn write_batch(out: &mut String, view: &View) -> Result {
         writeln!(out, "and {} more; jobs completed: {}", batch.jobs.len() - JOBS_MAX, batch.done)?;
     }
     if !batch.queues.is_empty() {
-        writeln!(out, "\n{:<20}{:>16}{:>12}{:>24}", "queue", "guaranteed", "in use", "longest starvation")?;
+        writeln!(
+            out,
+            "\n{:<20}{:>16}{:>12}{:>24}",
+            "queue", "guaranteed", "in use", "longest starvation"
+        )?;
     }
     for BatchQueueView { name, depth, guaranteed, share, starved } in &batch.queues {
         let name = "  ".repeat((*depth).min(4) as usize) + name;
-        let [guaranteed, share] = [guaranteed, share].map(|share| format!("{:.1} %", share * 100.0));
+        let [guaranteed, share] =
+            [guaranteed, share].map(|share| format!("{:.1} %", share * 100.0));
         writeln!(out, "{name:<20.19}{guaranteed:>16}{share:>12}{:>24}", format_seconds(*starved))?;
     }
     let BatchView { preempted, wasted, copies, copies_won, .. } = batch;

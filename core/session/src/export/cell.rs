@@ -17,11 +17,13 @@ use std::borrow::Cow;
 /// ```
 pub fn text_cell(text: &str) -> Cow<'_, str> {
     // Some spreadsheets trim leading spaces before they check for a formula.
-    let is_formula = text.trim_start_matches(['\'', ' ']).starts_with(['=', '+', '-', '@', '\t', '\r', '\n']);
+    let is_formula =
+        text.trim_start_matches(['\'', ' ']).starts_with(['=', '+', '-', '@', '\t', '\r', '\n']);
     if is_formula && !is_negative_number(text) { format!("'{text}").into() } else { text.into() }
 }
 
 fn is_negative_number(text: &str) -> bool {
-    let are_digits = |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
+    let are_digits =
+        |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
     text.strip_prefix('-').is_some_and(|number| number.splitn(2, '.').all(are_digits))
 }

@@ -9,26 +9,47 @@ use switchyard_world::progress::Progress;
 use switchyard_world::view::{ControlTally, ProbeFigures, Stat, View};
 
 pub(super) fn write_mistake(out: &mut String, scenario: &Scenario) -> Result {
-    let injected = scenario.control.as_ref().and_then(|control| Some((control.entry().name, control.mistake()?)));
-    injected.map_or(Ok(()), |(protocol, mistake)| writeln!(out, "{protocol} runs with a deliberate mistake: {mistake}"))
+    let injected = scenario
+        .control
+        .as_ref()
+        .and_then(|control| Some((control.entry().name, control.mistake()?)));
+    injected.map_or(Ok(()), |(protocol, mistake)| {
+        writeln!(out, "{protocol} runs with a deliberate mistake: {mistake}")
+    })
 }
 
-pub(super) fn write_control(out: &mut String, scenario: &Scenario, view: &View, progress: &Progress) -> Result {
+pub(super) fn write_control(
+    out: &mut String,
+    scenario: &Scenario,
+    view: &View,
+    progress: &Progress,
+) -> Result {
     let initial_len = out.len();
     if let (Some(control), Some(_)) = (&scenario.control, view.protocol) {
-        let ControlTally { term, offices: leaderships, entries, leaderless_us, .. } = view.control_tally;
+        let ControlTally { term, offices: leaderships, entries, leaderless_us, .. } =
+            view.control_tally;
         let protocol = control.entry().name;
         let leaderless = format_seconds(leaderless_us as f64 / 1e6);
         let leaders = count(leaderships, "leader");
         let term = describe_term(control, Term(term));
         let noun = if entries == 1 { "entry" } else { "entries" };
-        writeln!(out, "{protocol}: {leaders}, {term}, {leaderless} without a leader, {entries} {noun} committed")?;
+        writeln!(
+            out,
+            "{protocol}: {leaders}, {term}, {leaderless} without a leader, {entries} {noun} committed"
+        )?;
         if progress.unavailable_us > leaderless_us {
             let outage = format_seconds(progress.unavailable_us as f64 / 1e6);
-            writeln!(out, "nothing could be committed for {outage}: no leader, or one without a quorum")?;
+            writeln!(
+                out,
+                "nothing could be committed for {outage}: no leader, or one without a quorum"
+            )?;
         }
         if progress.renewals > 0 {
-            writeln!(out, "a primary lost its lease and regained it {}", count(progress.renewals, "time"))?;
+            writeln!(
+                out,
+                "a primary lost its lease and regained it {}",
+                count(progress.renewals, "time")
+            )?;
         }
         write_failovers(out, progress)?;
         if progress.reads > 0 {
@@ -52,12 +73,21 @@ pub(super) fn write_control(out: &mut String, scenario: &Scenario, view: &View, 
             )?;
         }
     }
-    if let Some(probe @ ProbeFigures { answered, lost, messages, disk_writes, round_trips, .. }) = view.metrics.probe {
+    if let Some(probe @ ProbeFigures { answered, lost, messages, disk_writes, round_trips, .. }) =
+        view.metrics.probe
+    {
         let [longest, total] = [probe.longest_outage, probe.total_outage].map(format_seconds);
         let writes = count(answered, "write");
-        writeln!(out, "{writes} acknowledged, {lost} lost; total outage {total}, longest outage {longest}")?;
+        writeln!(
+            out,
+            "{writes} acknowledged, {lost} lost; total outage {total}, longest outage {longest}"
+        )?;
         if let Some(compare) = scenario.compare.as_ref().filter(|_| probe.total_outage > 0.0) {
-            writeln!(out, "a write that takes over {} (compare.timeout) counts as an outage", compare.timeout)?;
+            writeln!(
+                out,
+                "a write that takes over {} (compare.timeout) counts as an outage",
+                compare.timeout
+            )?;
         }
         if let Some(latency) = &progress.write_latency {
             writeln!(out, "write latency: {}", describe_times(latency))?;
@@ -79,13 +109,20 @@ fn write_failovers(out: &mut String, progress: &Progress) -> Result {
         if progress.leader_failed_at.is_some() {
             writeln!(out, "{failovers} and 1 unfinished: {}", describe_times(times))?;
         } else if progress.failovers == 1 {
-            writeln!(out, "{failovers}: {} from the leader's failure to its successor", format_seconds(times.max))?;
+            writeln!(
+                out,
+                "{failovers}: {} from the leader's failure to its successor",
+                format_seconds(times.max)
+            )?;
         } else {
             writeln!(out, "{failovers}: {}", describe_times(times))?;
         }
     }
     if let Some(time) = progress.leader_failed_at {
-        writeln!(out, "the last leader has been unable to commit since {time}, and has no successor")?;
+        writeln!(
+            out,
+            "the last leader has been unable to commit since {time}, and has no successor"
+        )?;
     }
     Ok(())
 }
@@ -117,7 +154,9 @@ pub fn invariant_name(invariant: Invariant) -> &'static str {
 
 /// Returns whether the script or the random faults can make a clock drift more than the protocol's lease allows.
 pub fn drifts_too_far(scenario: &Scenario) -> bool {
-    let Some(allowed_ppm) = scenario.control.as_ref().and_then(|control| control.build().drift_allowed_ppm()) else {
+    let Some(allowed_ppm) =
+        scenario.control.as_ref().and_then(|control| control.build().drift_allowed_ppm())
+    else {
         return false;
     };
     let names = scenario.names();

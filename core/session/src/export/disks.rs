@@ -5,7 +5,9 @@ use switchyard_world::view::{DiskFigures, View};
 
 pub(super) fn write_disks(out: &mut String, view: &View) -> Result {
     let Some(metrics) = view.metrics.disks else { return Ok(()) };
-    let DiskFigures { corrupted, repaired, truncated, down, discarded_results, wrong_results, .. } = metrics;
+    let DiskFigures {
+        corrupted, repaired, truncated, down, discarded_results, wrong_results, ..
+    } = metrics;
     writeln!(
         out,
         "disks: {corrupted} corrupted; entries: {repaired} repaired, {truncated} truncated; nodes down: {down}"

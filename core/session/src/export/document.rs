@@ -38,7 +38,11 @@ pub struct MadeBy<'a> {
 
 impl<'a> MadeBy<'a> {
     /// Creates a provenance record. `scenario` is `None` for a laboratory experiment, which has no policies.
-    pub fn new(source: &'a str, overrides: Vec<(&'a str, &'a str)>, scenario: Option<&'a Scenario>) -> Self {
+    pub fn new(
+        source: &'a str,
+        overrides: Vec<(&'a str, &'a str)>,
+        scenario: Option<&'a Scenario>,
+    ) -> Self {
         let policies = scenario.map(|scenario| &scenario.policies);
         Self { version: env!("CARGO_PKG_VERSION"), source, overrides, columns: &[], policies }
     }
@@ -50,16 +54,25 @@ impl<'a> MadeBy<'a> {
 
     /// Returns a one-line footer for text output, which refers to the source as `name`.
     pub fn line(&self, name: &str) -> String {
-        let overrides: String = self.overrides.iter().map(|(path, value)| format!(", {path}={value}")).collect();
-        let columns: String =
-            self.columns.iter().map(|(column, heading)| format!(", column {column}={heading}")).collect();
+        let overrides: String =
+            self.overrides.iter().map(|(path, value)| format!(", {path}={value}")).collect();
+        let columns: String = self
+            .columns
+            .iter()
+            .map(|(column, heading)| format!(", column {column}={heading}"))
+            .collect();
         format!("made by switchyard {} from {name}{columns}{overrides}", self.version)
     }
 }
 
 impl<'a> Document<'a> {
     /// Creates the document for `report`. `is_early` means that the run was stopped before its end, so its expectations do not apply.
-    pub fn new(report: &'a Report<'a>, view: &'a View, made_by: &'a MadeBy<'a>, is_early: bool) -> Self {
+    pub fn new(
+        report: &'a Report<'a>,
+        view: &'a View,
+        made_by: &'a MadeBy<'a>,
+        is_early: bool,
+    ) -> Self {
         let claims_met = (!is_early).then(|| report.is_met());
         let control = view.protocol.map(|_| &view.control_tally);
         Self { report, claims_met, control, progress: None, notes: &[], made_by }

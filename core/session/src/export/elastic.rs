@@ -2,7 +2,9 @@
 
 use super::summary::format_seconds;
 use std::fmt::{Result, Write as _};
-use switchyard_world::view::{AutoscalerView, BillLine, DataFigures, PoolFigures, RequestAdvice, View};
+use switchyard_world::view::{
+    AutoscalerView, BillLine, DataFigures, PoolFigures, RequestAdvice, View,
+};
 
 pub(super) fn write_elastic(out: &mut String, view: &View) -> Result {
     let Some(elastic) = &view.metrics.elastic else { return Ok(()) };
@@ -12,7 +14,10 @@ pub(super) fn write_elastic(out: &mut String, view: &View) -> Result {
             "autoscaler {name:.20}: replicas {replicas}, peak {peak}; changes {changes}, reversals {reversals}"
         )?;
         if let Some(RequestAdvice { target, lower, upper }) = cpu {
-            writeln!(out, "  recommended CPU request: {target:.3} (bounds {lower:.3} to {upper:.3})")?;
+            writeln!(
+                out,
+                "  recommended CPU request: {target:.3} (bounds {lower:.3} to {upper:.3})"
+            )?;
         }
     }
     if let Some(PoolFigures { nodes, peak, added, removed, replaced, reclaimed }) = elastic.pools {
@@ -21,7 +26,9 @@ pub(super) fn write_elastic(out: &mut String, view: &View) -> Result {
             "pools: nodes {nodes}, peak {peak}; added {added}, removed {removed}, replaced {replaced}, reclaimed {reclaimed}"
         )?;
     }
-    if let Some(data @ DataFigures { moved, pending, aborted, under_replicated, lost, .. }) = elastic.data {
+    if let Some(data @ DataFigures { moved, pending, aborted, under_replicated, lost, .. }) =
+        elastic.data
+    {
         let percent = data.moved_share * 100.0;
         writeln!(
             out,

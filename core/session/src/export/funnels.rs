@@ -40,7 +40,9 @@ enum DecisionTarget {
 
 fn decision_target(kind: &EventKind) -> Option<DecisionTarget> {
     match kind {
-        EventKind::ContainerPlaced { .. } | EventKind::ContainerUnplaced { .. } => Some(DecisionTarget::Container),
+        EventKind::ContainerPlaced { .. } | EventKind::ContainerUnplaced { .. } => {
+            Some(DecisionTarget::Container)
+        }
         EventKind::TaskAssigned { .. } => Some(DecisionTarget::Task),
         _ => None,
     }
@@ -62,7 +64,10 @@ impl Funnels {
                     self.written_count += 1;
                     write_funnel(world, &event, &funnel, out)?;
                 }
-                None => self.evicted_count += u64::from(first.is_some_and(|first: Seq| event.seq < first)),
+                None => {
+                    self.evicted_count +=
+                        u64::from(first.is_some_and(|first: Seq| event.seq < first))
+                }
             }
         }
         Ok(())
@@ -86,10 +91,17 @@ impl Funnels {
     }
 }
 
-fn write_funnel(world: &World, event: &Event, funnel: &FunnelView, out: &mut impl Write) -> io::Result<()> {
+fn write_funnel(
+    world: &World,
+    event: &Event,
+    funnel: &FunnelView,
+    out: &mut impl Write,
+) -> io::Result<()> {
     let node_name = |id: NodeId| world.node_name(id);
     let (subject, attempt) = match event.kind {
-        EventKind::ContainerPlaced { container, attempt, .. } => (world.container_name(container), attempt),
+        EventKind::ContainerPlaced { container, attempt, .. } => {
+            (world.container_name(container), attempt)
+        }
         EventKind::ContainerUnplaced { container, .. } => (world.container_name(container), 0),
         EventKind::TaskAssigned { task, attempt, .. } => (Some(world.task_name(task)), attempt),
         _ => (None, 0),
@@ -105,13 +117,19 @@ fn write_funnel(world: &World, event: &Event, funnel: &FunnelView, out: &mut imp
     write_stage(out, "nodes", funnel.looked_at, "")?;
     for stage in funnel.stages.iter().filter(|stage| stage.out > 0) {
         let is_rejected_by_stage = |candidate: &&FunnelNode| match &candidate.outcome {
-            Outcome::Rejected(reasons) => reasons.first().is_some_and(|first| first.filter == stage.filter),
+            Outcome::Rejected(reasons) => {
+                reasons.first().is_some_and(|first| first.filter == stage.filter)
+            }
             _ => false,
         };
         let mut rejections: Vec<String> = Vec::new();
         for candidate in funnel.nodes.iter().filter(is_rejected_by_stage).take(NAMED_MAX) {
             let Outcome::Rejected(reasons) = &candidate.outcome else { continue };
-            rejections.extend(reasons.first().map(|first| format!("{}: {}", node_name(candidate.node), reason(first))));
+            rejections.extend(
+                reasons
+                    .first()
+                    .map(|first| format!("{}: {}", node_name(candidate.node), reason(first))),
+            );
         }
         if stage.out as usize > NAMED_MAX {
             rejections.push(format!("and {} more", stage.out as usize - NAMED_MAX));
@@ -141,16 +159,20 @@ fn write_scores(world: &World, funnel: &FunnelView, out: &mut impl Write) -> io:
         return Ok(());
     }
     rows.order_by_key(|(node, _, total)| (Some(*node) != funnel.chosen, -total));
-    let headings: Vec<String> = funnel.plugins.iter().map(|(plugin, weight)| format!("{plugin:?} x{weight}")).collect();
+    let headings: Vec<String> =
+        funnel.plugins.iter().map(|(plugin, weight)| format!("{plugin:?} x{weight}")).collect();
     let heading: String = headings.iter().map(|heading| format!("  {heading:>16}")).collect();
     writeln!(out, "  {:<20}{:>6}{heading}", "scored", "total")?;
     for (node, plugins, total) in rows.iter().take(NODES_MAX) {
-        let cell = |(heading, (plugin, _)): (&String, &(switchyard_algorithms::kube::Plugin, i64))| {
-            let score = plugins.iter().find(|score| score.plugin == *plugin);
-            let text =
-                score.map_or_else(|| "0".to_owned(), |score| format!("{} -> {}", score.normalized, score.weighted));
-            format!("  {text:>width$}", width = heading.len().max(16))
-        };
+        let cell =
+            |(heading, (plugin, _)): (&String, &(switchyard_algorithms::kube::Plugin, i64))| {
+                let score = plugins.iter().find(|score| score.plugin == *plugin);
+                let text = score.map_or_else(
+                    || "0".to_owned(),
+                    |score| format!("{} -> {}", score.normalized, score.weighted),
+                );
+                format!("  {text:>width$}", width = heading.len().max(16))
+            };
         let cells: String = headings.iter().zip(&funnel.plugins).map(cell).collect();
         let mark = if Some(*node) == funnel.chosen { "*" } else { "" };
         writeln!(out, "    {:<18}{total:>6}{cells}", format!("{}{mark}", world.node_name(*node)))?;
@@ -168,7 +190,8 @@ fn write_scores(world: &World, funnel: &FunnelView, out: &mut impl Write) -> io:
 fn reason(rejection: &Rejection) -> String {
     match &rejection.reason {
         Reason::Insufficient { resource, asked: requested, free, allocatable } => {
-            let [requested, free, allocatable] = [requested, free, allocatable].map(|amount| *amount as f64 / 1_000.0);
+            let [requested, free, allocatable] =
+                [requested, free, allocatable].map(|amount| *amount as f64 / 1_000.0);
             format!("{resource}: {requested} asked, {free} free of {allocatable}")
         }
         other => other.to_string(),

@@ -77,7 +77,14 @@ impl Sink for Bars {
             EventKind::TaskArrived { class, .. } => self.classes.push(class),
             EventKind::TaskStarted { task, node, attempt, .. } => {
                 self.open.insert((node, task), self.bars.len());
-                self.bars.push(Bar { node, task, attempt, start: at, end: None, outcome: "running" });
+                self.bars.push(Bar {
+                    node,
+                    task,
+                    attempt,
+                    start: at,
+                    end: None,
+                    outcome: "running",
+                });
             }
             EventKind::TaskPreempted { task, node, .. } => self.end(node, task, at, "preempted"),
             EventKind::TaskBlocked { task, node, .. } => self.end(node, task, at, "blocked"),

@@ -96,9 +96,13 @@ impl Lives {
                 self.open.insert(task, Box::new(lifecycle));
             }
             EventKind::NodeCrashed { node, .. } | EventKind::NodeRemoved { node } => {
-                self.open.values_mut().for_each(|lifecycle| lifecycle.stop(|run| run.0 == node, event.at));
+                self.open
+                    .values_mut()
+                    .for_each(|lifecycle| lifecycle.stop(|run| run.0 == node, event.at));
             }
-            EventKind::TaskCompleted { task, late, .. } => self.end(task, event.at, "completed", late),
+            EventKind::TaskCompleted { task, late, .. } => {
+                self.end(task, event.at, "completed", late)
+            }
             EventKind::TaskRejected { task, .. } => self.end(task, event.at, "rejected", false),
             EventKind::TaskAssigned { task, .. }
             | EventKind::TaskStarted { task, .. }
@@ -134,7 +138,13 @@ impl Lives {
 
     fn end(&mut self, task: TaskId, at: Time, outcome: &'static str, late: bool) {
         if let Some(lifecycle) = self.open.remove(&task) {
-            self.ended.push(Life { end: Some(at), outcome, late, ran: lifecycle.busy.until(at), ..*lifecycle });
+            self.ended.push(Life {
+                end: Some(at),
+                outcome,
+                late,
+                ran: lifecycle.busy.until(at),
+                ..*lifecycle
+            });
         }
     }
 }
@@ -145,7 +155,15 @@ impl Life {
         match event.kind {
             EventKind::TaskAssigned { node, attempt: number, why: reason, .. } => {
                 let score = Candidate::chosen_score(candidates);
-                let next = Attempt { number, node, assigned: at, why: reason, score, started: None, requeued: None };
+                let next = Attempt {
+                    number,
+                    node,
+                    assigned: at,
+                    why: reason,
+                    score,
+                    started: None,
+                    requeued: None,
+                };
                 self.earlier.extend(self.last.replace(next));
             }
             EventKind::TaskStarted { node, attempt, .. } => {
@@ -157,7 +175,8 @@ impl Life {
                     attempt.started.get_or_insert(at);
                 }
             }
-            EventKind::TaskPreempted { node, attempt, .. } | EventKind::TaskFinished { node, attempt, .. } => {
+            EventKind::TaskPreempted { node, attempt, .. }
+            | EventKind::TaskFinished { node, attempt, .. } => {
                 self.stop(|run| run == (node, attempt), at);
             }
             EventKind::TaskBlocked { node, attempt, until, .. } => {

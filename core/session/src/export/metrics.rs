@@ -15,13 +15,31 @@ pub fn write(series: &Series, now: Time, out: impl Write) -> io::Result<()> {
     let mut table = Table { csv: csv::Writer::from_writer(out), now };
     table.csv.write_record(["from", "to", "figure", "value"]).map_err(io_error)?;
     let latency = &series.latency;
-    table.write_rows("waiting", series.width, series.waiting.iter().map(|value| Some(f64::from(*value))))?;
-    table.write_rows("running", series.width, series.running.iter().map(|value| Some(f64::from(*value))))?;
-    table.write_rows("utilisation", series.width, series.busy.iter().map(|value| Some(f64::from(*value))))?;
-    table.write_rows("completed", series.width, series.completed.iter().map(|count| Some(f64::from(*count))))?;
-    for (name, values) in
-        [("turnaround_p50", &latency.p50), ("turnaround_p95", &latency.p95), ("turnaround_p99", &latency.p99)]
-    {
+    table.write_rows(
+        "waiting",
+        series.width,
+        series.waiting.iter().map(|value| Some(f64::from(*value))),
+    )?;
+    table.write_rows(
+        "running",
+        series.width,
+        series.running.iter().map(|value| Some(f64::from(*value))),
+    )?;
+    table.write_rows(
+        "utilisation",
+        series.width,
+        series.busy.iter().map(|value| Some(f64::from(*value))),
+    )?;
+    table.write_rows(
+        "completed",
+        series.width,
+        series.completed.iter().map(|count| Some(f64::from(*count))),
+    )?;
+    for (name, values) in [
+        ("turnaround_p50", &latency.p50),
+        ("turnaround_p95", &latency.p95),
+        ("turnaround_p99", &latency.p99),
+    ] {
         // Zero means that no task was completed in the interval.
         table.write_rows(
             name,
@@ -38,7 +56,12 @@ struct Table<W: Write> {
 }
 
 impl<W: Write> Table<W> {
-    fn write_rows(&mut self, name: &str, width: Duration, values: impl Iterator<Item = Option<f64>>) -> io::Result<()> {
+    fn write_rows(
+        &mut self,
+        name: &str,
+        width: Duration,
+        values: impl Iterator<Item = Option<f64>>,
+    ) -> io::Result<()> {
         let interval_start = |index: usize| Time(width.0 * index as u64);
         for (index, value) in values.enumerate() {
             let from = interval_start(index);
@@ -73,7 +96,8 @@ mod tests {
         let sum = |metric: &str, is_time_weighted: bool| -> f64 {
             let rows = text.lines().skip(1).map(|line| line.split(',').collect::<Vec<_>>());
             let number = |text: &str| text.parse::<f64>().unwrap();
-            let weight = |row: &[&str]| if is_time_weighted { number(row[1]) - number(row[0]) } else { 1.0 };
+            let weight =
+                |row: &[&str]| if is_time_weighted { number(row[1]) - number(row[0]) } else { 1.0 };
             rows.filter(|row| row[2] == metric).map(|row| number(row[3]) * weight(&row)).sum()
         };
         assert_eq!(sum("completed", false), 2.0);

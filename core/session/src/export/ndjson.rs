@@ -34,12 +34,16 @@ impl Line<'_> {
         let serialized = serde_json::to_string(self).unwrap_or_default();
         let mut json = String::with_capacity(serialized.len() + 64);
         let mut rest = serialized.as_str();
-        while let Some(colon) =
-            rest.as_bytes().windows(4).position(|window| matches!(window, [b'"', b':', b'"', b'0'..=b'9']))
+        while let Some(colon) = rest
+            .as_bytes()
+            .windows(4)
+            .position(|window| matches!(window, [b'"', b':', b'"', b'0'..=b'9']))
         {
             let Some((value, after)) = rest[colon + 3..].split_once('"') else { break };
             json += &rest[..rest.len() - after.len()];
-            if let (Some((_, key)), Ok(Duration(micros))) = (rest[..colon].rsplit_once('"'), value.parse()) {
+            if let (Some((_, key)), Ok(Duration(micros))) =
+                (rest[..colon].rsplit_once('"'), value.parse())
+            {
                 // Writing to a `String` cannot fail.
                 let _ = write!(json, ",\"{key}_us\":{micros}");
             }

@@ -3,8 +3,8 @@
 use super::summary::format_seconds;
 use super::{io_error, text_cell};
 use crate::race::{
-    Estimate, FIGURES, Figure, FirstDifference, LanePercentiles, Paired, Percentiles, Row, Table, Unit, WORK_START,
-    Work,
+    Estimate, FIGURES, Figure, FirstDifference, LanePercentiles, Paired, Percentiles, Row, Table,
+    Unit, WORK_START, Work,
 };
 use serde_json::{Map, Value, json};
 use std::fmt::Write as _;
@@ -31,7 +31,11 @@ pub fn text(scenario: &Scenario, table: &Table) -> String {
 
 /// Returns [`text`] with rows of percentiles below each mean, unless `percentiles` is empty.
 #[doc(hidden)]
-pub fn text_with_percentiles(scenario: &Scenario, table: &Table, percentiles: &[LanePercentiles]) -> String {
+pub fn text_with_percentiles(
+    scenario: &Scenario,
+    table: &Table,
+    percentiles: &[LanePercentiles],
+) -> String {
     let mut out = String::new();
     // Writing to a `String` cannot fail.
     let _ = write_text(&mut out, scenario, table, percentiles);
@@ -53,10 +57,16 @@ fn write_text(
         writeln!(out, "{}", scenario.title)?;
     }
     super::control::write_mistake(out, scenario)?;
-    writeln!(out, "the same tasks in {} lanes, {}\n", table.lanes.len(), describe_seeds(scenario.seed, table.seeds))?;
+    writeln!(
+        out,
+        "the same tasks in {} lanes, {}\n",
+        table.lanes.len(),
+        describe_seeds(scenario.seed, table.seeds)
+    )?;
     // In a scenario with clients, show the clients' metrics instead of the servers' task metrics.
     let has_tasks = !scenario.has_clients()
-        && (scenario.compare.is_none() && !scenario.is_supervised() || !scenario.workload.is_empty());
+        && (scenario.compare.is_none() && !scenario.is_supervised()
+            || !scenario.workload.is_empty());
     let names: Vec<_> = table.lanes.iter().map(|lane| lane.setting.name.as_str()).collect();
     let width = if table.seeds > 1 { INTERVAL_COLUMN_WIDTH } else { COLUMN_WIDTH };
     let headings = column_headings(out, &names, width)?;
@@ -71,10 +81,17 @@ fn write_text(
             write!(
                 out,
                 "\n{:<NAME_WIDTH$}",
-                if reserves_cpu && metric.key == "utilisation" { RESERVED_LABEL } else { metric.name }
+                if reserves_cpu && metric.key == "utilisation" {
+                    RESERVED_LABEL
+                } else {
+                    metric.name
+                }
             )?;
             for (lane, shortfall) in table.lanes.iter().zip(&shortfalls) {
-                let mark = mark(lane.best[index], metric.disqualifies(*shortfall) && lane.figures[index].is_some());
+                let mark = mark(
+                    lane.best[index],
+                    metric.disqualifies(*shortfall) && lane.figures[index].is_some(),
+                );
                 write!(out, "{:>width$}{mark} ", format_cell(metric.unit, lane.figures[index]))?;
             }
             let cells: Vec<_> = percentiles.iter().map(|lane| lane[index]).collect();
@@ -91,7 +108,10 @@ fn write_text(
         writeln!(out, "outage: writes took over {} (compare.timeout)", compare.timeout)?;
     }
     if scenario.has_clients() {
-        writeln!(out, "outage: over 10 % of a second's requests failed or stalled; recovered: none in the last 5 s")?;
+        writeln!(
+            out,
+            "outage: over 10 % of a second's requests failed or stalled; recovered: none in the last 5 s"
+        )?;
     }
     if reserves_cpu {
         writeln!(out, "{RESERVED_LABEL}: {RESERVED_NOTE}")?;
@@ -107,18 +127,19 @@ fn write_text(
     if scenario.batch.is_none() {
         writeln!(out, "\npaired difference in turnaround time from {}", headings[0])?;
         for (lane, heading) in other_lanes() {
-            let text = lane
-                .paired
-                .map_or_else(|| "no task completed in both lanes".to_owned(), |paired| describe_paired(&paired));
+            let text = lane.paired.map_or_else(
+                || "no task completed in both lanes".to_owned(),
+                |paired| describe_paired(&paired),
+            );
             writeln!(out, "  {heading}: {text}")?;
         }
     }
     writeln!(out, "\nfirst difference from {}", headings[0])?;
     for (lane, heading) in other_lanes() {
-        let text = lane
-            .parted
-            .as_ref()
-            .map_or_else(|| "none".to_owned(), |divergence| describe_difference(divergence, &headings[0]));
+        let text = lane.parted.as_ref().map_or_else(
+            || "none".to_owned(),
+            |divergence| describe_difference(divergence, &headings[0]),
+        );
         writeln!(out, "  {heading}: {text}")?;
     }
     Ok(())
@@ -139,7 +160,11 @@ fn write_percentiles(
         write!(out, "\n{:<NAME_WIDTH$}", format!("  {name} of seeds"))?;
         for lane in lanes {
             let value = Percentiles::values(*lane)[index];
-            write!(out, "{:>width$}  ", format_cell(unit, Estimate::from_values(value.as_slice())))?;
+            write!(
+                out,
+                "{:>width$}  ",
+                format_cell(unit, Estimate::from_values(value.as_slice()))
+            )?;
         }
     }
     let counts = || lanes.iter().map(|lane| lane.map_or(0, |lane| lane.seeds));
@@ -167,7 +192,8 @@ fn write_shortfalls(out: &mut String, table: &Table, headings: &[String]) -> std
         let undone = count(work.undone);
         let offered = count(work.offered);
         let unit = if lane.mean("clients_failed").is_some() { "requests" } else { "tasks" };
-        let stuck = if work.is_stuck() { format!(" ({} stuck)", count(work.stuck)) } else { String::new() };
+        let stuck =
+            if work.is_stuck() { format!(" ({} stuck)", count(work.stuck)) } else { String::new() };
         writeln!(
             out,
             "! {heading} leaves {undone} of {offered} {unit} undone{stuck}, so it cannot win the marked metrics"
@@ -177,15 +203,25 @@ fn write_shortfalls(out: &mut String, table: &Table, headings: &[String]) -> std
 }
 
 /// Writes the lanes in order of ascending cost, and marks those on the Pareto frontier of cost and p99 latency.
-fn write_cost_against_p99(out: &mut String, table: &Table, headings: &[String]) -> std::fmt::Result {
+fn write_cost_against_p99(
+    out: &mut String,
+    table: &Table,
+    headings: &[String],
+) -> std::fmt::Result {
     let points = table.cost_and_p99();
-    let status = |(is_on_frontier, shortfall): (bool, Option<Work>)| match (is_on_frontier, shortfall) {
-        (true, _) => "Pareto frontier",
-        (false, None) => "dominated",
-        (false, Some(_)) => "leaves work undone",
-    };
-    let marked = points.iter().zip(headings).zip(table.frontier().into_iter().zip(table.shortfalls()).map(status));
-    let mut rows: Vec<_> = marked.filter_map(|((point, heading), status)| Some(((*point)?, heading, status))).collect();
+    let status =
+        |(is_on_frontier, shortfall): (bool, Option<Work>)| match (is_on_frontier, shortfall) {
+            (true, _) => "Pareto frontier",
+            (false, None) => "dominated",
+            (false, Some(_)) => "leaves work undone",
+        };
+    let marked = points
+        .iter()
+        .zip(headings)
+        .zip(table.frontier().into_iter().zip(table.shortfalls()).map(status));
+    let mut rows: Vec<_> = marked
+        .filter_map(|((point, heading), status)| Some(((*point)?, heading, status)))
+        .collect();
     // Non-negative floats sort in the same order as their bit patterns.
     switchyard_base::order::sort_by_key(&mut rows, |([cost, _], ..)| (cost.abs().to_bits(), 0));
     if !rows.is_empty() {
@@ -205,7 +241,11 @@ pub(super) fn describe_seeds(first: u64, count: u32) -> String {
 }
 
 /// Returns the column headings: the lanes' names, or letters if a name is too long. The letters' legend is written to `out`.
-pub(super) fn column_headings(out: &mut String, names: &[&str], width: usize) -> Result<Vec<String>, std::fmt::Error> {
+pub(super) fn column_headings(
+    out: &mut String,
+    names: &[&str],
+    width: usize,
+) -> Result<Vec<String>, std::fmt::Error> {
     if names.iter().all(|name| name.chars().count() < width) {
         return Ok(names.iter().map(|name| (*name).to_owned()).collect());
     }
@@ -219,16 +259,16 @@ pub(super) fn column_headings(out: &mut String, names: &[&str], width: usize) ->
 
 /// Returns the metrics to report, with their indices. An optional metric is included only if some lane has it.
 fn metrics(lanes: &[Row]) -> impl Iterator<Item = (usize, &'static Figure)> {
-    FIGURES[..WORK_START]
-        .iter()
-        .enumerate()
-        .filter(|(index, metric)| !metric.is_optional() || lanes.iter().any(|lane| lane.figures[*index].is_some()))
+    FIGURES[..WORK_START].iter().enumerate().filter(|(index, metric)| {
+        !metric.is_optional() || lanes.iter().any(|lane| lane.figures[*index].is_some())
+    })
 }
 
 /// Returns whether to show the metric at `index`. Missed deadlines, rejections and failovers are hidden if no lane has any.
 fn is_row_shown(table: &Table, index: usize) -> bool {
     let is_nonzero = |lane: &Row| lane.figures[index].is_some_and(|estimate| estimate.mean != 0.0);
-    !["missed", "rejected", "failovers"].contains(&FIGURES[index].key) || table.lanes.iter().any(is_nonzero)
+    !["missed", "rejected", "failovers"].contains(&FIGURES[index].key)
+        || table.lanes.iter().any(is_nonzero)
 }
 
 /// Formats an estimate with its unit and the half-width of its confidence interval.
@@ -271,9 +311,12 @@ fn format_short(value: f64) -> String {
 
 fn describe_paired(paired: &Paired) -> String {
     let Estimate { mean, interval } = paired.difference;
-    let signed = |value: f64| format!("{}{}", if value < 0.0 { "-" } else { "+" }, format_seconds(value.abs()));
-    let interval_text =
-        interval.map(|[low, high]| format!(" (95 %: {} to {})", signed(low), signed(high))).unwrap_or_default();
+    let signed = |value: f64| {
+        format!("{}{}", if value < 0.0 { "-" } else { "+" }, format_seconds(value.abs()))
+    };
+    let interval_text = interval
+        .map(|[low, high]| format!(" (95 %: {} to {})", signed(low), signed(high)))
+        .unwrap_or_default();
     let Paired { faster, alike, slower, .. } = paired;
     format!("{}{interval_text}; {faster} sooner, {slower} later, {alike} equal", signed(mean))
 }
@@ -294,7 +337,11 @@ fn columns(table: &Table) -> Vec<String> {
     let with_bounds = |key: &str| [key.to_owned(), format!("{key}_low"), format!("{key}_high")];
     let rest = ["sooner", "alike", "later", "first_difference", "fingerprint"].map(str::to_owned);
     let leading = ["lane".to_owned(), "seeds".to_owned()];
-    leading.into_iter().chain(names.chain(["difference"]).flat_map(with_bounds)).chain(rest).collect()
+    leading
+        .into_iter()
+        .chain(names.chain(["difference"]).flat_map(with_bounds))
+        .chain(rest)
+        .collect()
 }
 
 /// Writes the table as CSV, with a row for each lane. Columns that end in `_low` and `_high` hold the bounds of the confidence interval. If a lane leaves too much work undone, a final column `undone` holds that fraction of its work, from 0 to 1.
@@ -307,7 +354,11 @@ pub fn csv(table: &Table, out: impl Write) -> io::Result<()> {
 
 /// Writes [`csv()`] with further columns that end in `_median`, `_p99` and `_max`, unless `percentiles` is empty.
 #[doc(hidden)]
-pub fn csv_with_percentiles(table: &Table, percentiles: &[LanePercentiles], out: impl Write) -> io::Result<()> {
+pub fn csv_with_percentiles(
+    table: &Table,
+    percentiles: &[LanePercentiles],
+    out: impl Write,
+) -> io::Result<()> {
     let mut csv = csv::Writer::from_writer(out);
     let shortfalls = table.shortfalls();
     let has_undone = shortfalls.iter().any(Option::is_some);
@@ -326,18 +377,20 @@ pub fn csv_with_percentiles(table: &Table, percentiles: &[LanePercentiles], out:
         let mut row = vec![text_cell(&lane.setting.name).into_owned(), table.seeds.to_string()];
         row.extend(estimates.flat_map(interval_cells));
         let counts = lane.paired.map(|paired| [paired.faster, paired.alike, paired.slower]);
-        row.extend(
-            counts.map_or_else(|| [(); 3].map(|()| String::new()), |counts| counts.map(|count| count.to_string())),
-        );
-        row.push(
-            lane.parted
-                .as_ref()
-                .map_or_else(String::new, |divergence| divergence.difference.at.as_secs_f64().to_string()),
-        );
+        row.extend(counts.map_or_else(
+            || [(); 3].map(|()| String::new()),
+            |counts| counts.map(|count| count.to_string()),
+        ));
+        row.push(lane.parted.as_ref().map_or_else(String::new, |divergence| {
+            divergence.difference.at.as_secs_f64().to_string()
+        }));
         row.push(format!("{:016x}", lane.fingerprint));
         if let Some(percentiles) = percentiles.get(lane_index) {
-            let values = metrics(&table.lanes).flat_map(|(index, _)| Percentiles::values(percentiles[index]));
-            row.extend(values.map(|value| value.map_or_else(String::new, |value| value.to_string())));
+            let values = metrics(&table.lanes)
+                .flat_map(|(index, _)| Percentiles::values(percentiles[index]));
+            row.extend(
+                values.map(|value| value.map_or_else(String::new, |value| value.to_string())),
+            );
         }
         row.extend(has_undone.then(|| share_undone(shortfall)));
         csv.write_record(row).map_err(io_error)?;
@@ -354,7 +407,11 @@ pub(super) fn share_undone(shortfall: Option<Work>) -> String {
 pub(super) fn interval_cells(estimate: Option<Estimate>) -> [String; 3] {
     let cell = |value: Option<f64>| value.map_or_else(String::new, |value| value.to_string());
     let bounds = estimate.and_then(|estimate| estimate.interval);
-    [cell(estimate.map(|value| value.mean)), cell(bounds.map(|[low, _]| low)), cell(bounds.map(|[_, high]| high))]
+    [
+        cell(estimate.map(|value| value.mean)),
+        cell(bounds.map(|[low, _]| low)),
+        cell(bounds.map(|[_, high]| high)),
+    ]
 }
 
 /// Returns the table as JSON. If there are autoscalers, `frontier` names the lanes that no other beats in both cost and p99. A lane that leaves too much work undone has its work counts in `shortfall`. `utilisation_is_reserved` is present if containers reserve CPU.
@@ -370,18 +427,24 @@ pub fn json(scenario: &Scenario, table: &Table) -> Value {
     }
     if scenario.autoscale.is_some() {
         let marked = table.lanes.iter().zip(table.frontier());
-        document["frontier"] = marked.filter(|entry| entry.1).map(|(lane, _)| lane.setting.name.as_str()).collect();
+        document["frontier"] =
+            marked.filter(|entry| entry.1).map(|(lane, _)| lane.setting.name.as_str()).collect();
     }
     document
 }
 
 /// Returns [`json()`] with `percentiles` in each metric that has them.
 #[doc(hidden)]
-pub fn json_with_percentiles(scenario: &Scenario, table: &Table, percentiles: &[LanePercentiles]) -> Value {
+pub fn json_with_percentiles(
+    scenario: &Scenario,
+    table: &Table,
+    percentiles: &[LanePercentiles],
+) -> Value {
     let mut document = json(scenario, table);
     for (lane_index, lane) in percentiles.iter().enumerate() {
         for (index, metric) in metrics(&table.lanes).filter(|(index, _)| lane[*index].is_some()) {
-            document["lanes"][lane_index]["figures"][metric.key]["percentiles"] = json!(lane[index]);
+            document["lanes"][lane_index]["figures"][metric.key]["percentiles"] =
+                json!(lane[index]);
         }
     }
     document
@@ -420,6 +483,8 @@ pub(super) fn estimate_json(estimate: Option<Estimate>) -> Value {
     match estimate {
         None => Value::Null,
         Some(Estimate { mean, interval: None }) => json!({ "mean": mean }),
-        Some(Estimate { mean, interval: Some([low, high]) }) => json!({ "mean": mean, "low": low, "high": high }),
+        Some(Estimate { mean, interval: Some([low, high]) }) => {
+            json!({ "mean": mean, "low": low, "high": high })
+        }
     }
 }

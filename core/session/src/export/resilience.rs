@@ -4,14 +4,18 @@ use super::summary::format_seconds;
 use std::fmt::{Result, Write as _};
 use switchyard_base::failure::Failure;
 use switchyard_text::count;
-use switchyard_world::view::{AvailabilityFigures, ClientFigures, DetectorFigures, LayerFigures, SpareOption, View};
+use switchyard_world::view::{
+    AvailabilityFigures, ClientFigures, DetectorFigures, LayerFigures, SpareOption, View,
+};
 
 pub(super) fn write_resilience(out: &mut String, view: &View) -> Result {
     let Some(resilience) = &view.metrics.resilience else { return Ok(()) };
     if let Some(metrics) = &resilience.clients {
         write_clients(out, view, metrics)?;
     }
-    if let Some(detector @ DetectorFigures { detected, false_alarms, messages, .. }) = &resilience.detector {
+    if let Some(detector @ DetectorFigures { detected, false_alarms, messages, .. }) =
+        &resilience.detector
+    {
         let delay_text = if *detected > 0 {
             format!(" after {} on average", format_seconds(detector.time_to_detect))
         } else {
@@ -23,8 +27,12 @@ pub(super) fn write_resilience(out: &mut String, view: &View) -> Result {
         )?;
     }
     if let Some(healing) = resilience.healing {
-        let actions: Vec<_> =
-            healing.named().iter().filter(|entry| entry.1 > 0).map(|(name, count)| format!("{name} {count}")).collect();
+        let actions: Vec<_> = healing
+            .named()
+            .iter()
+            .filter(|entry| entry.1 > 0)
+            .map(|(name, count)| format!("{name} {count}"))
+            .collect();
         writeln!(
             out,
             "self-healing: {}\n",
@@ -49,7 +57,9 @@ fn write_clients(out: &mut String, view: &View, metrics: &ClientFigures) -> Resu
         "{:<20}{:>10}{:>10}{:>10}{:>10}{:>15}",
         "clients", "requests", "answered", "failed", "attempts", "amplification"
     )?;
-    for LayerFigures { class, requests, answered, failed, attempts, amplification, .. } in &metrics.layers {
+    for LayerFigures { class, requests, answered, failed, attempts, amplification, .. } in
+        &metrics.layers
+    {
         writeln!(
             out,
             "{:<20.19}{requests:>10}{answered:>10}{failed:>10}{attempts:>10}{amplification:>15.2}",
@@ -76,7 +86,10 @@ fn write_clients(out: &mut String, view: &View, metrics: &ClientFigures) -> Resu
         writeln!(out, "{} still open, and not in the latency", count(open, "request"))?;
     }
     if !failures.is_empty() || *outage > 0.0 {
-        writeln!(out, "{outage} s of outage: seconds in which over 10 % of the requests failed or stalled")?;
+        writeln!(
+            out,
+            "{outage} s of outage: seconds in which over 10 % of the requests failed or stalled"
+        )?;
     }
     writeln!(out)
 }
@@ -93,7 +106,11 @@ fn write_availability(out: &mut String, metrics: &AvailabilityFigures) -> Result
         out,
         "outages: {outages}, mean time to recover {mttr}; failovers: {failovers}, data lost at most {rpo}\n"
     )?;
-    writeln!(out, "{:>6}{:>8}{:>18}{:>16}", "spares", "nines", "minutes per year", "price per hour")?;
+    writeln!(
+        out,
+        "{:>6}{:>8}{:>18}{:>16}",
+        "spares", "nines", "minutes per year", "price per hour"
+    )?;
     for SpareOption { spares, nines, downtime, price } in &metrics.options {
         writeln!(out, "{spares:>6}{nines:>8.2}{downtime:>18.1}{price:>16.2}")?;
     }

@@ -14,7 +14,11 @@ pub(super) fn write_services(out: &mut String, view: &View) -> std::fmt::Result 
     if view.services.is_empty() {
         return Ok(());
     }
-    writeln!(out, "{:<24}{:>6}{:>10}{:>10}{:>14}  image", "service", "wave", "ready", "restarts", "ready after")?;
+    writeln!(
+        out,
+        "{:<24}{:>6}{:>10}{:>10}{:>14}  image",
+        "service", "wave", "ready", "restarts", "ready after"
+    )?;
     view.services.iter().take(LINES_MAX).try_for_each(|service| write_service(out, service))?;
     if view.services.len() > LINES_MAX {
         writeln!(out, "and {} more", view.services.len() - LINES_MAX)?;
@@ -35,7 +39,9 @@ pub(super) fn write_services(out: &mut String, view: &View) -> std::fmt::Result 
         }
     }
     writeln!(out)?;
-    for container in view.containers.iter().filter(|container| !container.ruled_out.is_empty()).take(LINES_MAX) {
+    for container in
+        view.containers.iter().filter(|container| !container.ruled_out.is_empty()).take(LINES_MAX)
+    {
         writeln!(out, "{} is pending; nodes ruled out: {}", container.name, reasons(container))?;
     }
     for blocked in view.protected.iter().take(LINES_MAX) {
@@ -46,7 +52,10 @@ pub(super) fn write_services(out: &mut String, view: &View) -> std::fmt::Result 
             .map_or("", |container| &container.name);
         let ready = blocked.ready;
         let must_stay = blocked.must_stay;
-        writeln!(out, "{container} cannot be evicted: ready replicas {ready}, disruption budget needs {must_stay}")?;
+        writeln!(
+            out,
+            "{container} cannot be evicted: ready replicas {ready}, disruption budget needs {must_stay}"
+        )?;
     }
     Ok(())
 }
@@ -60,7 +69,11 @@ fn write_service(out: &mut String, service: &ServiceView) -> std::fmt::Result {
     let ready_after = service.time_to_ready.map_or_else(|| "-".to_owned(), format_seconds);
     let name: String = service.name.chars().take(23).collect();
     let image: String = service.image.chars().take(34).collect();
-    writeln!(out, "{name:<24}{:>6}{ready:>10}{:>10}{ready_after:>14}  {image}", service.wave, service.restarts)
+    writeln!(
+        out,
+        "{name:<24}{:>6}{ready:>10}{:>10}{ready_after:>14}  {image}",
+        service.wave, service.restarts
+    )
 }
 
 /// Describes how many nodes were ruled out for `container`, by reason.
@@ -78,6 +91,9 @@ fn reasons(container: &ContainerView) -> String {
         Verdict::TooClose => "failing pod anti-affinity",
         Verdict::Skewed => "failing topology spread",
     };
-    let parts = container.ruled_out.iter().map(|(verdict, count)| format!("{count} {}", describe(*verdict)));
+    let parts = container
+        .ruled_out
+        .iter()
+        .map(|(verdict, count)| format!("{count} {}", describe(*verdict)));
     parts.collect::<Vec<_>>().join(", ")
 }

@@ -53,8 +53,9 @@ impl Clocks {
         writeln!(out, "{EXPRESSION}\n")?;
         for entry in &self.entries {
             let components = entry.clock.iter().enumerate().filter(|(_, count)| **count > 0);
-            let clock: Vec<String> =
-                components.map(|(host, count)| format!("{}:{count}", quoted(&names[host]))).collect();
+            let clock: Vec<String> = components
+                .map(|(host, count)| format!("{}:{count}", quoted(&names[host])))
+                .collect();
             writeln!(out, "{}\n{} {{{}}}", entry.event, names[entry.host], clock.join(","))?;
         }
         out.flush()
@@ -73,8 +74,11 @@ impl Clocks {
             };
             // JavaScript also treats the byte order mark as whitespace.
             let is_space = |c: char| c.is_whitespace() || c.is_control() || c == '\u{feff}';
-            let mut name: String = name.chars().map(|c| if is_space(c) { '_' } else { c }).collect();
-            while JS_INHERITED_PROPERTIES.split(' ').any(|key| key == name) || !taken.insert(name.clone()) {
+            let mut name: String =
+                name.chars().map(|c| if is_space(c) { '_' } else { c }).collect();
+            while JS_INHERITED_PROPERTIES.split(' ').any(|key| key == name)
+                || !taken.insert(name.clone())
+            {
                 name.push('\'');
             }
             names[*index] = name;
@@ -196,7 +200,10 @@ workload: [{class: 'two words', arrivals: {poisson: {rate: 3}}, service: {fixed:
             let kind: serde_json::Value = serde_json::from_str(kind).unwrap();
             if kind["event"] == "message_delivered" {
                 let sent = &log[kind["message"].as_u64().unwrap() as usize];
-                assert!(sent.2.iter().all(|(host, count)| clock.get(host) >= Some(count)), "{event}");
+                assert!(
+                    sent.2.iter().all(|(host, count)| clock.get(host) >= Some(count)),
+                    "{event}"
+                );
                 deliveries += 1;
             }
         }

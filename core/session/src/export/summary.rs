@@ -25,7 +25,12 @@ pub fn text(scenario: &Scenario, view: &View, report: &Report) -> String {
 }
 
 /// Returns the text summary of a run. Every line is shorter than 100 characters, except for the scenario's title and summary and the sentence on unfinished work.
-pub fn with_progress(scenario: &Scenario, view: &View, report: &Report, progress: &Progress) -> String {
+pub fn with_progress(
+    scenario: &Scenario,
+    view: &View,
+    report: &Report,
+    progress: &Progress,
+) -> String {
     let mut out = String::new();
     // Writing to a `String` cannot fail.
     let _ = write_header(&mut out, scenario, view);
@@ -35,7 +40,9 @@ pub fn with_progress(scenario: &Scenario, view: &View, report: &Report, progress
     let _ = super::batch::write_batch(&mut out, view);
     let _ = super::disks::write_disks(&mut out, view);
     let _ = write_services(&mut out, view);
-    let omit_tasks = (!view.services.is_empty() || view.metrics.resilience.is_some() || view.metrics.elastic.is_some())
+    let omit_tasks = (!view.services.is_empty()
+        || view.metrics.resilience.is_some()
+        || view.metrics.elastic.is_some())
         && view.classes.is_empty();
     if !omit_tasks {
         if !view.services.is_empty() {
@@ -64,23 +71,37 @@ fn write_header(out: &mut String, scenario: &Scenario, view: &View) -> std::fmt:
     };
     let queue = describe_policy::<Queue>(&view.queue_policy);
     let node_selection = match view.place_policy.key {
-        _ if scenario.workload.is_empty() && scenario.batch.is_some() => "nodes by the batch scheduler".to_owned(),
-        _ if view.binding.reserves_nodes(view.queue_policy.key) => "nodes by backfilling".to_owned(),
+        _ if scenario.workload.is_empty() && scenario.batch.is_some() => {
+            "nodes by the batch scheduler".to_owned()
+        }
+        _ if view.binding.reserves_nodes(view.queue_policy.key) => {
+            "nodes by backfilling".to_owned()
+        }
         "balancer" => format!("balance {}", describe_policy::<Balance>(&view.balance_policy)),
         _ => format!("place {}", describe_policy::<Place>(&view.place_policy)),
     };
-    writeln!(out, "\n{binding}, queue {queue}, {node_selection}, seed {}, until {}\n", scenario.seed, view.now)
+    writeln!(
+        out,
+        "\n{binding}, queue {queue}, {node_selection}, seed {}, until {}\n",
+        scenario.seed, view.now
+    )
 }
 
 fn describe_policy<F: Family>(policy: &PolicyView) -> String {
     let entry = F::TABLE.iter().find(|entry| entry.key == policy.key);
     let kinds = entry.into_iter().flat_map(|entry| entry.params).map(|param| param.kind);
     let formatted = kinds.zip(&policy.params).map(|(kind, (key, value))| match (kind, value) {
-        (ParamKind::Choice { options, .. }, Value::Choice(index)) => format!("{key} {}", options[*index]),
+        (ParamKind::Choice { options, .. }, Value::Choice(index)) => {
+            format!("{key} {}", options[*index])
+        }
         _ => format!("{key} {}", format_value(value)),
     });
     let params: Vec<_> = formatted.collect();
-    if params.is_empty() { policy.key.to_owned() } else { format!("{} ({})", policy.key, params.join(", ")) }
+    if params.is_empty() {
+        policy.key.to_owned()
+    } else {
+        format!("{} ({})", policy.key, params.join(", "))
+    }
 }
 
 fn format_value(value: &impl serde::Serialize) -> String {
@@ -109,8 +130,18 @@ fn write_tasks(out: &mut String, view: &View, progress: &Progress) -> std::fmt::
             write_task_stats(out, &class.name, &class.metrics)?;
         }
     }
-    let Tally { arrived, submitting, waiting, running, completed, rejected, requeued, fenced, moved, preempted } =
-        view.tally;
+    let Tally {
+        arrived,
+        submitting,
+        waiting,
+        running,
+        completed,
+        rejected,
+        requeued,
+        fenced,
+        moved,
+        preempted,
+    } = view.tally;
     let reclaims = view.queue_policy.params.contains(&("reclaim", Value::Flag(true)));
     write!(out, "\n{arrived} arrived, {completed} completed")?;
     for (count, label) in [
@@ -154,11 +185,18 @@ fn write_tasks(out: &mut String, view: &View, progress: &Progress) -> std::fmt::
             undone => (format!(" ({undone} unfinished or rejected)"), "at least "),
         };
         let lateness = format!("maximum lateness {qualifier}{sign}{lateness}");
-        writeln!(out, "{missed} missed{undone}, {lateness}, mean tardiness {qualifier}{tardiness}")?;
+        writeln!(
+            out,
+            "{missed} missed{undone}, {lateness}, mean tardiness {qualifier}{tardiness}"
+        )?;
     }
     if view.predict_policy.key != "exact" {
         let error = format_seconds(metrics.prediction_error);
-        writeln!(out, "work predicted by {}, mean error {error}", describe_policy::<Predict>(&view.predict_policy))?;
+        writeln!(
+            out,
+            "work predicted by {}, mean error {error}",
+            describe_policy::<Predict>(&view.predict_policy)
+        )?;
     }
     Ok(())
 }
@@ -172,9 +210,17 @@ fn write_task_stats(out: &mut String, name: &str, summary: &Summary) -> std::fmt
         ("slowdown", &summary.slowdown, |ratio| format!("{ratio:.2}")),
     ];
     for (index, (label, stat, format_stat)) in rows.into_iter().enumerate() {
-        let (name, done) = if index == 0 { (name.as_str(), summary.tasks.to_string()) } else { ("", String::new()) };
-        let [mean, p50, p90, p99, max] = [stat.mean, stat.p50, stat.p90, stat.p99, stat.max].map(format_stat);
-        writeln!(out, "{name:<20}{done:>8}  {label:<11}{mean:>10} {p50:>9} {p90:>9} {p99:>9} {max:>9}")?;
+        let (name, done) = if index == 0 {
+            (name.as_str(), summary.tasks.to_string())
+        } else {
+            ("", String::new())
+        };
+        let [mean, p50, p90, p99, max] =
+            [stat.mean, stat.p50, stat.p90, stat.p99, stat.max].map(format_stat);
+        writeln!(
+            out,
+            "{name:<20}{done:>8}  {label:<11}{mean:>10} {p50:>9} {p90:>9} {p99:>9} {max:>9}"
+        )?;
     }
     Ok(())
 }
@@ -190,8 +236,16 @@ pub(super) fn format_seconds(seconds: f64) -> String {
     }
 }
 
-fn write_workers(out: &mut String, scenario: &Scenario, workers: &[WorkerView]) -> std::fmt::Result {
-    let note = if scenario.reserves_cpu() { "includes the CPU requests of containers, used or not" } else { "" };
+fn write_workers(
+    out: &mut String,
+    scenario: &Scenario,
+    workers: &[WorkerView],
+) -> std::fmt::Result {
+    let note = if scenario.reserves_cpu() {
+        "includes the CPU requests of containers, used or not"
+    } else {
+        ""
+    };
     writeln!(out, "\n{:<20}{note:<WIDTH$}  {:>6}{:>9}", "utilisation", "", "tasks")?;
     for worker in workers.iter().take(WORKERS_MAX) {
         let share = worker.utilisation.clamp(0.0, 1.0);

@@ -1,7 +1,8 @@
 //! Formats the curves of a load sweep as text, CSV or JSON. A sweep compares several settings, called lanes, at rising offered load (rho).
 
 use super::race::{
-    column_headings, describe_seeds, estimate_json, format_cell, interval_cells, mark, share_undone, trim_lines,
+    column_headings, describe_seeds, estimate_json, format_cell, interval_cells, mark,
+    share_undone, trim_lines,
 };
 use super::{io_error, text_cell};
 use crate::race::{Cell, Crossing, Curves, MEASURES, Measure, Point, Unit, Work};
@@ -30,7 +31,11 @@ fn write_text(out: &mut String, scenario: &Scenario, curves: &Curves) -> std::fm
         writeln!(out, "{}", scenario.title)?;
     }
     let lanes = curves.lanes.len();
-    writeln!(out, "the same tasks in {lanes} lanes at rising load, {}\n", describe_seeds(scenario.seed, curves.seeds))?;
+    writeln!(
+        out,
+        "the same tasks in {lanes} lanes at rising load, {}\n",
+        describe_seeds(scenario.seed, curves.seeds)
+    )?;
     let names: Vec<_> = curves.lanes.iter().map(String::as_str).collect();
     let width = if curves.seeds > 1 { INTERVAL_COLUMN_WIDTH } else { COLUMN_WIDTH };
     let headings = column_headings(out, &names, width)?;
@@ -42,9 +47,15 @@ fn write_text(out: &mut String, scenario: &Scenario, curves: &Curves) -> std::fm
         }
         for (point, winner) in curves.points.iter().zip(curves.clear_winners(measure)) {
             write!(out, "\n{:>LOAD_WIDTH$}  ", point.rho)?;
-            for (lane_index, (lane, shortfall)) in point.lanes.iter().zip(point.shortfalls()).enumerate() {
+            for (lane_index, (lane, shortfall)) in
+                point.lanes.iter().zip(point.shortfalls()).enumerate()
+            {
                 let mark = mark(winner == Some(lane_index), shortfall.is_some());
-                write!(out, "{:>width$}{mark} ", format_cell(Unit::Seconds, lane.estimate(measure)))?;
+                write!(
+                    out,
+                    "{:>width$}{mark} ",
+                    format_cell(Unit::Seconds, lane.estimate(measure))
+                )?;
             }
         }
         writeln!(out)?;
@@ -53,14 +64,22 @@ fn write_text(out: &mut String, scenario: &Scenario, curves: &Curves) -> std::fm
         }
         writeln!(out)?;
     }
-    let legend =
-        if curves.seeds > 1 { " by a significant margin; ± is the 95 % confidence interval of the mean" } else { "" };
+    let legend = if curves.seeds > 1 {
+        " by a significant margin; ± is the 95 % confidence interval of the mean"
+    } else {
+        ""
+    };
     writeln!(out, "* best{legend}")?;
     for (lane, heading) in headings.iter().enumerate() {
-        let describe = |(rho, work): (f64, Work)| format!("{:.1} % at rho {rho}", work.share_undone() * 100.0);
+        let describe =
+            |(rho, work): (f64, Work)| format!("{:.1} % at rho {rho}", work.share_undone() * 100.0);
         let loads: Vec<_> = curves.shortfalls(lane).into_iter().map(describe).collect();
         if !loads.is_empty() {
-            writeln!(out, "! {heading} leaves work undone, so it cannot win: {}", loads.join(", "))?;
+            writeln!(
+                out,
+                "! {heading} leaves work undone, so it cannot win: {}",
+                loads.join(", ")
+            )?;
         }
     }
     Ok(())
@@ -69,7 +88,10 @@ fn write_text(out: &mut String, scenario: &Scenario, curves: &Curves) -> std::fm
 fn crossings(curves: &Curves, measure: Measure, headings: &[String]) -> Vec<String> {
     let crossings = curves.crossings(measure);
     if !crossings.is_empty() {
-        return crossings.iter().map(|crossing| describe_crossing(crossing, curves.seeds, headings)).collect();
+        return crossings
+            .iter()
+            .map(|crossing| describe_crossing(crossing, curves.seeds, headings))
+            .collect();
     }
     let winners: Vec<_> = curves.clear_winners(measure).into_iter().flatten().collect();
     match (winners.first(), curves.are_clear(measure)) {
@@ -96,9 +118,13 @@ fn describe_crossing(crossing: &Crossing, seeds: u32, headings: &[String]) -> St
     if is_significant {
         format!("from rho {rho:.3} on {to} is better than {from} (between {low} and {high})")
     } else if seeds == 1 {
-        format!("the curves of {from} and {to} cross at rho {rho:.3}; 1 seed cannot show significance")
+        format!(
+            "the curves of {from} and {to} cross at rho {rho:.3}; 1 seed cannot show significance"
+        )
     } else {
-        format!("the curves of {from} and {to} cross at rho {rho:.3}, where their difference is not significant")
+        format!(
+            "the curves of {from} and {to} cross at rho {rho:.3}, where their difference is not significant"
+        )
     }
 }
 
@@ -111,9 +137,15 @@ pub fn csv(curves: &Curves, out: impl Write) -> io::Result<()> {
     let mut header: Vec<_> = ["rho", "lane", "seeds", "completed"].map(str::to_owned).into();
     for measure in MEASURES {
         let key = measure.key();
-        header.extend([key.to_owned(), format!("{key}_low"), format!("{key}_high"), format!("best_{key}")]);
+        header.extend([
+            key.to_owned(),
+            format!("{key}_low"),
+            format!("{key}_high"),
+            format!("best_{key}"),
+        ]);
     }
-    let has_undone = curves.points.iter().flat_map(Point::shortfalls).any(|shortfall| shortfall.is_some());
+    let has_undone =
+        curves.points.iter().flat_map(Point::shortfalls).any(|shortfall| shortfall.is_some());
     header.extend(has_undone.then(|| "undone".to_owned()));
     csv.write_record(header).map_err(io_error)?;
     let winners = MEASURES.map(|measure| curves.clear_winners(measure));

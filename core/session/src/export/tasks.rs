@@ -58,7 +58,9 @@ struct Row {
 impl Table {
     /// Stores the names of the tasks that arrived since the last call, because `world` discards tasks that finished long ago.
     pub fn learn_names(&mut self, world: &World) {
-        for (index, row) in self.rows.iter_mut().enumerate().rev().take_while(|(_, row)| row.name.is_none()) {
+        for (index, row) in
+            self.rows.iter_mut().enumerate().rev().take_while(|(_, row)| row.name.is_none())
+        {
             row.name = Some(world.task_name(TaskId(index as u32)));
         }
     }
@@ -72,9 +74,11 @@ impl Table {
         let mut cells = Cells::default();
         csv.write_record(HEADER).map_err(io_error)?;
         let nodes: BTreeSet<_> = self.rows.iter().filter_map(|row| row.node).collect();
-        let nodes: BTreeMap<_, _> = nodes.into_iter().map(|node| (node, world.node_name(node))).collect();
+        let nodes: BTreeMap<_, _> =
+            nodes.into_iter().map(|node| (node, world.node_name(node))).collect();
         let classes: BTreeSet<_> = self.rows.iter().map(|row| row.class).collect();
-        let classes: BTreeMap<_, _> = classes.into_iter().map(|class| (class, world.class_name(class))).collect();
+        let classes: BTreeMap<_, _> =
+            classes.into_iter().map(|class| (class, world.class_name(class))).collect();
         for (index, row) in self.rows.iter().enumerate() {
             let node = row.node.and_then(|node| nodes.get(&node)).map_or("", String::as_str);
             let class = classes.get(&row.class).map_or("", String::as_str);
@@ -97,7 +101,9 @@ impl Table {
     }
 
     fn stop_all(&mut self, node: NodeId, at: Time) {
-        while let Some(&run) = self.running.range((node, TaskId(0), 0)..).next().filter(|run| run.0 == node) {
+        while let Some(&run) =
+            self.running.range((node, TaskId(0), 0)..).next().filter(|run| run.0 == node)
+        {
             self.stop(run, at);
         }
     }
@@ -107,7 +113,9 @@ impl Sink for Table {
     fn emit(&mut self, event: Event, _candidates: &[Candidate]) {
         let at = event.at;
         match event.kind {
-            EventKind::TaskArrived { class, work, priority, .. } => self.rows.push(Row::new(class, priority, at, work)),
+            EventKind::TaskArrived { class, work, priority, .. } => {
+                self.rows.push(Row::new(class, priority, at, work))
+            }
             EventKind::TaskAssigned { task, attempt, .. } => {
                 if let Some(row) = self.row(task) {
                     row.attempts = attempt;
@@ -122,7 +130,8 @@ impl Sink for Table {
                     row.node = Some(node);
                 }
             }
-            EventKind::TaskPreempted { task, node, attempt, .. } | EventKind::TaskFinished { task, node, attempt } => {
+            EventKind::TaskPreempted { task, node, attempt, .. }
+            | EventKind::TaskFinished { task, node, attempt } => {
                 self.stop((node, task, attempt), at);
             }
             EventKind::TaskBlocked { task, node, attempt, until, .. } => {
@@ -131,7 +140,9 @@ impl Sink for Table {
                     row.busy.block(at, until);
                 }
             }
-            EventKind::NodeCrashed { node, .. } | EventKind::NodeRemoved { node } => self.stop_all(node, at),
+            EventKind::NodeCrashed { node, .. } | EventKind::NodeRemoved { node } => {
+                self.stop_all(node, at)
+            }
             EventKind::TaskCompleted { task, node, late, .. } => {
                 if let Some(row) = self.row(task) {
                     row.completed = Some((at, late));
@@ -169,8 +180,9 @@ impl Row {
         cells.record.clear();
         let completed = self.completed.map(|(at, _)| at);
         let turnaround = completed.map(|at| at.since(self.arrival));
-        let slowdown =
-            turnaround.filter(|_| !self.work.is_zero()).map(|turnaround| turnaround.0 as f64 / self.work.0 as f64);
+        let slowdown = turnaround
+            .filter(|_| !self.work.is_zero())
+            .map(|turnaround| turnaround.0 as f64 / self.work.0 as f64);
         let outcome = match (self.rejected, completed, self.first_run) {
             (true, ..) => "rejected",
             (_, Some(_), _) => "completed",
@@ -191,7 +203,9 @@ impl Row {
         cells.time(self.first_run);
         cells.time(completed);
         cells.duration(self.first_run.map(|at| at.since(self.arrival)));
-        cells.duration(completed.map(|at| at.since(self.arrival).saturating_sub(self.busy.until(at))));
+        cells.duration(
+            completed.map(|at| at.since(self.arrival).saturating_sub(self.busy.until(at))),
+        );
         cells.duration(turnaround);
         cells.optional(slowdown);
         cells.optional(self.completed.map(|(_, late)| late));

@@ -53,9 +53,8 @@ impl Divergence {
     pub fn take(&mut self, lane: usize, event: &Event) {
         let (action, node, task) = match event.kind {
             EventKind::TaskStarted { node, task, .. } => (WorkerAction::Starts, node, task),
-            EventKind::TaskFinished { node, task, .. } | EventKind::TaskPreempted { node, task, .. } => {
-                (WorkerAction::Stops, node, task)
-            }
+            EventKind::TaskFinished { node, task, .. }
+            | EventKind::TaskPreempted { node, task, .. } => (WorkerAction::Stops, node, task),
             _ => return,
         };
         if self.found.is_none() {
@@ -74,8 +73,11 @@ impl Divergence {
                 let first_missing = |moves: &[Move], other_moves: &[Move]| {
                     moves.iter().copied().find(|entry| !other_moves.contains(entry))
                 };
-                self.found =
-                    Some(Difference { at, here: first_missing(&left, &right), there: first_missing(&right, &left) });
+                self.found = Some(Difference {
+                    at,
+                    here: first_missing(&left, &right),
+                    there: first_missing(&right, &left),
+                });
                 self.pending = Default::default();
             }
         }
@@ -110,7 +112,13 @@ mod tests {
         let node = NodeId(node);
         let task = TaskId(task);
         let reason = DecisionReason { rule: Rule::Order, among: 1 };
-        let kind = EventKind::TaskStarted { node, task, attempt: 1, remaining: Default::default(), why: reason };
+        let kind = EventKind::TaskStarted {
+            node,
+            task,
+            attempt: 1,
+            remaining: Default::default(),
+            why: reason,
+        };
         Event { seq: Seq(0), at: Time(at), site: Site::Worker(node), cause: None, kind }
     }
 
@@ -139,7 +147,8 @@ mod tests {
     fn difference_reports_the_task_started_in_each_lane() {
         let left = [starts(5, 0, 1), stops(9, 0, 1), starts(9, 0, 3)];
         let right = [starts(5, 0, 1), stops(9, 0, 1), starts(9, 0, 2)];
-        let start_of = |task| Some(Move { doing: WorkerAction::Starts, node: NodeId(0), task: TaskId(task) });
+        let start_of =
+            |task| Some(Move { doing: WorkerAction::Starts, node: NodeId(0), task: TaskId(task) });
         let difference = Difference { at: Time(9), here: start_of(3), there: start_of(2) };
         assert_eq!(first_difference([&left, &right], 10), Some(difference));
         assert_eq!(first_difference([&left, &right], 9), None, "the instant is not over");
@@ -150,7 +159,13 @@ mod tests {
         let stop = Some(Move { doing: WorkerAction::Stops, node: NodeId(0), task: TaskId(1) });
         let left = [starts(5, 0, 1)];
         let right = [starts(5, 0, 1), stops(7, 0, 1)];
-        assert_eq!(first_difference([&left, &right], 100), Some(Difference { at: Time(7), here: None, there: stop }));
-        assert_eq!(first_difference([&right, &left], 100), Some(Difference { at: Time(7), here: stop, there: None }));
+        assert_eq!(
+            first_difference([&left, &right], 100),
+            Some(Difference { at: Time(7), here: None, there: stop })
+        );
+        assert_eq!(
+            first_difference([&right, &left], 100),
+            Some(Difference { at: Time(7), here: stop, there: None })
+        );
     }
 }

@@ -57,9 +57,9 @@ fn quantile(degrees_of_freedom: usize) -> f64 {
 
 /// The 97.5% quantiles of Student's t distribution for 1 to 30 degrees of freedom.
 const QUANTILES: [f64; 30] = [
-    12.7062, 4.3027, 3.1824, 2.7764, 2.5706, 2.4469, 2.3646, 2.3060, 2.2622, 2.2281, 2.2010, 2.1788, 2.1604, 2.1448,
-    2.1314, 2.1199, 2.1098, 2.1009, 2.0930, 2.0860, 2.0796, 2.0739, 2.0687, 2.0639, 2.0595, 2.0555, 2.0518, 2.0484,
-    2.0452, 2.0423,
+    12.7062, 4.3027, 3.1824, 2.7764, 2.5706, 2.4469, 2.3646, 2.3060, 2.2622, 2.2281, 2.2010,
+    2.1788, 2.1604, 2.1448, 2.1314, 2.1199, 2.1098, 2.1009, 2.0930, 2.0860, 2.0796, 2.0739, 2.0687,
+    2.0639, 2.0595, 2.0555, 2.0518, 2.0484, 2.0452, 2.0423,
 ];
 
 #[cfg(test)]
@@ -88,7 +88,10 @@ mod tests {
 
     #[test]
     fn quantile_table_and_expansion_are_consistent() {
-        assert!((1..200).all(|degrees_of_freedom| quantile(degrees_of_freedom) > quantile(degrees_of_freedom + 1)));
+        assert!(
+            (1..200).all(|degrees_of_freedom| quantile(degrees_of_freedom)
+                > quantile(degrees_of_freedom + 1))
+        );
         assert!((quantile(60) - 2.0003).abs() < 1e-4);
         assert!((quantile(120) - 1.9799).abs() < 1e-4);
         // With one and two degrees of freedom the quantile has a closed form.

@@ -65,12 +65,18 @@ impl FewestPlan {
     fn measure(&self, config: &RunConfig) -> Result<FewestOutcome, String> {
         let mut world = World::from_config(config).map_err(|problem| problem.to_string())?;
         if !world.run_some(Time::NEVER, STEPS_MAX, &mut ()) {
-            return Err(format!("a run of the search has at most {STEPS_MAX} steps: let it end earlier"));
+            return Err(format!(
+                "a run of the search has at most {STEPS_MAX} steps: let it end earlier"
+            ));
         }
         world.check_scripts().map_err(|problem| problem.to_string())?;
         let view = world.view();
-        let is_met = expect::claims(&config.scenario, &view, &world).iter().all(expect::Claim::is_met);
-        Ok(FewestOutcome::Ran(is_met, expect::measured(&view, &world, &self.metric).filter(|value| value.is_finite())))
+        let is_met =
+            expect::claims(&config.scenario, &view, &world).iter().all(expect::Claim::is_met);
+        Ok(FewestOutcome::Ran(
+            is_met,
+            expect::measured(&view, &world, &self.metric).filter(|value| value.is_finite()),
+        ))
     }
 }
 
@@ -138,7 +144,10 @@ impl FewestSearch {
         let mut due = Vec::new();
         while let Some(trial) = speculative.next() {
             due.push(trial);
-            let is_met = speculative.trials.get(&trial.value).map_or(trial.value > threshold, |trials| trials.met > 0);
+            let is_met = speculative
+                .trials
+                .get(&trial.value)
+                .map_or(trial.value > threshold, |trials| trials.met > 0);
             if speculative.record(trial, FewestOutcome::Ran(is_met, None)).is_err() {
                 break;
             }
@@ -162,7 +171,9 @@ impl FewestSearch {
                     trials.values.push(metric);
                 }
                 FewestOutcome::Invalid(_) if value < self.start => self.floor = value + 1,
-                FewestOutcome::Invalid(reason) | FewestOutcome::Failed(reason) => return Err(reason),
+                FewestOutcome::Invalid(reason) | FewestOutcome::Failed(reason) => {
+                    return Err(reason);
+                }
             }
         }
         Ok(())
@@ -175,7 +186,8 @@ impl FewestSearch {
 
     /// Returns the results so far.
     pub fn findings(&self) -> Findings {
-        let is_minimal = |&(low, high): &(u32, u32)| low + 1 == high && self.runs(high) == self.seeds;
+        let is_minimal =
+            |&(low, high): &(u32, u32)| low + 1 == high && self.runs(high) == self.seeds;
         let fewest = self.bracket().filter(is_minimal).map(|(_, high)| high);
         Findings { trials: self.trials.clone().into_iter().collect(), fewest }
     }
@@ -187,7 +199,14 @@ impl FewestSearch {
     /// Returns `(low, high)`, where `high` is the smallest tried value that has never failed, and `low` is the largest value below it that failed or is invalid.
     fn bracket(&self) -> Option<(u32, u32)> {
         let (&high, _) = self.trials.iter().find(|(_, trials)| trials.met == trials.runs())?;
-        Some((self.trials.range(..high).next_back().map_or(0, |(value, _)| *value).max(self.floor - 1), high))
+        Some((
+            self.trials
+                .range(..high)
+                .next_back()
+                .map_or(0, |(value, _)| *value)
+                .max(self.floor - 1),
+            high,
+        ))
     }
 
     fn next(&self) -> Option<FewestTrial> {
@@ -202,7 +221,9 @@ impl FewestSearch {
         };
         if low + 1 < high {
             // Double the step down from the start each time, but do not go below the midpoint.
-            return Some(high.saturating_sub(self.start.saturating_sub(high).max(1)).max(low.midpoint(high)));
+            return Some(
+                high.saturating_sub(self.start.saturating_sub(high).max(1)).max(low.midpoint(high)),
+            );
         }
         let mut value = high;
         while value >= self.floor {
@@ -213,6 +234,8 @@ impl FewestSearch {
             }
         }
         // Extend the plotted curve by one value at each end.
-        [high + 1, value.saturating_sub(1)].into_iter().find(|end| *end >= self.floor && self.runs(*end) == 0)
+        [high + 1, value.saturating_sub(1)]
+            .into_iter()
+            .find(|end| *end >= self.floor && self.runs(*end) == 0)
     }
 }

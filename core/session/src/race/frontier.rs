@@ -5,14 +5,20 @@ use super::{Table, Work};
 /// Returns whether each `[cost, p99]` point is on the Pareto frontier, meaning that no other is as good in both and better in one.
 pub fn frontier(points: &[Option<[f64; 2]>]) -> Vec<bool> {
     let is_dominated = |point: &[f64; 2]| {
-        points.iter().flatten().any(|other| other[0] <= point[0] && other[1] <= point[1] && other != point)
+        points
+            .iter()
+            .flatten()
+            .any(|other| other[0] <= point[0] && other[1] <= point[1] && other != point)
     };
     points.iter().map(|point| point.as_ref().is_some_and(|point| !is_dominated(point))).collect()
 }
 
 /// Returns the [`frontier`] of the lanes without a shortfall. A lane that leaves work undone is cheap and fast for that reason, so it is excluded.
 pub fn frontier_without(shortfalls: &[Option<Work>], points: &[Option<[f64; 2]>]) -> Vec<bool> {
-    let eligible = points.iter().zip(shortfalls).map(|(point, shortfall)| point.filter(|_| shortfall.is_none()));
+    let eligible = points
+        .iter()
+        .zip(shortfalls)
+        .map(|(point, shortfall)| point.filter(|_| shortfall.is_none()));
     frontier(&eligible.collect::<Vec<_>>())
 }
 
@@ -26,7 +32,10 @@ impl Table {
     pub fn cost_and_p99(&self) -> Vec<Option<[f64; 2]>> {
         let point = |lane: &super::Row| {
             let has_clients = lane.mean("clients_goodput").is_some();
-            Some([lane.mean("cost")?, lane.mean(if has_clients { "clients_p99" } else { "turnaround_p99" })?])
+            Some([
+                lane.mean("cost")?,
+                lane.mean(if has_clients { "clients_p99" } else { "turnaround_p99" })?,
+            ])
         };
         self.lanes.iter().map(point).collect()
     }
@@ -38,7 +47,14 @@ mod tests {
 
     #[test]
     fn frontier_excludes_dominated_points() {
-        let points = [Some([1.0, 9.0]), Some([2.0, 3.0]), Some([3.0, 3.0]), Some([2.0, 3.0]), Some([4.0, 1.0]), None];
+        let points = [
+            Some([1.0, 9.0]),
+            Some([2.0, 3.0]),
+            Some([3.0, 3.0]),
+            Some([2.0, 3.0]),
+            Some([4.0, 1.0]),
+            None,
+        ];
         assert_eq!(frontier(&points), [true, true, false, true, true, false]);
     }
 }

@@ -5,7 +5,8 @@
 use serde::Serialize;
 
 /// The prefixes of the metrics that have no value when all went well: no leader failed, or nothing was ever down.
-const MISSING_WHEN_HEALTHY: [&str; 4] = ["failover_", "control.failover.", "availability_nines", "availability.nines"];
+const MISSING_WHEN_HEALTHY: [&str; 4] =
+    ["failover_", "control.failover.", "availability_nines", "availability.nines"];
 
 /// The numbers of seeds under which a setting has no finite value.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
@@ -23,11 +24,16 @@ impl Gaps {
         let is_required = !MISSING_WHEN_HEALTHY.iter().any(|prefix| metric.starts_with(prefix));
         let seeds = values.iter().map(Vec::len).max().unwrap_or(0);
         // A seed that gives no setting a value, such as one that draws no fault, favours none of them.
-        let is_measured = |seed: &usize| values.iter().any(|setting| matches!(setting.get(*seed), Some(Some(_))));
+        let is_measured =
+            |seed: &usize| values.iter().any(|setting| matches!(setting.get(*seed), Some(Some(_))));
         let measured_seeds = (0..seeds).filter(is_measured).count();
         let gaps = |setting: &Vec<Option<f64>>| Self {
             infinite: setting.iter().flatten().filter(|value| value.is_infinite()).count(),
-            missing: if is_required { measured_seeds - setting.iter().flatten().count() } else { 0 },
+            missing: if is_required {
+                measured_seeds - setting.iter().flatten().count()
+            } else {
+                0
+            },
         };
         values.iter().map(gaps).collect()
     }
@@ -51,6 +57,9 @@ mod tests {
 
     #[test]
     fn a_run_without_a_failover_is_not_a_gap() {
-        assert_eq!(Gaps::by_setting("failover_mean", &[vec![None], vec![Some(1.0)]]), [Gaps::default(); 2]);
+        assert_eq!(
+            Gaps::by_setting("failover_mean", &[vec![None], vec![Some(1.0)]]),
+            [Gaps::default(); 2]
+        );
     }
 }

@@ -63,7 +63,9 @@ impl Heat {
 
     /// Advances each lane by about `steps` steps, and returns whether all lanes are finished.
     pub fn advance(&mut self, lanes: &[LaneConfig], steps: u64) -> Result<bool, Refused> {
-        let Some(leader) = self.runners.iter().position(|runner| !runner.is_finished) else { return Ok(true) };
+        let Some(leader) = self.runners.iter().position(|runner| !runner.is_finished) else {
+            return Ok(true);
+        };
         let is_leader_finished = self.run(leader, Time::NEVER, steps.max(1));
         self.runners[leader].is_finished = is_leader_finished;
         let now = self.runners[leader].world.now();
@@ -75,14 +77,19 @@ impl Heat {
         }
         let all_finished = self.runners.iter().all(|runner| runner.is_finished);
         self.compare(if all_finished { Time::NEVER } else { now });
-        let mismatch = if all_finished { self.pairs.final_mismatch() } else { self.pairs.mismatch() };
+        let mismatch =
+            if all_finished { self.pairs.final_mismatch() } else { self.pairs.mismatch() };
         match mismatch {
             None => Ok(all_finished),
             Some((lane, task)) => {
                 let name = self.runners[lane].world.task_name(task);
-                let message =
-                    format!("{name} is not the same task as in the other lanes, or is missing in one of them");
-                Err(Refused::for_lane(&lanes[lane], switchyard_scenario::Problem { path: String::new(), message }))
+                let message = format!(
+                    "{name} is not the same task as in the other lanes, or is missing in one of them"
+                );
+                Err(Refused::for_lane(
+                    &lanes[lane],
+                    switchyard_scenario::Problem { path: String::new(), message },
+                ))
             }
         }
     }
@@ -105,7 +112,12 @@ impl Heat {
             0 => &mut self.divergences[..],
             _ => &mut self.divergences[lane - 1..lane],
         };
-        let mut sink = LaneSink { lane, pairs: &mut self.pairs, divergences, fingerprint: &mut runner.fingerprint };
+        let mut sink = LaneSink {
+            lane,
+            pairs: &mut self.pairs,
+            divergences,
+            fingerprint: &mut runner.fingerprint,
+        };
         runner.world.run_some(until, steps, &mut sink)
     }
 
@@ -114,7 +126,9 @@ impl Heat {
         for lane in 1..self.runners.len() {
             let divergence = &mut self.divergences[lane - 1];
             divergence.settle(end);
-            let Some(difference) = divergence.found().filter(|_| self.first_differences[lane].is_none()) else {
+            let Some(difference) =
+                divergence.found().filter(|_| self.first_differences[lane].is_none())
+            else {
                 continue;
             };
             let name = |lane: usize, action: Option<super::Move>| {
@@ -161,7 +175,9 @@ pub(super) fn progress_of(world: &World, scenario: &Scenario) -> f64 {
     let fraction = match scenario.until {
         Some(until) => world.now().0 as f64 / until.0.max(1) as f64,
         None => {
-            let tasks = |source: &switchyard_scenario::Source| source.limit.unwrap_or(source.tasks.len() as u64);
+            let tasks = |source: &switchyard_scenario::Source| {
+                source.limit.unwrap_or(source.tasks.len() as u64)
+            };
             let tasks = scenario.workload.iter().map(tasks).sum::<u64>();
             world.tally().completed as f64 / tasks.max(1) as f64
         }

@@ -11,26 +11,35 @@ use switchyard_scenario::{NodeSpec, Problem, Scenario, Source};
 pub fn load(scenario: &Scenario) -> Result<f64, Problem> {
     let problem = |path: String, message: &str| Problem { path, message: message.to_owned() };
     if scenario.workload.is_empty() {
-        return Err(problem("workload".to_owned(), "there are no tasks, so there is no load to change"));
+        return Err(problem(
+            "workload".to_owned(),
+            "there are no tasks, so there is no load to change",
+        ));
     }
     let source_demand = |(index, source): (usize, &Source)| {
-        let source_problem = |path: &str, message: &str| problem(format!("workload.{index}{path}"), message);
+        let source_problem =
+            |path: &str, message: &str| problem(format!("workload.{index}{path}"), message);
         let (Some(arrivals), Some(service)) = (&source.arrivals, &source.service) else {
             return Err(source_problem(
                 "",
                 "the tasks of this source are written out, and only drawn arrivals have a rate to change",
             ));
         };
-        let work =
-            service.mean_micros().ok_or_else(|| source_problem(".service", "work has no mean, so there is no load"))?;
+        let work = service
+            .mean_micros()
+            .ok_or_else(|| source_problem(".service", "work has no mean, so there is no load"))?;
         Ok(arrivals.mean_rate() * work / 1e6 * source.cpu.unwrap_or(1.0))
     };
-    let demand: f64 = scenario.workload.iter().enumerate().map(source_demand).sum::<Result<f64, _>>()?;
+    let demand: f64 =
+        scenario.workload.iter().enumerate().map(source_demand).sum::<Result<f64, _>>()?;
     let node_capacity = |node: &NodeSpec| f64::from(node.count) * node.cpu * node.speed;
     let capacity: f64 = scenario.nodes.iter().map(node_capacity).sum();
     match (capacity > 0.0, demand > 0.0) {
         (false, _) => Err(problem("nodes".to_owned(), "there are no nodes to be loaded")),
-        (_, false) => Err(problem("workload".to_owned(), "the tasks need no processor, so there is no load to change")),
+        (_, false) => Err(problem(
+            "workload".to_owned(),
+            "the tasks need no processor, so there is no load to change",
+        )),
         _ => Ok(demand / capacity),
     }
 }
@@ -61,10 +70,12 @@ mod tests {
     use super::*;
 
     fn scenario(nodes: &str, workload: &str) -> Scenario {
-        Scenario::parse(&format!("version: 1\nuntil: 1h\nnodes: {nodes}\nworkload: {workload}")).unwrap()
+        Scenario::parse(&format!("version: 1\nuntil: 1h\nnodes: {nodes}\nworkload: {workload}"))
+            .unwrap()
     }
 
-    const MIXED: &str = "[{arrivals: {poisson: {rate: 2}}, service: {exponential: {mean: 1500ms}}, cpu: 2},
+    const MIXED: &str =
+        "[{arrivals: {poisson: {rate: 2}}, service: {exponential: {mean: 1500ms}}, cpu: 2},
         {arrivals: {deterministic: {every: 500ms}}, service: {uniform: {low: 1s, high: 2s}}}]";
 
     #[test]
@@ -72,7 +83,8 @@ mod tests {
         // The demand is 2 × 1.5 × 2 + 2 × 1.5, and the capacity is 2 × 2 × 0.5 + 4 × 2.
         let mixed = scenario("[{count: 2, cpu: 2, speed: 0.5}, {cpu: 4, speed: 2}]", MIXED);
         assert_eq!(load(&mixed), Ok(9.0 / 10.0));
-        let pareto = "[{arrivals: {poisson: {rate: 0.1}}, service: {pareto: {scale: 1s, shape: 2}}}]";
+        let pareto =
+            "[{arrivals: {poisson: {rate: 0.1}}, service: {pareto: {scale: 1s, shape: 2}}}]";
         assert!((load(&scenario("[{}]", pareto)).unwrap() - 0.2).abs() < 1e-12);
     }
 
@@ -88,21 +100,32 @@ mod tests {
 
     #[test]
     fn undefined_load_is_an_error_with_a_path() {
-        let error_for = |nodes: &str, workload: &str| load(&scenario(nodes, workload)).unwrap_err().to_string();
+        let error_for =
+            |nodes: &str, workload: &str| load(&scenario(nodes, workload)).unwrap_err().to_string();
         assert_eq!(
-            error_for("[{}]", "[{arrivals: {poisson: {rate: 1}}, service: {fixed: 1s}}, {tasks: [{work: 1s}]}]"),
+            error_for(
+                "[{}]",
+                "[{arrivals: {poisson: {rate: 1}}, service: {fixed: 1s}}, {tasks: [{work: 1s}]}]"
+            ),
             "workload.1: the tasks of this source are written out, and only drawn arrivals have a rate to change"
         );
         assert_eq!(
-            error_for("[{}]", "[{arrivals: {poisson: {rate: 1}}, service: {pareto: {scale: 1s, shape: 1}}}]"),
+            error_for(
+                "[{}]",
+                "[{arrivals: {poisson: {rate: 1}}, service: {pareto: {scale: 1s, shape: 1}}}]"
+            ),
             "workload.0.service: work has no mean, so there is no load"
         );
-        assert_eq!(error_for("[{}]", "[]"), "workload: there are no tasks, so there is no load to change");
+        assert_eq!(
+            error_for("[{}]", "[]"),
+            "workload: there are no tasks, so there is no load to change"
+        );
         assert_eq!(
             error_for("[{}]", "[{arrivals: {poisson: {rate: 1}}, service: {fixed: 0s}}]"),
             "workload: the tasks need no processor, so there is no load to change"
         );
-        let fast = scenario("[{}]", "[{arrivals: {deterministic: {every: 1us}}, service: {fixed: 1us}}]");
+        let fast =
+            scenario("[{}]", "[{arrivals: {deterministic: {every: 1us}}, service: {fixed: 1us}}]");
         assert_eq!(
             at_load(&fast, 3.0).unwrap_err().to_string(),
             "workload.0.arrivals.every: every is 0: expected a length of time above 0"

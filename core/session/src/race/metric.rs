@@ -70,16 +70,34 @@ impl Figure {
 
     /// Returns whether only some scenarios have this metric: those with a probe, clients, a failure detector, redundancy, autoscalers or data, batch jobs, disks or a replicated control plane.
     pub fn is_optional(&self) -> bool {
-        ["probe_", "failover", "stale_reads", "clients_", "detector_", "availability_", "elastic_", "batch_", "disks_"]
-            .iter()
-            .any(|prefix| self.key.starts_with(prefix))
+        [
+            "probe_",
+            "failover",
+            "stale_reads",
+            "clients_",
+            "detector_",
+            "availability_",
+            "elastic_",
+            "batch_",
+            "disks_",
+        ]
+        .iter()
+        .any(|prefix| self.key.starts_with(prefix))
     }
 
     /// Returns whether a run can improve this metric by leaving work undone. Times and ratios cover finished work only, undone work costs and wastes nothing, a hanging request has not failed, and a task counts as completed even if its client has given up.
     pub fn favours_undone_work(&self) -> bool {
-        let families = ["makespan", "turnaround_", "wait_", "response_", "slowdown_", "fairness", "cost"];
+        let families =
+            ["makespan", "turnaround_", "wait_", "response_", "slowdown_", "fairness", "cost"];
         let clients = ["clients_outage", "clients_failed", "clients_wasted", "clients_p99"];
-        let others = ["completed", "rejected", "elastic_moved", "batch_turnaround", "batch_wasted", "batch_locality"];
+        let others = [
+            "completed",
+            "rejected",
+            "elastic_moved",
+            "batch_turnaround",
+            "batch_wasted",
+            "batch_locality",
+        ];
         families.iter().chain(&clients).chain(&others).any(|prefix| self.key.starts_with(prefix))
     }
 
@@ -95,13 +113,21 @@ impl Figure {
 
     /// Returns whether each lane is best in this metric; none is if all are equally good. If two confidence intervals overlap, neither mean beats the other. A lane that is disqualified by its shortfall is never best and beats no other.
     pub fn best(&self, estimates: &[Option<Estimate>], shortfalls: &[Option<Work>]) -> Vec<bool> {
-        self.best_among(estimates, shortfalls.iter().map(|shortfall| !self.disqualifies(*shortfall)))
+        self.best_among(
+            estimates,
+            shortfalls.iter().map(|shortfall| !self.disqualifies(*shortfall)),
+        )
     }
 
     /// Marks the best of the lanes for which `may_win` yields `true`.
-    pub(super) fn best_among(&self, estimates: &[Option<Estimate>], may_win: impl Iterator<Item = bool>) -> Vec<bool> {
+    pub(super) fn best_among(
+        &self,
+        estimates: &[Option<Estimate>],
+        may_win: impl Iterator<Item = bool>,
+    ) -> Vec<bool> {
         let lanes = estimates.iter().zip(may_win);
-        let eligible: Vec<_> = lanes.map(|(estimate, may_win)| estimate.filter(|_| may_win)).collect();
+        let eligible: Vec<_> =
+            lanes.map(|(estimate, may_win)| estimate.filter(|_| may_win)).collect();
         clear_winners(self.better, estimates, &eligible)
     }
 
@@ -123,7 +149,9 @@ impl Figure {
         match self.source {
             Source::View(read) => read(metrics, tally),
             // A run without reads gives no evidence about stale reads.
-            Source::Facts if self.key == "stale_reads" && world.metric("control.reads")? == 0.0 => None,
+            Source::Facts if self.key == "stale_reads" && world.metric("control.reads")? == 0.0 => {
+                None
+            }
             Source::Facts => world.metric(&released_name(self.key)),
         }
     }
@@ -148,10 +176,16 @@ pub fn best(better: Better, values: &[Option<f64>]) -> Vec<bool> {
 }
 
 /// Returns whether each estimate is best, treating overlapping confidence intervals as a tie. `eligible` is `all` with `None` for the lanes that may not win.
-fn clear_winners(better: Better, all: &[Option<Estimate>], eligible: &[Option<Estimate>]) -> Vec<bool> {
+fn clear_winners(
+    better: Better,
+    all: &[Option<Estimate>],
+    eligible: &[Option<Estimate>],
+) -> Vec<bool> {
     let beats = |a: &Estimate, b: &Estimate| {
         let are_disjoint = match (a.interval, b.interval) {
-            (Some([low, high]), Some([other_low, other_high])) => high < other_low || low > other_high,
+            (Some([low, high]), Some([other_low, other_high])) => {
+                high < other_low || low > other_high
+            }
             _ => true,
         };
         are_disjoint && better.than(a.mean, b.mean)
@@ -162,7 +196,9 @@ fn clear_winners(better: Better, all: &[Option<Estimate>], eligible: &[Option<Es
     let all_equal = !all.iter().flatten().any(|estimate| is_beaten(estimate, all));
     eligible
         .iter()
-        .map(|estimate| !all_equal && estimate.as_ref().is_some_and(|estimate| !is_beaten(estimate, eligible)))
+        .map(|estimate| {
+            !all_equal && estimate.as_ref().is_some_and(|estimate| !is_beaten(estimate, eligible))
+        })
         .collect()
 }
 
@@ -179,7 +215,8 @@ fn if_committed(metrics: &Metrics, cost: f64) -> Option<f64> {
 /// Returns the number of rejected tasks, excluding those cancelled by speculative execution: one for each copy that is no longer running.
 fn rejected_count(metrics: &Metrics, tally: &Tally) -> u64 {
     let Some(batch) = &metrics.batch else { return tally.rejected };
-    let running: u32 = batch.jobs.iter().flat_map(|job| &job.stages).map(|stage| stage.copies).sum();
+    let running: u32 =
+        batch.jobs.iter().flat_map(|job| &job.stages).map(|stage| stage.copies).sum();
     tally.rejected.saturating_sub(batch.copies.saturating_sub(running).into())
 }
 
@@ -193,13 +230,20 @@ const fn metric(
     Figure { key, name, unit, better, source: Source::View(read) }
 }
 
-const fn metric_from_facts(key: &'static str, name: &'static str, unit: Unit, better: Better) -> Figure {
+const fn metric_from_facts(
+    key: &'static str,
+    name: &'static str,
+    unit: Unit,
+    better: Better,
+) -> Figure {
     Figure { key, name, unit, better, source: Source::Facts }
 }
 
 /// All metrics, in the order of the results table.
 pub const FIGURES: &[Figure] = &[
-    metric("completed", "completed", Unit::Count, Better::More, |_, tally| Some(tally.completed as f64)),
+    metric("completed", "completed", Unit::Count, Better::More, |_, tally| {
+        Some(tally.completed as f64)
+    }),
     metric("makespan", "makespan", Unit::Seconds, Better::Less, |m, _| if_completed(m, m.makespan)),
     metric("turnaround_mean", "turnaround mean", Unit::Seconds, Better::Less, |m, _| {
         if_completed(m, m.all.turnaround.mean)
@@ -213,55 +257,106 @@ pub const FIGURES: &[Figure] = &[
     metric("turnaround_p99", "turnaround p99", Unit::Seconds, Better::Less, |m, _| {
         if_completed(m, m.all.turnaround.p99)
     }),
-    metric("wait_mean", "wait mean", Unit::Seconds, Better::Less, |m, _| if_completed(m, m.all.wait.mean)),
-    metric("response_mean", "response mean", Unit::Seconds, Better::Less, |m, _| if_completed(m, m.all.response.mean)),
-    metric("response_p99", "response p99", Unit::Seconds, Better::Less, |m, _| if_completed(m, m.all.response.p99)),
-    metric("slowdown_mean", "slowdown mean", Unit::Ratio, Better::Less, |m, _| if_completed(m, m.all.slowdown.mean)),
-    metric("slowdown_p99", "slowdown p99", Unit::Ratio, Better::Less, |m, _| if_completed(m, m.all.slowdown.p99)),
+    metric("wait_mean", "wait mean", Unit::Seconds, Better::Less, |m, _| {
+        if_completed(m, m.all.wait.mean)
+    }),
+    metric("response_mean", "response mean", Unit::Seconds, Better::Less, |m, _| {
+        if_completed(m, m.all.response.mean)
+    }),
+    metric("response_p99", "response p99", Unit::Seconds, Better::Less, |m, _| {
+        if_completed(m, m.all.response.p99)
+    }),
+    metric("slowdown_mean", "slowdown mean", Unit::Ratio, Better::Less, |m, _| {
+        if_completed(m, m.all.slowdown.mean)
+    }),
+    metric("slowdown_p99", "slowdown p99", Unit::Ratio, Better::Less, |m, _| {
+        if_completed(m, m.all.slowdown.p99)
+    }),
     metric("fairness", "fairness", Unit::Ratio, Better::More, |m, _| if_completed(m, m.fairness)),
     metric("utilisation", "utilisation", Unit::Share, Better::Neither, |m, _| Some(m.utilisation)),
     metric("missed", "missed deadlines", Unit::Count, Better::Less, |m, _| Some(m.missed as f64)),
-    metric("rejected", "rejected", Unit::Count, Better::Less, |m, tally| Some(rejected_count(m, tally) as f64)),
+    metric("rejected", "rejected", Unit::Count, Better::Less, |m, tally| {
+        Some(rejected_count(m, tally) as f64)
+    }),
     metric("cost", "cost", Unit::Money, Better::Less, |m, _| Some(m.cost)),
-    metric("cost_used", "cost of busy CPUs", Unit::Money, Better::Neither, |m, _| Some(m.cost_used)),
-    metric("probe_longest_outage", "longest outage", Unit::Seconds, Better::Less, |m, _| Some(m.probe?.longest_outage)),
-    metric("probe_total_outage", "total outage", Unit::Seconds, Better::Less, |m, _| Some(m.probe?.total_outage)),
-    metric("probe_messages", "messages/command", Unit::Ratio, Better::Less, |m, _| if_committed(m, m.probe?.messages)),
+    metric("cost_used", "cost of busy CPUs", Unit::Money, Better::Neither, |m, _| {
+        Some(m.cost_used)
+    }),
+    metric("probe_longest_outage", "longest outage", Unit::Seconds, Better::Less, |m, _| {
+        Some(m.probe?.longest_outage)
+    }),
+    metric("probe_total_outage", "total outage", Unit::Seconds, Better::Less, |m, _| {
+        Some(m.probe?.total_outage)
+    }),
+    metric("probe_messages", "messages/command", Unit::Ratio, Better::Less, |m, _| {
+        if_committed(m, m.probe?.messages)
+    }),
     metric("probe_disk_writes", "writes/command", Unit::Ratio, Better::Less, |m, _| {
         if_committed(m, m.probe?.disk_writes)
     }),
-    metric("probe_round_trips", "round trips", Unit::Ratio, Better::Less, |m, _| if_committed(m, m.probe?.round_trips)),
-    metric("probe_lost", "acked writes lost", Unit::Count, Better::Less, |m, _| Some(m.probe?.lost as f64)),
-    metric("probe_broken", "safety violations", Unit::Count, Better::Less, |m, _| Some(m.probe?.broken.into())),
+    metric("probe_round_trips", "round trips", Unit::Ratio, Better::Less, |m, _| {
+        if_committed(m, m.probe?.round_trips)
+    }),
+    metric("probe_lost", "acked writes lost", Unit::Count, Better::Less, |m, _| {
+        Some(m.probe?.lost as f64)
+    }),
+    metric("probe_broken", "safety violations", Unit::Count, Better::Less, |m, _| {
+        Some(m.probe?.broken.into())
+    }),
     metric("clients_recovered", "recovered", Unit::Share, Better::More, |m, _| {
         Some(m.clients()?.has_recovered().into())
     }),
-    metric("clients_outage", "outage", Unit::Seconds, Better::Less, |m, _| Some(m.clients()?.outage)),
-    metric("clients_goodput", "goodput", Unit::Ratio, Better::More, |m, _| Some(m.clients()?.goodput)),
-    metric("clients_failed", "requests failed", Unit::Count, Better::Less, |m, _| Some(m.clients()?.failed as f64)),
+    metric("clients_outage", "outage", Unit::Seconds, Better::Less, |m, _| {
+        Some(m.clients()?.outage)
+    }),
+    metric("clients_goodput", "goodput", Unit::Ratio, Better::More, |m, _| {
+        Some(m.clients()?.goodput)
+    }),
+    metric("clients_failed", "requests failed", Unit::Count, Better::Less, |m, _| {
+        Some(m.clients()?.failed as f64)
+    }),
     metric("clients_amplification", "attempts/request", Unit::Ratio, Better::Neither, |m, _| {
         Some(m.clients()?.amplification)
     }),
-    metric("clients_wasted", "work wasted", Unit::Share, Better::Less, |m, _| Some(m.clients()?.wasted)),
+    metric("clients_wasted", "work wasted", Unit::Share, Better::Less, |m, _| {
+        Some(m.clients()?.wasted)
+    }),
     metric("clients_p99", "latency p99", Unit::Seconds, Better::Less, |m, _| {
         m.clients().filter(|clients| clients.goodput > 0.0).map(|clients| clients.latency.p99)
     }),
     metric("detector_time", "time to detect", Unit::Seconds, Better::Less, |m, _| {
-        m.detector().filter(|detector| detector.detected > 0).map(|detector| detector.time_to_detect)
+        m.detector()
+            .filter(|detector| detector.detected > 0)
+            .map(|detector| detector.time_to_detect)
     }),
     metric("detector_false_alarms", "false alarms", Unit::Count, Better::Less, |m, _| {
         Some(m.detector()?.false_alarms as f64)
     }),
-    metric("detector_messages", "messages/node/s", Unit::Ratio, Better::Less, |m, _| Some(m.detector()?.messages)),
+    metric("detector_messages", "messages/node/s", Unit::Ratio, Better::Less, |m, _| {
+        Some(m.detector()?.messages)
+    }),
     metric("availability_downtime", "minutes down/year", Unit::Count, Better::Less, |m, _| {
         Some(m.availability()?.downtime)
     }),
-    metric("availability_nines", "nines", Unit::Ratio, Better::More, |m, _| m.availability()?.nines),
-    metric("availability_mttr", "time to recover", Unit::Seconds, Better::Neither, |m, _| Some(m.availability()?.mttr)),
-    metric("availability_rpo", "data lost", Unit::Seconds, Better::Less, |m, _| Some(m.availability()?.rpo)),
-    metric("availability_price", "price/hour", Unit::Money, Better::Less, |m, _| Some(m.availability()?.price)),
+    metric("availability_nines", "nines", Unit::Ratio, Better::More, |m, _| {
+        m.availability()?.nines
+    }),
+    metric("availability_mttr", "time to recover", Unit::Seconds, Better::Neither, |m, _| {
+        Some(m.availability()?.mttr)
+    }),
+    metric("availability_rpo", "data lost", Unit::Seconds, Better::Less, |m, _| {
+        Some(m.availability()?.rpo)
+    }),
+    metric("availability_price", "price/hour", Unit::Money, Better::Less, |m, _| {
+        Some(m.availability()?.price)
+    }),
     metric("elastic_reversals", "scaling reversals", Unit::Count, Better::Less, |m, _| {
-        m.elastic.as_ref()?.autoscalers.iter().map(|autoscaler| f64::from(autoscaler.reversals)).reduce(|a, b| a + b)
+        m.elastic
+            .as_ref()?
+            .autoscalers
+            .iter()
+            .map(|autoscaler| f64::from(autoscaler.reversals))
+            .reduce(|a, b| a + b)
     }),
     metric("elastic_moved", "data moved", Unit::Share, Better::Less, |m, _| {
         Some(m.elastic.as_ref()?.data?.moved_share)
@@ -269,19 +364,36 @@ pub const FIGURES: &[Figure] = &[
     metric("elastic_imbalance", "shard imbalance", Unit::Ratio, Better::Less, |m, _| {
         Some(m.elastic.as_ref()?.data?.imbalance)
     }),
-    metric("batch_done", "jobs done", Unit::Count, Better::More, |m, _| Some(m.batch.as_ref()?.done.into())),
-    metric("batch_turnaround", "job turnaround", Unit::Seconds, Better::Less, |m, _| m.batch.as_ref()?.turnaround),
+    metric("batch_done", "jobs done", Unit::Count, Better::More, |m, _| {
+        Some(m.batch.as_ref()?.done.into())
+    }),
+    metric("batch_turnaround", "job turnaround", Unit::Seconds, Better::Less, |m, _| {
+        m.batch.as_ref()?.turnaround
+    }),
     metric("batch_starved", "max starvation", Unit::Seconds, Better::Less, |m, _| {
         m.batch.as_ref()?.queues.iter().map(|queue| queue.starved).reduce(f64::max)
     }),
     metric("batch_preempted", "tasks preempted", Unit::Count, Better::Neither, |m, _| {
-        m.batch.as_ref().filter(|batch| !batch.queues.is_empty()).map(|batch| batch.preempted as f64)
+        m.batch
+            .as_ref()
+            .filter(|batch| !batch.queues.is_empty())
+            .map(|batch| batch.preempted as f64)
     }),
-    metric("batch_wasted", "CPU time wasted", Unit::Seconds, Better::Less, |m, _| Some(m.batch.as_ref()?.wasted)),
-    metric("batch_locality", "data-local starts", Unit::Share, Better::More, |m, _| m.batch.as_ref()?.locality),
-    metric("disks_broken", "safety violations", Unit::Count, Better::Less, |m, _| Some(m.disks?.broken as f64)),
-    metric("disks_down", "nodes down", Unit::Count, Better::Less, |m, _| Some(m.disks?.down as f64)),
-    metric("disks_truncated", "entries truncated", Unit::Count, Better::Less, |m, _| Some(m.disks?.truncated as f64)),
+    metric("batch_wasted", "CPU time wasted", Unit::Seconds, Better::Less, |m, _| {
+        Some(m.batch.as_ref()?.wasted)
+    }),
+    metric("batch_locality", "data-local starts", Unit::Share, Better::More, |m, _| {
+        m.batch.as_ref()?.locality
+    }),
+    metric("disks_broken", "safety violations", Unit::Count, Better::Less, |m, _| {
+        Some(m.disks?.broken as f64)
+    }),
+    metric("disks_down", "nodes down", Unit::Count, Better::Less, |m, _| {
+        Some(m.disks?.down as f64)
+    }),
+    metric("disks_truncated", "entries truncated", Unit::Count, Better::Less, |m, _| {
+        Some(m.disks?.truncated as f64)
+    }),
     metric("disks_wrong_results", "wrong results", Unit::Count, Better::Less, |m, _| {
         Some(m.disks?.wrong_results as f64)
     }),
@@ -291,10 +403,18 @@ pub const FIGURES: &[Figure] = &[
     metric_from_facts("failover_mean", "mean failover", Unit::Seconds, Better::Less),
     metric_from_facts("failover_max", "longest failover", Unit::Seconds, Better::Less),
     metric_from_facts("stale_reads", "stale reads", Unit::Count, Better::Less),
-    metric("work_offered", "work offered", Unit::Count, Better::Neither, |m, t| Some(Work::so_far(m, t).offered)),
-    metric("work_undone", "work undone", Unit::Count, Better::Less, |m, t| Some(Work::so_far(m, t).undone)),
-    metric("work_in_flight", "work in flight", Unit::Count, Better::Neither, |m, t| Some(Work::so_far(m, t).in_flight)),
-    metric("work_stuck", "work stuck", Unit::Count, Better::Neither, |m, t| Some(Work::so_far(m, t).stuck)),
+    metric("work_offered", "work offered", Unit::Count, Better::Neither, |m, t| {
+        Some(Work::so_far(m, t).offered)
+    }),
+    metric("work_undone", "work undone", Unit::Count, Better::Less, |m, t| {
+        Some(Work::so_far(m, t).undone)
+    }),
+    metric("work_in_flight", "work in flight", Unit::Count, Better::Neither, |m, t| {
+        Some(Work::so_far(m, t).in_flight)
+    }),
+    metric("work_stuck", "work stuck", Unit::Count, Better::Neither, |m, t| {
+        Some(Work::so_far(m, t).stuck)
+    }),
 ];
 
 /// The index of the first [`Work`] count in [`FIGURES`]. These counts come last, and reports show them as a shortfall instead of as metrics.
@@ -319,7 +439,8 @@ mod tests {
         let mean = |mean: f64, half_width: f64| {
             Some(Estimate { mean, interval: Some([mean - half_width, mean + half_width]) })
         };
-        let marks = |estimates: &[Option<Estimate>]| clear_winners(Better::Less, estimates, estimates);
+        let marks =
+            |estimates: &[Option<Estimate>]| clear_winners(Better::Less, estimates, estimates);
         assert_eq!(marks(&[mean(1.0, 0.3), mean(1.5, 0.3), mean(4.0, 0.3)]), [true, true, false]);
         assert_eq!(marks(&[mean(1.0, 0.2), mean(1.5, 0.2), None]), [true, false, false]);
         assert_eq!(marks(&[mean(1.0, 0.3), mean(1.5, 0.3)]), [false, false]);

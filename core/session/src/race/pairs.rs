@@ -66,7 +66,8 @@ impl PairedTasks {
     pub fn on_event(&mut self, lane: usize, event: &Event) {
         match event.kind {
             EventKind::Resilience(ref incident)
-                if matches!(**incident, Incident::RequestStarted { .. } | Incident::Batch(_)) && !self.is_disabled =>
+                if matches!(**incident, Incident::RequestStarted { .. } | Incident::Batch(_))
+                    && !self.is_disabled =>
             {
                 *self = Self { is_disabled: true, ..Self::new(self.totals.len()) };
             }
@@ -74,7 +75,9 @@ impl PairedTasks {
             EventKind::TaskArrived { task, class, work, priority } => {
                 self.arrive(lane, task, TaskIdentity { arrival: event.at, class, work, priority });
             }
-            EventKind::TaskCompleted { task, turnaround, .. } => self.end(lane, task, TaskOutcome::Done(turnaround)),
+            EventKind::TaskCompleted { task, turnaround, .. } => {
+                self.end(lane, task, TaskOutcome::Done(turnaround))
+            }
             EventKind::TaskRejected { task, .. } => self.end(lane, task, TaskOutcome::Rejected),
             _ => {}
         }
@@ -105,7 +108,10 @@ impl PairedTasks {
         let lanes = self.totals.len();
         let index = task.0.checked_sub(self.first).map(|index| index as usize);
         if index == Some(self.open.len()) {
-            self.open.push_back(PairedTask { task: identity, lanes: vec![(false, TaskOutcome::Open); lanes] });
+            self.open.push_back(PairedTask {
+                task: identity,
+                lanes: vec![(false, TaskOutcome::Open); lanes],
+            });
         }
         match index.and_then(|index| self.open.get_mut(index)) {
             Some(pair) if pair.task == identity => pair.lanes[lane].0 = true,
@@ -118,7 +124,11 @@ impl PairedTasks {
         if let Some(pair) = index.and_then(|index| self.open.get_mut(index)) {
             pair.lanes[lane].1 = end;
         }
-        while self.open.front().is_some_and(|pair| pair.lanes.iter().all(|(_, end)| *end != TaskOutcome::Open)) {
+        while self
+            .open
+            .front()
+            .is_some_and(|pair| pair.lanes.iter().all(|(_, end)| *end != TaskOutcome::Open))
+        {
             let pair = self.open.pop_front().expect("there is a front");
             pair.add_to(&mut self.totals);
             self.first += 1;
@@ -160,7 +170,10 @@ mod tests {
         let task = TaskId(task);
         let node = NodeId(0);
         let turnaround = Duration(turnaround);
-        event(turnaround.0, EventKind::TaskCompleted { task, node, attempt: 1, turnaround, late: false })
+        event(
+            turnaround.0,
+            EventKind::TaskCompleted { task, node, attempt: 1, turnaround, late: false },
+        )
     }
 
     #[test]
@@ -169,7 +182,9 @@ mod tests {
         for lane in 0..2 {
             (0..4).for_each(|task| pairs.on_event(lane, &arrives(task, 5)));
         }
-        for (lane, task, turnaround) in [(0, 0, 10), (0, 1, 20), (0, 2, 30), (1, 3, 5), (1, 1, 15), (1, 0, 12)] {
+        for (lane, task, turnaround) in
+            [(0, 0, 10), (0, 1, 20), (0, 2, 30), (1, 3, 5), (1, 1, 15), (1, 0, 12)]
+        {
             pairs.on_event(lane, &done(task, turnaround));
         }
         let sum = PairedTotals { difference: 2 - 5, faster: 1, equal: 0, slower: 1 };

@@ -77,7 +77,10 @@ pub struct Refused {
 
 impl Refused {
     pub(super) fn for_race(message: impl Into<String>) -> Self {
-        Self { lane: String::new(), problem: Problem { path: String::new(), message: message.into() } }
+        Self {
+            lane: String::new(),
+            problem: Problem { path: String::new(), message: message.into() },
+        }
     }
 
     pub(super) fn for_lane(lane: &LaneConfig, problem: Problem) -> Self {
@@ -87,7 +90,11 @@ impl Refused {
 
 impl fmt::Display for Refused {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if self.lane.is_empty() { self.problem.fmt(f) } else { write!(f, "lane {}: {}", self.lane, self.problem) }
+        if self.lane.is_empty() {
+            self.problem.fmt(f)
+        } else {
+            write!(f, "lane {}: {}", self.lane, self.problem)
+        }
     }
 }
 
@@ -116,11 +123,15 @@ pub fn lane_configs(base: &RunConfig, settings: &[Setting]) -> Result<Vec<LaneCo
     if !LANES.contains(&settings.len()) {
         let min = LANES.start();
         let max = LANES.end();
-        return Err(Refused::for_race(format!("a race has {min} to {max} lanes, not {}", settings.len())));
+        return Err(Refused::for_race(format!(
+            "a race has {min} to {max} lanes, not {}",
+            settings.len()
+        )));
     }
     let base = base.with_scenario(Scenario { expect: BTreeMap::new(), ..base.scenario.clone() });
     let lane = |setting: &Setting| {
-        let overrides: Vec<_> = setting.sets.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
+        let overrides: Vec<_> =
+            setting.sets.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
         let problem = |problem| Refused { lane: setting.name.clone(), problem };
         let config = if overrides.is_empty() {
             base.check().map(|()| base.clone()).map_err(problem)?
@@ -134,7 +145,8 @@ pub fn lane_configs(base: &RunConfig, settings: &[Setting]) -> Result<Vec<LaneCo
         let checks = [
             (
                 "workload",
-                scenario.workload == base_scenario.workload && config.additions.workload == base.additions.workload,
+                scenario.workload == base_scenario.workload
+                    && config.additions.workload == base.additions.workload,
             ),
             ("batch.jobs", jobs(scenario) == jobs(base_scenario)),
             ("seed", scenario.seed == base_scenario.seed),
@@ -226,7 +238,9 @@ impl Setting {
     /// Returns whether the setting overrides the value at `path`, or a part of it.
     fn overrides_path(&self, path: &str) -> bool {
         let is_subpath = |rest: &str| rest.is_empty() || rest.starts_with(['.', '[']);
-        self.sets.iter().any(|(overridden, _)| overridden.strip_prefix(path).is_some_and(is_subpath))
+        self.sets
+            .iter()
+            .any(|(overridden, _)| overridden.strip_prefix(path).is_some_and(is_subpath))
     }
 
     /// Returns whether the setting overrides the whole `policies` section. The policies under comparison are then those that differ between lanes.
@@ -272,8 +286,10 @@ pub struct Axis {
 pub fn axis(text: &str) -> Result<Axis, String> {
     let syntax_error = || "expected a path and its values, such as queue=fcfs,sjf".to_owned();
     let (path, values) = text.split_once('=').ok_or_else(syntax_error)?;
-    let values: Vec<_> =
-        split_commas(values).into_iter().flat_map(|value| expand_range(&value).unwrap_or(vec![value])).collect();
+    let values: Vec<_> = split_commas(values)
+        .into_iter()
+        .flat_map(|value| expand_range(&value).unwrap_or(vec![value]))
+        .collect();
     if path.trim().is_empty() || values.iter().any(String::is_empty) {
         Err(syntax_error())
     } else {
@@ -286,7 +302,8 @@ pub fn axis(text: &str) -> Result<Axis, String> {
 pub fn expand_range(text: &str) -> Option<Vec<String>> {
     let (low, high) = text.split_once("..")?;
     let [low, high] = [low, high].map(|end| end.trim().parse::<u32>().ok());
-    (low? <= high?).then_some((low?..=high?).take(RANGE_VALUES_MAX).map(|value| value.to_string()).collect())
+    (low? <= high?)
+        .then_some((low?..=high?).take(RANGE_VALUES_MAX).map(|value| value.to_string()).collect())
 }
 
 /// Returns every combination of the axes' values, with the last axis changing fastest.
@@ -297,8 +314,9 @@ pub fn product(axes: &[Axis]) -> Result<Vec<Setting>, String> {
     let mut combinations = vec![Vec::new()];
     for axis in axes {
         let extend = |overrides: &Vec<(String, String)>| {
-            let with_value =
-                |value: &String| overrides.iter().cloned().chain([(axis.path.clone(), value.clone())]).collect();
+            let with_value = |value: &String| {
+                overrides.iter().cloned().chain([(axis.path.clone(), value.clone())]).collect()
+            };
             axis.values.iter().map(with_value).collect::<Vec<_>>()
         };
         combinations = combinations.iter().flat_map(extend).collect();
@@ -333,28 +351,41 @@ pub fn setting(text: &str) -> Result<Setting, String> {
 pub fn of_policies(lanes: &[Policies]) -> Vec<Setting> {
     let serialized: Vec<Value> =
         lanes.iter().map(|policies| serde_json::to_value(policies).unwrap_or_default()).collect();
-    let differs = |key: &&&str| serialized.iter().any(|policies| policies.get(**key) != serialized[0].get(**key));
+    let differs = |key: &&&str| {
+        serialized.iter().any(|policies| policies.get(**key) != serialized[0].get(**key))
+    };
     let differing_keys: Vec<&str> = POLICIES.iter().filter(differs).copied().collect();
     let names = |omit_params: bool| {
         let value = |value: &Value| match value {
             Value::String(key) => key.clone(),
             // A policy with parameters. Its key is enough if that distinguishes the lanes.
-            Value::Object(fields) if omit_params && fields.len() == 1 => fields.keys().cloned().collect(),
+            Value::Object(fields) if omit_params && fields.len() == 1 => {
+                fields.keys().cloned().collect()
+            }
             value => value.to_string(),
         };
-        let describe_policy =
-            |policies: &Value, key: &str| policies.get(key).map_or_else(|| "default".to_owned(), value);
+        let describe_policy = |policies: &Value, key: &str| {
+            policies.get(key).map_or_else(|| "default".to_owned(), value)
+        };
         let name = |policies| {
             named_setting(
-                differing_keys.iter().map(|key| ((*key).to_owned(), describe_policy(policies, key))).collect(),
+                differing_keys
+                    .iter()
+                    .map(|key| ((*key).to_owned(), describe_policy(policies, key)))
+                    .collect(),
             )
             .name
         };
         serialized.iter().map(name).collect::<Vec<String>>()
     };
-    let is_unique = |names: &[String], name: &String| names.iter().filter(|other| *other == name).count() == 1;
+    let is_unique =
+        |names: &[String], name: &String| names.iter().filter(|other| *other == name).count() == 1;
     let short_names = names(true);
-    let names = if short_names.iter().all(|name| is_unique(&short_names, name)) { short_names } else { names(false) };
+    let names = if short_names.iter().all(|name| is_unique(&short_names, name)) {
+        short_names
+    } else {
+        names(false)
+    };
     let setting = |(index, policies): (usize, &Value)| {
         let name = &names[index];
         let prefix = char::from(b'A' + index.min(25) as u8);
@@ -385,9 +416,10 @@ pub fn of_link(lanes: &[Policies], extra_overrides: &[Vec<(String, String)>]) ->
 /// Returns a setting for each protocol in the scenario's `compare` section, named after the protocol and any deliberate mistake.
 pub fn of_protocols(scenario: &Scenario) -> Vec<Setting> {
     let setting = |control: &ControlPolicy| Setting {
-        name: control
-            .mistake()
-            .map_or_else(|| control.key().to_owned(), |mistake| format!("{} with mistake {mistake}", control.key())),
+        name: control.mistake().map_or_else(
+            || control.key().to_owned(),
+            |mistake| format!("{} with mistake {mistake}", control.key()),
+        ),
         sets: vec![("control".to_owned(), serde_json::to_string(control).unwrap_or_default())],
     };
     scenario.compared().iter().map(setting).collect()
@@ -473,7 +505,9 @@ mod tests {
 
     #[test]
     fn policies_have_short_paths() {
-        let paths = |text: &str| setting(text).unwrap().sets.into_iter().map(|(path, _)| path).collect::<Vec<_>>();
+        let paths = |text: &str| {
+            setting(text).unwrap().sets.into_iter().map(|(path, _)| path).collect::<Vec<_>>()
+        };
         assert_eq!(paths("queue=sjf,balance=geo"), ["policies.queue", "policies.balance"]);
         assert_eq!(paths("queue.round_robin.quantum=2s"), ["policies.queue.round_robin.quantum"]);
         assert_eq!(paths("nodes.0.cpu=2,policies.queue=sjf"), ["nodes.0.cpu", "policies.queue"]);
@@ -490,18 +524,33 @@ mod tests {
 
     #[test]
     fn lanes_of_a_link_are_named_after_their_differing_policies() {
-        let policies =
-            |text: &str| Scenario::parse(&format!("version: 1\nnodes: [{{}}]\npolicies: {text}\n")).unwrap().policies;
+        let policies = |text: &str| {
+            Scenario::parse(&format!("version: 1\nnodes: [{{}}]\npolicies: {text}\n"))
+                .unwrap()
+                .policies
+        };
         let names = |texts: &[&str]| {
             let lanes: Vec<_> = texts.iter().map(|text| policies(text)).collect();
             of_policies(&lanes).into_iter().map(|setting| setting.name).collect::<Vec<_>>()
         };
-        assert_eq!(names(&["{queue: sjf}", "{queue: {round_robin: {quantum: 2s}}}"]), ["sjf", "round_robin"]);
-        let quanta = names(&["{queue: {round_robin: {quantum: 2s}}}", "{queue: {round_robin: {quantum: 3s}}}"]);
+        assert_eq!(
+            names(&["{queue: sjf}", "{queue: {round_robin: {quantum: 2s}}}"]),
+            ["sjf", "round_robin"]
+        );
+        let quanta = names(&[
+            "{queue: {round_robin: {quantum: 2s}}}",
+            "{queue: {round_robin: {quantum: 3s}}}",
+        ]);
         assert!(quanta[0].contains("quantum:2s"), "{quanta:?}");
         assert!(quanta[1].contains("quantum:3s"), "{quanta:?}");
-        assert_eq!(names(&["{queue: sjf, balance: geo}", "{queue: fcfs, balance: geo}"]), ["sjf", "fcfs"]);
-        assert_eq!(names(&["{binding: late, place: best_fit}", "{binding: late}"]), ["best_fit", "default"]);
+        assert_eq!(
+            names(&["{queue: sjf, balance: geo}", "{queue: fcfs, balance: geo}"]),
+            ["sjf", "fcfs"]
+        );
+        assert_eq!(
+            names(&["{binding: late, place: best_fit}", "{binding: late}"]),
+            ["best_fit", "default"]
+        );
         assert_eq!(names(&["{queue: sjf}", "{queue: sjf}"]), ["A as-is", "B as-is"]);
         assert_eq!(names(&["{}", "{queue_limit: 3}"]), ["queue_limit=default", "queue_limit=3"]);
         assert!(names(&[]).is_empty());
@@ -510,7 +559,11 @@ mod tests {
     #[test]
     fn malformed_axes_and_settings_are_rejected() {
         for text in ["queue", "=fcfs", "queue=", "queue=fcfs,,sjf", ""] {
-            assert_eq!(axis(text).unwrap_err(), "expected a path and its values, such as queue=fcfs,sjf", "{text}");
+            assert_eq!(
+                axis(text).unwrap_err(),
+                "expected a path and its values, such as queue=fcfs,sjf",
+                "{text}"
+            );
         }
         for text in ["", "queue", "queue=sjf,", "queue=sjf,geo", "=1"] {
             assert!(setting(text).is_err(), "{text}");

@@ -135,12 +135,15 @@ pub fn loads(text: &str) -> Result<Vec<f64>, String> {
 /// Returns an error if the loads or their count are out of range or not ascending. The message describes what was expected.
 pub fn loads_between(low: f64, high: f64, count: usize) -> Result<Vec<f64>, String> {
     if low >= high || !(2..=POINTS_MAX).contains(&count) {
-        return Err(format!("expected a smaller load before a larger one, and 2 to {POINTS_MAX} of them"));
+        return Err(format!(
+            "expected a smaller load before a larger one, and 2 to {POINTS_MAX} of them"
+        ));
     }
     let load_at = |index: usize| low + (high - low) * index as f64 / (count - 1) as f64;
     // Four decimals are precise enough for a load, and stay readable.
     let rounded = |rho: f64| (rho * 1e4 + 0.5) as u64 as f64 / 1e4;
-    check_loads((0..count).map(load_at).map(rounded).collect()).map_err(|refused| refused.problem.message)
+    check_loads((0..count).map(load_at).map(rounded).collect())
+        .map_err(|refused| refused.problem.message)
 }
 
 fn check_loads(rhos: Vec<f64>) -> Result<Vec<f64>, Refused> {
@@ -162,7 +165,12 @@ impl Sweep {
     ///
     /// # Errors
     /// Returns an error if [`super::Race::new`] would, or if the scenario's load cannot be scaled.
-    pub fn new(base: &Scenario, settings: &[Setting], rhos: Vec<f64>, seeds: u32) -> Result<Self, Refused> {
+    pub fn new(
+        base: &Scenario,
+        settings: &[Setting],
+        rhos: Vec<f64>,
+        seeds: u32,
+    ) -> Result<Self, Refused> {
         Self::from_config(&base.clone().into(), settings, rhos, seeds)
     }
 
@@ -170,10 +178,16 @@ impl Sweep {
     ///
     /// # Errors
     /// Returns an error if the lanes, loads or seeds are invalid, as for [`Sweep::new`].
-    pub fn from_config(base: &RunConfig, settings: &[Setting], rhos: Vec<f64>, seeds: u32) -> Result<Self, Refused> {
+    pub fn from_config(
+        base: &RunConfig,
+        settings: &[Setting],
+        rhos: Vec<f64>,
+        seeds: u32,
+    ) -> Result<Self, Refused> {
         setting::check_seeds(seeds)?;
         let lanes = setting::lane_configs(base, settings)?;
-        let base_load = load(&lanes[0].config.scenario).map_err(|problem| Refused { lane: String::new(), problem })?;
+        let base_load = load(&lanes[0].config.scenario)
+            .map_err(|problem| Refused { lane: String::new(), problem })?;
         let rhos = check_loads(rhos)?;
         let names = lanes.iter().map(|lane| lane.setting.name.clone()).collect();
         let curves = Curves { lanes: names, seeds, points: Vec::new() };
@@ -192,8 +206,9 @@ impl Sweep {
             self.record_outcome(outcome);
             let Self { lanes, base_load, rhos, curves, run, .. } = self;
             let has_more_runs = *run < rhos.len() * curves.seeds as usize * lanes.len();
-            self.world =
-                has_more_runs.then(|| create_world(lanes, *base_load, rhos, curves.seeds, *run)).transpose()?;
+            self.world = has_more_runs
+                .then(|| create_world(lanes, *base_load, rhos, curves.seeds, *run))
+                .transpose()?;
         }
         Ok(self.world.is_none())
     }
@@ -215,7 +230,11 @@ impl Sweep {
             }
             outcome(&world, &lanes[run % lanes.len()])
         };
-        let outcomes = super::parallel::run_all(rhos.len() * seeds as usize * lanes.len(), execute_run, on_progress)?;
+        let outcomes = super::parallel::run_all(
+            rhos.len() * seeds as usize * lanes.len(),
+            execute_run,
+            on_progress,
+        )?;
         self.run = 0;
         self.curves.points.clear();
         outcomes.into_iter().for_each(|outcome| self.record_outcome(outcome));
@@ -225,8 +244,10 @@ impl Sweep {
     /// Returns the finished fraction of the sweep, from 0 to 1.
     pub fn progress(&self) -> f64 {
         let lane = &self.lanes[self.run % self.lanes.len()];
-        let current = self.world.as_ref().map_or(0.0, |world| progress_of(world, &lane.config.scenario));
-        (self.run as f64 + current) / (self.rhos.len() * self.curves.seeds as usize * self.lanes.len()) as f64
+        let current =
+            self.world.as_ref().map_or(0.0, |world| progress_of(world, &lane.config.scenario));
+        (self.run as f64 + current)
+            / (self.rhos.len() * self.curves.seeds as usize * self.lanes.len()) as f64
     }
 
     /// Returns the curves for the loads that are finished.
@@ -240,7 +261,10 @@ impl Sweep {
         let lane = self.run % self.lanes.len();
         let load = self.run / (self.curves.seeds as usize * self.lanes.len());
         if self.curves.points.len() == load {
-            self.curves.points.push(Point { rho: self.rhos[load], lanes: vec![Cell::default(); self.lanes.len()] });
+            self.curves.points.push(Point {
+                rho: self.rhos[load],
+                lanes: vec![Cell::default(); self.lanes.len()],
+            });
         }
         let cell = &mut self.curves.points[load].lanes[lane];
         cell.completed += completed as f64 / f64::from(self.curves.seeds);
@@ -253,13 +277,22 @@ impl Sweep {
 }
 
 /// Creates the world for the run with index `run`. `base_load` is the first lane's load before scaling.
-fn create_world(lanes: &[LaneConfig], base_load: f64, rhos: &[f64], seeds: u32, run: usize) -> Result<World, Refused> {
+fn create_world(
+    lanes: &[LaneConfig],
+    base_load: f64,
+    rhos: &[f64],
+    seeds: u32,
+    run: usize,
+) -> Result<World, Refused> {
     let lane = &lanes[run % lanes.len()];
     let run = run / lanes.len();
     let seed = run % seeds as usize;
     let rho = rhos[run / seeds as usize];
     let at_rho = |problem: Problem| {
-        Refused::for_lane(lane, Problem { message: format!("at load {rho}: {}", problem.message), ..problem })
+        Refused::for_lane(
+            lane,
+            Problem { message: format!("at load {rho}: {}", problem.message), ..problem },
+        )
     };
     let mut scenario = scale_arrivals(&lane.config.scenario, rho / base_load).map_err(at_rho)?;
     scenario.seed = scenario.seed.wrapping_add(seed as u64);
@@ -284,22 +317,35 @@ impl Point {
 
     /// Returns the lanes that may win, with `None` for those that have a shortfall or [`Gaps`].
     fn eligible_lanes(&self) -> Vec<Option<&Cell>> {
-        let means: Vec<_> = self.lanes.iter().map(|cell| cell.runs[Measure::Mean as usize].clone()).collect();
-        let lanes = self.lanes.iter().zip(self.shortfalls()).zip(Gaps::by_setting("turnaround_mean", &means));
-        lanes.map(|((cell, shortfall), gaps)| (shortfall.is_none() && gaps.is_empty()).then_some(cell)).collect()
+        let means: Vec<_> =
+            self.lanes.iter().map(|cell| cell.runs[Measure::Mean as usize].clone()).collect();
+        let lanes = self
+            .lanes
+            .iter()
+            .zip(self.shortfalls())
+            .zip(Gaps::by_setting("turnaround_mean", &means));
+        lanes
+            .map(|((cell, shortfall), gaps)| {
+                (shortfall.is_none() && gaps.is_empty()).then_some(cell)
+            })
+            .collect()
     }
 }
 
 impl Cell {
     /// Returns the mean of `measure` over the seeds, or `None` if no task was completed.
     pub fn estimate(&self, measure: Measure) -> Option<Estimate> {
-        Estimate::from_values(&self.runs[measure as usize].iter().flatten().copied().collect::<Vec<_>>())
+        Estimate::from_values(
+            &self.runs[measure as usize].iter().flatten().copied().collect::<Vec<_>>(),
+        )
     }
 
     /// Returns the mean of this lane's `measure` minus that of `other`, paired by seed.
     pub fn paired_difference(&self, other: &Self, measure: Measure) -> Option<Estimate> {
         let pairs = self.runs[measure as usize].iter().zip(&other.runs[measure as usize]);
-        Estimate::from_values(&pairs.filter_map(|(left, right)| Some((*left)? - (*right)?)).collect::<Vec<_>>())
+        Estimate::from_values(
+            &pairs.filter_map(|(left, right)| Some((*left)? - (*right)?)).collect::<Vec<_>>(),
+        )
     }
 
     /// The older name of [`Self::paired_difference`].
@@ -312,8 +358,11 @@ impl Curves {
     /// Returns the best lane at each load. A tie goes to the lane that stays best longest, so that the winner changes as seldom as possible. A lane with a shortfall cannot win. The entry is `None` if no eligible lane completed a task.
     pub fn winners(&self, measure: Measure) -> Vec<Option<usize>> {
         let best_lanes = |point: &Point| {
-            let values: Vec<_> =
-                point.eligible_lanes().into_iter().map(|cell| Some(cell?.estimate(measure)?.mean)).collect();
+            let values: Vec<_> = point
+                .eligible_lanes()
+                .into_iter()
+                .map(|cell| Some(cell?.estimate(measure)?.mean))
+                .collect();
             let min = values.iter().flatten().copied().fold(f64::INFINITY, f64::min);
             (0..values.len()).filter(|lane| values[*lane] == Some(min)).collect::<Vec<_>>()
         };
@@ -333,17 +382,24 @@ impl Curves {
     /// Returns the winner at each load where it is significantly better than every other lane. A single seed cannot show significance, so then all winners count.
     pub fn clear_winners(&self, measure: Measure) -> Vec<Option<usize>> {
         let is_significant = |point: &Point, winner: usize| {
-            let others = point.eligible_lanes().into_iter().enumerate().filter(|(lane, _)| *lane != winner);
-            let mut differences = others.filter_map(|(_, lane)| lane?.paired_difference(&point.lanes[winner], measure));
+            let others =
+                point.eligible_lanes().into_iter().enumerate().filter(|(lane, _)| *lane != winner);
+            let mut differences = others
+                .filter_map(|(_, lane)| lane?.paired_difference(&point.lanes[winner], measure));
             self.seeds == 1 || differences.all(|difference| difference.is_significant())
         };
         let winners = self.points.iter().zip(self.winners(measure));
-        winners.map(|(point, winner)| winner.filter(|winner| is_significant(point, *winner))).collect()
+        winners
+            .map(|(point, winner)| winner.filter(|winner| is_significant(point, *winner)))
+            .collect()
     }
 
     /// Returns the loads at which `lane` leaves too much work undone, each with the lane's work counts.
     pub fn shortfalls(&self, lane: usize) -> Vec<(f64, Work)> {
-        self.points.iter().filter_map(|point| Some((point.rho, (*point.shortfalls().get(lane)?)?))).collect()
+        self.points
+            .iter()
+            .filter_map(|point| Some((point.rho, (*point.shortfalls().get(lane)?)?)))
+            .collect()
     }
 
     /// Returns whether the winner at every load leads significantly.
@@ -359,11 +415,20 @@ impl Curves {
             let [before, after] = [&points[0], &points[1]];
             let from = winners[0]?;
             let to = winners[1]?;
-            if from != to && (after.shortfalls()[from].is_some() || before.shortfalls()[to].is_some()) {
-                return Some(Crossing { rho: after.rho, between: [before.rho, after.rho], from, to, clear: true });
+            if from != to
+                && (after.shortfalls()[from].is_some() || before.shortfalls()[to].is_some())
+            {
+                return Some(Crossing {
+                    rho: after.rho,
+                    between: [before.rho, after.rho],
+                    from,
+                    to,
+                    clear: true,
+                });
             }
             // The new winner's value minus the old winner's, which falls from at least 0 to below 0.
-            let gap_at = |point: &Point| point.lanes[to].paired_difference(&point.lanes[from], measure);
+            let gap_at =
+                |point: &Point| point.lanes[to].paired_difference(&point.lanes[from], measure);
             let gap_before = gap_at(before)?;
             let gap_after = gap_at(after)?;
             if from == to || gap_before.mean < 0.0 || gap_after.mean >= 0.0 {
@@ -392,15 +457,25 @@ mod tests {
             rho: (index + 1) as f64 / 10.0,
             lanes: lanes
                 .iter()
-                .map(|lane| Cell { completed: 1.0, runs: [vec![Some(lane[index])], vec![None]], work: Vec::new() })
+                .map(|lane| Cell {
+                    completed: 1.0,
+                    runs: [vec![Some(lane[index])], vec![None]],
+                    work: Vec::new(),
+                })
                 .collect(),
         };
-        Curves { lanes: vec![String::new(); lanes.len()], seeds: 1, points: (0..lanes[0].len()).map(point).collect() }
+        Curves {
+            lanes: vec![String::new(); lanes.len()],
+            seeds: 1,
+            points: (0..lanes[0].len()).map(point).collect(),
+        }
     }
 
     fn crossings(lanes: &[&[f64]]) -> Vec<(f64, usize, usize)> {
         let crossings = curves(lanes).crossings(Measure::Mean).into_iter();
-        crossings.map(|crossing| ((crossing.rho * 1e6).round() / 1e6, crossing.from, crossing.to)).collect()
+        crossings
+            .map(|crossing| ((crossing.rho * 1e6).round() / 1e6, crossing.from, crossing.to))
+            .collect()
     }
 
     #[test]
@@ -421,8 +496,11 @@ mod tests {
 
     #[test]
     fn insignificant_lead_gives_no_clear_winner() {
-        let cell =
-            |runs: [f64; 3]| Cell { completed: 1.0, runs: [runs.map(Some).to_vec(), Vec::new()], work: Vec::new() };
+        let cell = |runs: [f64; 3]| Cell {
+            completed: 1.0,
+            runs: [runs.map(Some).to_vec(), Vec::new()],
+            work: Vec::new(),
+        };
         let point = |rho, other| Point { rho, lanes: vec![cell([1.0, 5.0, 9.0]), cell(other)] };
         // The second lane is 0.1 slower with every seed at the first load, but only on average at the second.
         let points = vec![point(0.1, [1.1, 5.1, 9.1]), point(0.2, [2.1, 4.1, 9.1])];
@@ -434,8 +512,14 @@ mod tests {
 
     #[test]
     fn a_lane_that_completes_nothing_under_one_seed_does_not_win() {
-        let cell = |means: [Option<f64>; 2]| Cell { runs: [means.to_vec(), Vec::new()], ..Cell::default() };
-        let points = vec![Point { rho: 0.5, lanes: vec![cell([Some(1.0), None]), cell([Some(2.0), Some(9.0)])] }];
+        let cell = |means: [Option<f64>; 2]| Cell {
+            runs: [means.to_vec(), Vec::new()],
+            ..Cell::default()
+        };
+        let points = vec![Point {
+            rho: 0.5,
+            lanes: vec![cell([Some(1.0), None]), cell([Some(2.0), Some(9.0)])],
+        }];
         let curves = Curves { lanes: vec![String::new(); 2], seeds: 2, points };
         assert_eq!(curves.winners(Measure::Mean), [Some(1)]);
     }
@@ -458,7 +542,11 @@ mod tests {
             ("0.1,NaN", "between"),
             ("0.5,0.5", "go up"),
         ] {
-            assert!(loads(text).is_err_and(|message| message.contains(expected)), "{text}: {:?}", loads(text));
+            assert!(
+                loads(text).is_err_and(|message| message.contains(expected)),
+                "{text}: {:?}",
+                loads(text)
+            );
         }
     }
 }

@@ -69,23 +69,34 @@ impl Table {
     pub(super) fn new(lanes: &[LaneConfig], outcomes: &[HeatOutcome]) -> Self {
         let row = |(index, lane): (usize, &LaneConfig)| Row {
             setting: lane.setting.clone(),
-            figures: (0..FIGURES.len()).map(|metric| Estimate::from_values(&values(outcomes, index, metric))).collect(),
+            figures: (0..FIGURES.len())
+                .map(|metric| Estimate::from_values(&values(outcomes, index, metric)))
+                .collect(),
             best: Vec::new(),
             fingerprint: outcomes.first().map_or(0, |first| first.fingerprints[index].value()),
             paired: (index > 0).then(|| paired(outcomes, index)).flatten(),
-            parted: outcomes.first().and_then(|first| first.first_differences[index].as_ref()).map(describe),
+            parted: outcomes
+                .first()
+                .and_then(|first| first.first_differences[index].as_ref())
+                .map(describe),
         };
-        let mut table = Self { seeds: outcomes.len() as u32, lanes: lanes.iter().enumerate().map(row).collect() };
+        let mut table = Self {
+            seeds: outcomes.len() as u32,
+            lanes: lanes.iter().enumerate().map(row).collect(),
+        };
         let shortfalls = table.shortfalls();
         for (index, metric) in FIGURES.iter().enumerate() {
             let estimates: Vec<_> = table.lanes.iter().map(|row| row.figures[index]).collect();
-            let by_seed = |lane: usize| outcomes.iter().map(|outcome| outcome.metrics[lane][index]).collect();
-            let gaps = Gaps::by_setting(metric.key, &(0..lanes.len()).map(by_seed).collect::<Vec<_>>());
+            let by_seed =
+                |lane: usize| outcomes.iter().map(|outcome| outcome.metrics[lane][index]).collect();
+            let gaps =
+                Gaps::by_setting(metric.key, &(0..lanes.len()).map(by_seed).collect::<Vec<_>>());
             let may_win = gaps
                 .iter()
                 .zip(&shortfalls)
                 .map(|(gaps, shortfall)| gaps.is_empty() && !metric.disqualifies(*shortfall));
-            for (row, is_best) in table.lanes.iter_mut().zip(metric.best_among(&estimates, may_win)) {
+            for (row, is_best) in table.lanes.iter_mut().zip(metric.best_among(&estimates, may_win))
+            {
                 row.best.push(is_best);
             }
         }
@@ -108,7 +119,9 @@ pub(super) fn values(outcomes: &[HeatOutcome], lane: usize, index: usize) -> Vec
 fn paired(outcomes: &[HeatOutcome], lane: usize) -> Option<Paired> {
     let sums = || outcomes.iter().map(|outcome| outcome.paired_totals[lane]);
     let tasks = |sum: &super::pairs::PairedTotals| sum.faster + sum.equal + sum.slower;
-    let means = sums().filter(|sum| tasks(sum) > 0).map(|sum| sum.difference as f64 / tasks(&sum) as f64 / 1e6);
+    let means = sums()
+        .filter(|sum| tasks(sum) > 0)
+        .map(|sum| sum.difference as f64 / tasks(&sum) as f64 / 1e6);
     Some(Paired {
         difference: Estimate::from_values(&means.collect::<Vec<_>>())?,
         faster: sums().map(|sum| sum.faster).sum(),
@@ -119,13 +132,14 @@ fn paired(outcomes: &[HeatOutcome], lane: usize) -> Option<Paired> {
 
 fn describe(named: &NamedDifference) -> FirstDifference {
     let NamedDifference { difference, names: [lane_names, first_lane_names] } = named;
-    let describe_action = |action: Option<super::Move>, names: &Option<(String, String)>| match (action, names) {
-        (Some(action), Some((node, task))) => match action.doing {
-            WorkerAction::Starts => format!("starts {task} on {node}"),
-            WorkerAction::Stops => format!("stops {task} on {node}"),
-        },
-        _ => String::new(),
-    };
+    let describe_action =
+        |action: Option<super::Move>, names: &Option<(String, String)>| match (action, names) {
+            (Some(action), Some((node, task))) => match action.doing {
+                WorkerAction::Starts => format!("starts {task} on {node}"),
+                WorkerAction::Stops => format!("stops {task} on {node}"),
+            },
+            _ => String::new(),
+        };
     FirstDifference {
         difference: *difference,
         here: describe_action(difference.there, lane_names),

@@ -61,7 +61,9 @@ impl Work {
 
     /// Returns the mean of `runs`, or zero work if there are none.
     pub fn mean(runs: &[Self]) -> Self {
-        let mean = |index: usize| runs.iter().map(|run| run.numbers()[index]).sum::<f64>() / runs.len().max(1) as f64;
+        let mean = |index: usize| {
+            runs.iter().map(|run| run.numbers()[index]).sum::<f64>() / runs.len().max(1) as f64
+        };
         Self::new([0, 1, 2, 3, 4].map(mean))
     }
 
@@ -82,7 +84,11 @@ impl Work {
             let answers = clients.trend.lines.last().map_or(&[][..], Vec::as_slice);
             clients.calm < 1.0
                 && clients.outage > 0.0
-                && answers.iter().rev().take(answers.len().div_ceil(STALL_SEGMENTS)).all(|answered| *answered == 0.0)
+                && answers
+                    .iter()
+                    .rev()
+                    .take(answers.len().div_ceil(STALL_SEGMENTS))
+                    .all(|answered| *answered == 0.0)
         });
         match (is_stalled(metrics) || is_unanswered, tally.completed > 0, tally.running > 0) {
             // The first task of a run may simply be long.
@@ -105,21 +111,32 @@ impl Work {
     /// Returns the work counts with all pending work counted as in flight.
     fn all_in_flight(metrics: &Metrics, tally: &Tally) -> Self {
         let [offered, done, pending] = match metrics.clients() {
-            Some(clients) => {
-                [clients.requests, clients.answered, clients.requests.saturating_sub(clients.answered + clients.failed)]
-            }
+            Some(clients) => [
+                clients.requests,
+                clients.answered,
+                clients.requests.saturating_sub(clients.answered + clients.failed),
+            ],
             None => task_counts(metrics, tally),
         };
         let undone = offered.saturating_sub(done);
-        Self::new([offered as f64, undone as f64, pending.min(undone) as f64, 0.0, metrics.utilisation])
+        Self::new([
+            offered as f64,
+            undone as f64,
+            pending.min(undone) as f64,
+            0.0,
+            metrics.utilisation,
+        ])
     }
 
     fn leaves_far_more_than(self, other: Self) -> bool {
         let share = other.share_undone();
         let stable = max_stable_queue(self.offered);
         // Equally busy runs did the same amount of work. Shortest job first leaves the remainder in a few long tasks, whereas first come, first served leaves it in many.
-        let is_as_busy = (self.utilisation - other.utilisation).abs() <= TOLERANCE * other.utilisation;
-        let excused = self.in_flight.min(stable + if is_as_busy { ORDER_FACTOR * other.in_flight } else { 0.0 });
+        let is_as_busy =
+            (self.utilisation - other.utilisation).abs() <= TOLERANCE * other.utilisation;
+        let excused = self
+            .in_flight
+            .min(stable + if is_as_busy { ORDER_FACTOR * other.in_flight } else { 0.0 });
         let allowed = share + MARGIN * share.min(1.0 - share) + TOLERANCE;
         other.offered > 0.0 && self.undone - excused > allowed * self.offered
     }
@@ -127,7 +144,8 @@ impl Work {
 
 /// Returns, for each of the compared `runs`, its work if it is stuck or leaves far more undone than another run.
 pub fn shortfalls(runs: &[Work]) -> Vec<Option<Work>> {
-    let falls_short = |run: &Work| run.is_stuck() || runs.iter().any(|other| run.leaves_far_more_than(*other));
+    let falls_short =
+        |run: &Work| run.is_stuck() || runs.iter().any(|other| run.leaves_far_more_than(*other));
     runs.iter().map(|run| Some(*run).filter(falls_short)).collect()
 }
 

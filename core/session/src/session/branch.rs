@@ -118,16 +118,32 @@ impl Branch {
     }
 
     /// Creates a branch with `inputs` that reuses this branch's history up to `until`, or up to the first differing input if that is earlier. Also returns the state at the end of the reused history.
-    pub fn with_inputs(&self, id: BranchId, revision: u64, inputs: Vec<Step>, until: Time) -> (Self, Snapshot) {
+    pub fn with_inputs(
+        &self,
+        id: BranchId,
+        revision: u64,
+        inputs: Vec<Step>,
+        until: Time,
+    ) -> (Self, Snapshot) {
         let shared = self.common_prefix_len(&inputs);
         let first_differing = self.inputs.get(shared).into_iter().chain(inputs.get(shared));
-        let until = first_differing.map(|step| Time(step.at.0 - 1)).fold(until.min(self.simulated_until), Time::min);
-        let is_past =
-            |checkpoint: &&Rc<Checkpoint>| checkpoint.input_count <= shared && checkpoint.snapshot.world.now() <= until;
+        let until = first_differing
+            .map(|step| Time(step.at.0 - 1))
+            .fold(until.min(self.simulated_until), Time::min);
+        let is_past = |checkpoint: &&Rc<Checkpoint>| {
+            checkpoint.input_count <= shared && checkpoint.snapshot.world.now() <= until
+        };
         let checkpoints = self.checkpoints.iter().filter(is_past).cloned().collect();
         let parent = Some((self.id, until));
-        let mut branch =
-            Self { id, revision, parent, inputs, checkpoints, record: self.record.clone(), ..self.empty_copy() };
+        let mut branch = Self {
+            id,
+            revision,
+            parent,
+            inputs,
+            checkpoints,
+            record: self.record.clone(),
+            ..self.empty_copy()
+        };
         let mut snapshot = branch.restore_checkpoint(|_| true);
         branch.advance(&mut snapshot, until, u64::MAX);
         let next = snapshot.world.next_seq();
@@ -179,7 +195,13 @@ impl Branch {
         let input_count = snapshot.world.scheduled();
         let checkpoints = vec![Rc::new(Checkpoint { snapshot: snapshot.clone(), input_count })];
         // The huge spacing prevents further checkpoints, since this copy is never rewound.
-        Self { record, checkpoints, spacing: u64::MAX / 2, inputs: self.inputs.clone(), ..self.empty_copy() }
+        Self {
+            record,
+            checkpoints,
+            spacing: u64::MAX / 2,
+            inputs: self.inputs.clone(),
+            ..self.empty_copy()
+        }
     }
 
     /// Returns a branch with the same identity, but no inputs, events or checkpoints.
@@ -223,13 +245,18 @@ impl Branch {
 
     /// Returns a copy of the latest checkpoint that satisfies `is_early_enough`, falling back to the start of the run.
     pub fn restore_checkpoint(&self, is_early_enough: impl Fn(&Snapshot) -> bool) -> Snapshot {
-        let found = self.checkpoints.iter().rev().find(|checkpoint| is_early_enough(&checkpoint.snapshot));
+        let found =
+            self.checkpoints.iter().rev().find(|checkpoint| is_early_enough(&checkpoint.snapshot));
         found.unwrap_or(&self.checkpoints[0]).snapshot.clone()
     }
 
     /// Returns the latest checkpoint at or before `to`, if it is far enough ahead of `current` to be worth restoring.
     pub fn nearer_snapshot(&self, current: &Snapshot, to: Time) -> Option<Snapshot> {
-        let last = self.checkpoints.iter().rev().find(|checkpoint| checkpoint.snapshot.world.now() <= to)?;
+        let last = self
+            .checkpoints
+            .iter()
+            .rev()
+            .find(|checkpoint| checkpoint.snapshot.world.now() <= to)?;
         let ahead = last.snapshot.world.steps().checked_sub(current.world.steps())?;
         (ahead >= self.spacing / 2).then(|| last.snapshot.clone())
     }
@@ -238,15 +265,19 @@ impl Branch {
     pub fn step(&mut self, snapshot: &mut Snapshot) -> bool {
         self.signal_pending_input(snapshot);
         let next = self.next_input(snapshot);
-        let next = next.filter(|step| snapshot.world.next_time().is_none_or(|due| due >= step.at)).cloned();
+        let next = next
+            .filter(|step| snapshot.world.next_time().is_none_or(|due| due >= step.at))
+            .cloned();
         if let Some(next) = next {
             // Nothing is due before the input, so this only advances the clock.
-            let mut recorder = Recorder { record: &mut self.record, fingerprint: &mut snapshot.fingerprint };
+            let mut recorder =
+                Recorder { record: &mut self.record, fingerprint: &mut snapshot.fingerprint };
             snapshot.world.run(Time(next.at.0 - 1), &mut recorder);
             snapshot.world.schedule(next);
             self.signal_pending_input(snapshot);
         }
-        let mut recorder = Recorder { record: &mut self.record, fingerprint: &mut snapshot.fingerprint };
+        let mut recorder =
+            Recorder { record: &mut self.record, fingerprint: &mut snapshot.fingerprint };
         let stepped = snapshot.world.step(&mut recorder);
         if stepped {
             self.record_progress(snapshot);
@@ -262,7 +293,8 @@ impl Branch {
             let goal = input.as_ref().map_or(to, |step| Time(step.at.0 - 1));
             let chunk = steps.min(self.spacing);
             let taken = snapshot.world.steps();
-            let mut recorder = Recorder { record: &mut self.record, fingerprint: &mut snapshot.fingerprint };
+            let mut recorder =
+                Recorder { record: &mut self.record, fingerprint: &mut snapshot.fingerprint };
             let reached_goal = snapshot.world.run_some(goal, chunk, &mut recorder);
             self.record_progress(snapshot);
             steps = steps.saturating_sub(snapshot.world.steps() - taken);
@@ -334,15 +366,17 @@ impl Branch {
     fn record_progress(&mut self, snapshot: &Snapshot) {
         self.simulated_until = self.simulated_until.max(snapshot.world.now());
         let steps = snapshot.world.steps();
-        let last = self.checkpoints.last().map_or(0, |checkpoint| checkpoint.snapshot.world.steps());
+        let last =
+            self.checkpoints.last().map_or(0, |checkpoint| checkpoint.snapshot.world.steps());
         // Never checkpoint an idle world: whether it continues depends on later inputs.
         if steps < last + self.spacing || snapshot.world.is_idle() {
             return;
         }
-        let checkpoint = Checkpoint { snapshot: snapshot.clone(), input_count: snapshot.world.scheduled() };
+        let checkpoint =
+            Checkpoint { snapshot: snapshot.clone(), input_count: snapshot.world.scheduled() };
         self.checkpoints.push(Rc::new(checkpoint));
-        let max_checkpoints =
-            (CHECKPOINT_BYTES / snapshot.world.size_bytes().max(1)).clamp(CHECKPOINTS_MAX_FLOOR, CHECKPOINTS_MAX);
+        let max_checkpoints = (CHECKPOINT_BYTES / snapshot.world.size_bytes().max(1))
+            .clamp(CHECKPOINTS_MAX_FLOOR, CHECKPOINTS_MAX);
         if self.checkpoints.len() > max_checkpoints {
             self.spacing *= 2;
             let mut count = 0;

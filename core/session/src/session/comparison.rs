@@ -30,14 +30,19 @@ impl Session {
     /// Compares the current branch with `branch`, or ends the comparison if it is `None`.
     pub fn compare(&mut self, branch: Option<BranchId>) {
         self.comparison = None;
-        let index = branch.filter(|branch| *branch != self.branch()).and_then(|branch| self.index_of(branch));
+        let index = branch
+            .filter(|branch| *branch != self.branch())
+            .and_then(|branch| self.index_of(branch));
         let Some(index) = index else { return };
         let now = self.now();
         let current = &self.branches[self.current];
         let compared = &self.branches[index];
         let snapshot = compared.restore_checkpoint(|snapshot| snapshot.world.now() <= now);
-        self.comparison =
-            Some(Comparison { branch: compared.id, snapshot, search: BranchPointSearch::between(current, compared) });
+        self.comparison = Some(Comparison {
+            branch: compared.id,
+            snapshot,
+            search: BranchPointSearch::between(current, compared),
+        });
         self.sync_playhead();
     }
 
@@ -102,10 +107,14 @@ impl Session {
     pub(super) fn sync_playhead(&mut self) {
         let now = self.now();
         let Some(comparison) = &mut self.comparison else { return };
-        let Some(index) = self.branches.iter().position(|branch| branch.id == comparison.branch) else { return };
+        let Some(index) = self.branches.iter().position(|branch| branch.id == comparison.branch)
+        else {
+            return;
+        };
         let compared = &mut self.branches[index];
         if comparison.snapshot.world.now() > now {
-            comparison.snapshot = compared.restore_checkpoint(|snapshot| snapshot.world.now() <= now);
+            comparison.snapshot =
+                compared.restore_checkpoint(|snapshot| snapshot.world.now() <= now);
         }
         compared.advance(&mut comparison.snapshot, now, u64::MAX);
         let current = &self.branches[self.current];

@@ -62,24 +62,31 @@ const METRICS: [(&str, MetricGetter); 15] = [
 /// Returns the differences between `left` and `right`.
 pub fn contrast(left: &View, right: &View) -> Contrast {
     let workers = left.workers.len().max(right.workers.len());
-    let worker_differs = |index: &usize| match (left.workers.get(*index), right.workers.get(*index)) {
+    let worker_differs = |index: &usize| match (left.workers.get(*index), right.workers.get(*index))
+    {
         (Some(left), Some(right)) => !same_worker(left, right),
         _ => true,
     };
     let control = left.control.len().max(right.control.len());
-    let control_differs = |index: &usize| match (left.control.get(*index), right.control.get(*index)) {
-        (Some(left), Some(right)) => !same_control(left, right),
-        _ => true,
-    };
+    let control_differs =
+        |index: &usize| match (left.control.get(*index), right.control.get(*index)) {
+            (Some(left), Some(right)) => !same_control(left, right),
+            _ => true,
+        };
     let left_locations = task_locations(left);
     let right_locations = task_locations(right);
-    let mut tasks: Vec<_> =
-        left_locations.iter().filter(|(task, location)| right_locations.get(task) != Some(location)).collect();
+    let mut tasks: Vec<_> = left_locations
+        .iter()
+        .filter(|(task, location)| right_locations.get(task) != Some(location))
+        .collect();
     tasks.extend(right_locations.iter().filter(|(task, _)| !left_locations.contains_key(task)));
     let mut tasks: Vec<_> = tasks.into_iter().map(|(task, _)| *task).collect();
     tasks.order_by(Ord::cmp);
-    let metrics =
-        METRICS.iter().map(|(metric, value)| Differs { figure: metric, here: value(left), there: value(right) });
+    let metrics = METRICS.iter().map(|(metric, value)| Differs {
+        figure: metric,
+        here: value(left),
+        there: value(right),
+    });
     Contrast {
         workers: (0..workers).filter(worker_differs).map(|index| NodeId(index as u16)).collect(),
         control: (0..control).filter(control_differs).map(|index| ReplicaId(index as u8)).collect(),
@@ -90,7 +97,9 @@ pub fn contrast(left: &View, right: &View) -> Contrast {
 
 fn same_worker(left: &WorkerView, right: &WorkerView) -> bool {
     let tasks = |worker: &WorkerView| {
-        let ids = |tasks: &[switchyard_world::view::TaskView]| tasks.iter().map(|task| task.id).collect::<Vec<_>>();
+        let ids = |tasks: &[switchyard_world::view::TaskView]| {
+            tasks.iter().map(|task| task.id).collect::<Vec<_>>()
+        };
         (ids(&worker.running), ids(&worker.queue.tasks))
     };
     (left.health, left.suspected, left.cordoned) == (right.health, right.suspected, right.cordoned)

@@ -48,9 +48,12 @@ impl UndoHistory {
     /// Caches removed `branches` of `run`, evicting the oldest beyond the limits.
     pub fn keep_for_undo(&mut self, run: u32, branches: Vec<Branch>) {
         self.retired_branches.extend(branches.into_iter().map(|branch| (run, branch)));
-        let events =
-            |retired: &VecDeque<(u32, Branch)>| retired.iter().map(|(_, branch)| branch.trace().len()).sum::<usize>();
-        while self.retired_branches.len() > UNDO_BRANCHES_MAX || events(&self.retired_branches) > EVENTS_MAX {
+        let events = |retired: &VecDeque<(u32, Branch)>| {
+            retired.iter().map(|(_, branch)| branch.trace().len()).sum::<usize>()
+        };
+        while self.retired_branches.len() > UNDO_BRANCHES_MAX
+            || events(&self.retired_branches) > EVENTS_MAX
+        {
             self.retired_branches.pop_front();
         }
     }
@@ -152,7 +155,9 @@ impl Session {
         // Claim all unchanged branches first, before any of the others is rebuilt.
         let mut take = |branch_spec: &BranchSpec| {
             let is_unchanged = |(run, branch): &(u32, Branch)| {
-                *run == spec.run && branch.id == branch_spec.id && branch.inputs == branch_spec.inputs
+                *run == spec.run
+                    && branch.id == branch_spec.id
+                    && branch.inputs == branch_spec.inputs
             };
             available.iter().rposition(is_unchanged).map(|index| available.remove(index).1)
         };
@@ -177,11 +182,18 @@ impl Session {
 
     /// Rebuilds the branch that `branch_spec` describes, from the existing branch that shares the most inputs with it.
     fn rebuild_branch(&mut self, branch_spec: &BranchSpec, available: &[(u32, Branch)]) -> Branch {
-        let same_run = available.iter().filter(|(run, _)| *run == self.run).map(|(_, branch)| branch);
-        let nearest = same_run.chain(&self.branches).max_by_key(|branch| branch.common_prefix_len(&branch_spec.inputs));
+        let same_run =
+            available.iter().filter(|(run, _)| *run == self.run).map(|(_, branch)| branch);
+        let nearest = same_run
+            .chain(&self.branches)
+            .max_by_key(|branch| branch.common_prefix_len(&branch_spec.inputs));
         let revision = self.next.next_revision();
         match nearest {
-            Some(nearest) => nearest.with_inputs(branch_spec.id, revision, branch_spec.inputs.clone(), Time::NEVER).0,
+            Some(nearest) => {
+                nearest
+                    .with_inputs(branch_spec.id, revision, branch_spec.inputs.clone(), Time::NEVER)
+                    .0
+            }
             None => {
                 let start = Snapshot::start(&self.config).expect("it ran before");
                 let mut branch = Branch::new(branch_spec.id, revision, start, self.events_max);

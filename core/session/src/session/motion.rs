@@ -38,7 +38,11 @@ mod tests {
             let view = session.view();
             let in_flight: Vec<_> = session.world().messages().collect();
             assert_eq!(in_flight.len(), view.messages.len());
-            assert!(view.messages.iter().all(|message| in_flight.contains(message)), "at {}", view.now);
+            assert!(
+                view.messages.iter().all(|message| in_flight.contains(message)),
+                "at {}",
+                view.now
+            );
             messages += in_flight.len();
             for worker in &view.workers {
                 for task in &worker.running {

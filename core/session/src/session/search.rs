@@ -49,14 +49,28 @@ impl BranchPointSearch {
         let at = first.iter().flatten().map(|step| step.at).min();
         let differing_inputs = first.map(|step| step.filter(|step| Some(step.at) == at));
         let Some(at) = at else {
-            return Self { revisions, differing_inputs, sides: None, next_seq: Seq(0), branch_point: None };
+            return Self {
+                revisions,
+                differing_inputs,
+                sides: None,
+                next_seq: Seq(0),
+                branch_point: None,
+            };
         };
-        let is_past = |snapshot: &Snapshot| snapshot.world.now() < at && snapshot.world.scheduled() <= shared;
-        let [current_start, compared_start] = [current, compared].map(|branch| branch.restore_checkpoint(is_past));
-        let start =
-            if current_start.world.steps() < compared_start.world.steps() { compared_start } else { current_start };
+        let is_past =
+            |snapshot: &Snapshot| snapshot.world.now() < at && snapshot.world.scheduled() <= shared;
+        let [current_start, compared_start] =
+            [current, compared].map(|branch| branch.restore_checkpoint(is_past));
+        let start = if current_start.world.steps() < compared_start.world.steps() {
+            compared_start
+        } else {
+            current_start
+        };
         let next_seq = start.world.next_seq();
-        let side = |branch: &Branch| Side { branch: branch.beginning_at(&start, EVENTS_MAX), snapshot: start.clone() };
+        let side = |branch: &Branch| Side {
+            branch: branch.beginning_at(&start, EVENTS_MAX),
+            snapshot: start.clone(),
+        };
         Self {
             revisions,
             differing_inputs,
@@ -68,7 +82,9 @@ impl BranchPointSearch {
 
     /// Searches as far as both branches have been simulated. Restarts if either branch has changed.
     pub fn advance(&mut self, current: &Branch, compared: &Branch) {
-        if self.revisions != [current, compared].map(|branch| (branch.revision, branch.inputs.len())) {
+        if self.revisions
+            != [current, compared].map(|branch| (branch.revision, branch.inputs.len()))
+        {
             *self = Self::between(current, compared);
         }
         let until = current.simulated_until().min(compared.simulated_until());
@@ -86,7 +102,8 @@ impl BranchPointSearch {
                     }
                 }
                 let at = events.iter().flatten().map(|event| event.at).min().unwrap_or_default();
-                self.branch_point = Some(BranchPoint { inputs: self.differing_inputs.clone(), at, events });
+                self.branch_point =
+                    Some(BranchPoint { inputs: self.differing_inputs.clone(), at, events });
                 self.sides = None;
                 return;
             }

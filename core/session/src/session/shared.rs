@@ -45,7 +45,11 @@ pub struct SharedBranch {
 impl Tree {
     /// Creates a tree with a single branch that has `inputs`.
     pub fn single_branch(inputs: Vec<Step>) -> Self {
-        Self { branches: vec![SharedBranch { inputs, ..SharedBranch::default() }], present: 0, beside: None }
+        Self {
+            branches: vec![SharedBranch { inputs, ..SharedBranch::default() }],
+            present: 0,
+            beside: None,
+        }
     }
 
     /// The older name of [`Self::single_branch`].
@@ -133,7 +137,11 @@ impl Session {
             known_until: if is_single_branch { Time::ZERO } else { branch.simulated_until() },
             inputs: branch.inputs.clone(),
         });
-        Tree { branches: branches.collect(), present: self.current, beside: self.compared_branch().map(index_of) }
+        Tree {
+            branches: branches.collect(),
+            present: self.current,
+            beside: self.compared_branch().map(index_of),
+        }
     }
 
     /// Creates a session at the start of `scenario`, with the user's `inputs` scheduled.
@@ -152,11 +160,17 @@ impl Session {
         Self::from_config_and_tree(scenario.into(), tree, at)
     }
 
-    pub(crate) fn from_config_and_tree(config: RunConfig, tree: Tree, at: Time) -> Result<Self, Problem> {
+    pub(crate) fn from_config_and_tree(
+        config: RunConfig,
+        tree: Tree,
+        at: Time,
+    ) -> Result<Self, Problem> {
         let mut session = Self::from_config(config)?;
         // An input follows an already simulated microsecond, so none can be at time zero.
-        if let Some(position) =
-            tree.branches.iter().position(|branch| branch.inputs.iter().any(|step| step.at == Time::ZERO))
+        if let Some(position) = tree
+            .branches
+            .iter()
+            .position(|branch| branch.inputs.iter().any(|step| step.at == Time::ZERO))
         {
             let message = "at 0s: nothing is done by hand before the run begins".to_owned();
             return Err(Problem { path: format!("branches.{position}.inputs"), message });
@@ -176,9 +190,18 @@ impl Session {
         session.next = NextIds { branch: id(branches.len()).0, ..session.next };
         let config = Rc::clone(&session.config);
         let position = Position { steps: 0, now: Time::ZERO };
-        session.restore_spec(SessionSpec { run: session.run, config, branches, current: id(tree.present), position });
+        session.restore_spec(SessionSpec {
+            run: session.run,
+            config,
+            branches,
+            current: id(tree.present),
+            position,
+        });
         if !session.advance(at.min(session.until()), OPENING_STEPS_MAX) {
-            let message = format!("{at} takes more than {} million steps to reach", OPENING_STEPS_MAX / 1_000_000);
+            let message = format!(
+                "{at} takes more than {} million steps to reach",
+                OPENING_STEPS_MAX / 1_000_000
+            );
             return Err(Problem { path: "at".to_owned(), message });
         }
         session.compare(tree.beside.map(id));
@@ -205,8 +228,10 @@ impl Session {
                 None => {}
             }
         }
-        let last = divergence.equal.checked_sub(1).and_then(|last| self.trace().since(Seq(last)).next());
-        divergence.until = last.filter(|event| event.seq.0 + 1 == divergence.equal).map(|event| event.at);
+        let last =
+            divergence.equal.checked_sub(1).and_then(|last| self.trace().since(Seq(last)).next());
+        divergence.until =
+            last.filter(|event| event.seq.0 + 1 == divergence.equal).map(|event| event.at);
         divergence
     }
 

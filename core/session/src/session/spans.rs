@@ -29,11 +29,13 @@ pub(super) struct Spans {
 impl Spans {
     /// Reconstructs the bars as they were before event `next`, from `trace` and the bars in `all`.
     pub fn before_event(trace: &Trace, all: &Self, next: Seq) -> Self {
-        let mut spans = Self { classes: all.classes.clone(), first_task: all.first_task, ..Self::default() };
+        let mut spans =
+            Self { classes: all.classes.clone(), first_task: all.first_task, ..Self::default() };
         // Copy the bars that are older than the trace, and rebuild the rest from its events.
         let first = trace.first();
         for bar in all.bars.iter().filter(|bar| bar.started < first && bar.started < next) {
-            let ended_later = trace.iter().next().is_some_and(|event| bar.end.is_none_or(|end| end >= event.at));
+            let ended_later =
+                trace.iter().next().is_some_and(|event| bar.end.is_none_or(|end| end >= event.at));
             if bar.stretch == TaskPhase::Io {
                 spans.io.push(spans.bars.len());
                 spans.bars.push(*bar);
@@ -58,9 +60,15 @@ impl Spans {
     pub fn on_event(&mut self, event: &Event) {
         match event.kind {
             EventKind::TaskArrived { task, class, .. } => self.arrive(task, class),
-            EventKind::TaskStarted { task, node, attempt, .. } => self.start(task, node, attempt, event),
-            EventKind::TaskFinished { task, node, .. } => self.end(node, task, event.at, Outcome::Finished),
-            EventKind::TaskPreempted { task, node, .. } => self.end(node, task, event.at, Outcome::Preempted),
+            EventKind::TaskStarted { task, node, attempt, .. } => {
+                self.start(task, node, attempt, event)
+            }
+            EventKind::TaskFinished { task, node, .. } => {
+                self.end(node, task, event.at, Outcome::Finished)
+            }
+            EventKind::TaskPreempted { task, node, .. } => {
+                self.end(node, task, event.at, Outcome::Preempted)
+            }
             EventKind::TaskBlocked { task, node, attempt, until, .. } => {
                 self.end(node, task, event.at, Outcome::Blocked);
                 self.block(task, node, attempt, until, event);
@@ -103,8 +111,11 @@ impl Spans {
             self.evict_oldest();
         }
         self.io.retain(|index| self.bars[*index].end > Some(event.at));
-        let is_occupied =
-            |lane: u16| self.io.iter().any(|index| self.bars[*index].node == node && self.bars[*index].lane == lane);
+        let is_occupied = |lane: u16| {
+            self.io
+                .iter()
+                .any(|index| self.bars[*index].node == node && self.bars[*index].lane == lane)
+        };
         let lane = (0..u16::MAX).find(|lane| !is_occupied(*lane)).unwrap_or(u16::MAX);
         let bar = self.bar(task, node, attempt, event);
         self.io.push(self.bars.len());
@@ -115,7 +126,10 @@ impl Spans {
 
     /// Returns an open-ended bar that starts at `event`.
     fn bar(&self, task: TaskId, node: NodeId, attempt: u32, event: &Event) -> Span {
-        let class = task.0.checked_sub(self.first_task).and_then(|index| self.classes.get(index as usize).copied());
+        let class = task
+            .0
+            .checked_sub(self.first_task)
+            .and_then(|index| self.classes.get(index as usize).copied());
         Span {
             node,
             task,
@@ -136,7 +150,8 @@ impl Spans {
         }
         debug_assert_eq!(event.site, Site::Worker(node));
         let open_bars = std::mem::take(self.open_on(node));
-        let is_occupied = |lane: u16| open_bars.iter().any(|(_, index)| self.bars[*index].lane == lane);
+        let is_occupied =
+            |lane: u16| open_bars.iter().any(|(_, index)| self.bars[*index].lane == lane);
         let lane = (0..u16::MAX).find(|lane| !is_occupied(*lane)).unwrap_or(u16::MAX);
         *self.open_on(node) = open_bars;
         let index = self.bars.len();

@@ -53,7 +53,9 @@ impl Session {
         }
         self.push_undo(UserAction::Acted(Box::new(input.clone())));
         self.snapshot = ahead;
-        if self.snapshot.world.next_seq() < self.branches[self.current].first_unseen_seq() || self.has_later_inputs() {
+        if self.snapshot.world.next_seq() < self.branches[self.current].first_unseen_seq()
+            || self.has_later_inputs()
+        {
             self.open_branch();
         }
         let seq = self.branches[self.current].apply_input(&mut self.snapshot, Step { at, input });
@@ -157,7 +159,8 @@ impl Session {
         let snapshot = Snapshot::start(&config)?;
         self.push_undo(UserAction::Edited);
         self.compare(None);
-        let first = Branch::new(BranchId(0), self.next.next_revision(), snapshot.clone(), self.events_max);
+        let first =
+            Branch::new(BranchId(0), self.next.next_revision(), snapshot.clone(), self.events_max);
         let old = std::mem::replace(&mut self.branches, vec![first]);
         self.history.keep_for_undo(self.run, old);
         self.run = self.next.run;
@@ -177,7 +180,8 @@ impl Session {
     fn switch_to_index(&mut self, index: usize) {
         let to = self.now().min(self.branches[index].simulated_until());
         self.current = index;
-        self.snapshot = self.branches[index].restore_checkpoint(|snapshot| snapshot.world.now() <= to);
+        self.snapshot =
+            self.branches[index].restore_checkpoint(|snapshot| snapshot.world.now() <= to);
         self.seek(to);
     }
 
@@ -204,7 +208,8 @@ impl Session {
     /// Removes the oldest branch that is not the root, current or compared branch.
     fn evict_branch(&mut self) {
         let protected = [Some(self.branch()), self.compared_branch()];
-        let index = self.branches.iter().skip(1).position(|branch| !protected.contains(&Some(branch.id)));
+        let index =
+            self.branches.iter().skip(1).position(|branch| !protected.contains(&Some(branch.id)));
         if let Some(index) = index {
             self.remove(index + 1);
         }

@@ -43,7 +43,10 @@ impl Watch {
     /// Creates a watch on `predicates`.
     pub fn new(predicates: impl IntoIterator<Item = Predicate>) -> Self {
         Self {
-            conditions: predicates.into_iter().map(|predicate| WatchedCondition { predicate, held: true }).collect(),
+            conditions: predicates
+                .into_iter()
+                .map(|predicate| WatchedCondition { predicate, held: true })
+                .collect(),
         }
     }
 
@@ -63,7 +66,8 @@ impl Session {
     pub fn advance_until(&mut self, to: Time, steps: u64, watch: &mut Watch) -> Advanced {
         let to = if to == Time::NEVER { self.snapshot.world.until() } else { to };
         for condition in &mut watch.conditions {
-            condition.held = condition.predicate.holds(&self.snapshot.world, EventCategories::default());
+            condition.held =
+                condition.predicate.holds(&self.snapshot.world, EventCategories::default());
         }
         for _ in 0..steps {
             let branch = &mut self.branches[self.current];
@@ -89,21 +93,29 @@ impl Session {
             return None;
         }
         let step_events = || self.trace().since(first).take_while(move |event| event.seq < next);
-        let categories =
-            step_events().map(EventCategories::from_event).fold(EventCategories::default(), EventCategories::and);
+        let categories = step_events()
+            .map(EventCategories::from_event)
+            .fold(EventCategories::default(), EventCategories::and);
         let mut hit = None;
         for (index, condition) in watch.conditions.iter_mut().enumerate() {
             let holds = condition.predicate.holds(&self.snapshot.world, categories);
             // A predicate on events triggers at every occurrence. A predicate on state triggers only when it becomes true.
-            let triggers = holds && (!condition.held || condition.predicate.event_category().is_some());
+            let triggers =
+                holds && (!condition.held || condition.predicate.event_category().is_some());
             condition.held = holds;
             if triggers && hit.is_none() {
                 let kind = condition.predicate.event_category();
                 let is_relevant = |event: &&Event| match kind {
                     Some(kind) => kind.matches(event),
-                    None => !matches!(event.kind, EventKind::MessageSent { .. } | EventKind::MessageDelivered { .. }),
+                    None => !matches!(
+                        event.kind,
+                        EventKind::MessageSent { .. } | EventKind::MessageDelivered { .. }
+                    ),
                 };
-                let event = step_events().filter(is_relevant).last().map_or(Seq(next.0 - 1), |event| event.seq);
+                let event = step_events()
+                    .filter(is_relevant)
+                    .last()
+                    .map_or(Seq(next.0 - 1), |event| event.seq);
                 hit = Some(Hit { sentence: index, event });
             }
         }
@@ -121,7 +133,8 @@ impl Session {
     pub fn visit(&mut self, event: Seq) {
         let branch = &mut self.branches[self.current];
         if self.snapshot.world.next_seq() > event {
-            self.snapshot = branch.restore_checkpoint(|snapshot| snapshot.world.next_seq() <= event);
+            self.snapshot =
+                branch.restore_checkpoint(|snapshot| snapshot.world.next_seq() <= event);
         } else {
             // A checkpoint may be closer to the event than the current state is.
             let nearer = branch.restore_checkpoint(|snapshot| snapshot.world.next_seq() <= event);
@@ -136,7 +149,10 @@ impl Session {
     /// Returns the next already simulated event of category `kind` after the current position.
     pub fn next_known(&self, kind: EventCategory) -> Option<Seq> {
         let next = self.snapshot.world.next_seq();
-        self.trace().since(next).find(|event| event.seq >= next && kind.matches(event)).map(|event| event.seq)
+        self.trace()
+            .since(next)
+            .find(|event| event.seq >= next && kind.matches(event))
+            .map(|event| event.seq)
     }
 
     /// Returns the latest event of category `kind` that is strictly before the current time.

@@ -16,7 +16,8 @@ use switchyard_world::world::World;
 /// Parses a scenario, adding late binding unless `text` sets its own policies.
 fn parse(text: &str) -> Scenario {
     let policies = if text.contains("policies:") { "" } else { "policies: {binding: late}\n" };
-    Scenario::parse(&format!("version: 1\n{policies}{text}")).unwrap_or_else(|error| panic!("{error}\n{text}"))
+    Scenario::parse(&format!("version: 1\n{policies}{text}"))
+        .unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
 /// The state and trace of a run at the time when it was stopped.
@@ -33,13 +34,18 @@ impl Run {
     fn until(scenario: &Scenario, until: Time) -> Self {
         let mut world = World::new(scenario).unwrap();
         let mut trace = Trace::new(1_000_000);
-        assert!(world.run_some(until, 200_000, &mut trace), "it does not end:\n{}", scenario.to_yaml());
+        assert!(
+            world.run_some(until, 200_000, &mut trace),
+            "it does not end:\n{}",
+            scenario.to_yaml()
+        );
         assert_eq!(world.violation(), None);
         Self { view: world.view(), trace }
     }
 
     fn metric(&self, name: &str) -> f64 {
-        switchyard_world::expect::metric_value(&self.view, name).unwrap_or_else(|| panic!("no {name}"))
+        switchyard_world::expect::metric_value(&self.view, name)
+            .unwrap_or_else(|| panic!("no {name}"))
     }
 
     fn batch(&self) -> &BatchView {

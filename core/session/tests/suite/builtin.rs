@@ -25,8 +25,10 @@ fn builtin_scenarios_are_valid_and_meet_their_expectations() {
         assert_eq!(key_of(&parsed), Some(*key));
         assert_eq!(Scenario::parse(&parsed.to_yaml()).as_ref(), Ok(&parsed), "{key} reads back");
         let world = run_to_end(&parsed);
-        let unmet: Vec<_> =
-            claims(&parsed, &world.view(), &world).into_iter().filter(|claim| !claim.is_met()).collect();
+        let unmet: Vec<_> = claims(&parsed, &world.view(), &world)
+            .into_iter()
+            .filter(|claim| !claim.is_met())
+            .collect();
         assert!(unmet.is_empty(), "{key}: {unmet:?}");
     }
 }
@@ -45,12 +47,21 @@ fn every_metric_allowed_in_expectations_has_a_value() {
     let mut names: Vec<String> = RUN_METRICS.iter().map(|name| (*name).to_owned()).collect();
     for prefix in ["all", "classes.web"] {
         names.extend(
-            ["tasks", "due", "late", "max_lateness", "mean_tardiness", "weighted_turnaround", "fairness"]
-                .map(|name| format!("{prefix}.{name}")),
+            [
+                "tasks",
+                "due",
+                "late",
+                "max_lateness",
+                "mean_tardiness",
+                "weighted_turnaround",
+                "fairness",
+            ]
+            .map(|name| format!("{prefix}.{name}")),
         );
         for stat in ["response", "wait", "turnaround", "slowdown"] {
             names.extend(
-                ["mean", "p50", "p90", "p95", "p99", "max"].map(|statistic| format!("{prefix}.{stat}.{statistic}")),
+                ["mean", "p50", "p90", "p95", "p99", "max"]
+                    .map(|statistic| format!("{prefix}.{stat}.{statistic}")),
             );
         }
     }
@@ -58,7 +69,9 @@ fn every_metric_allowed_in_expectations_has_a_value() {
     for name in names {
         assert!(metric_value(&view, &name).is_some(), "{name}");
         let claim = format!("expect:\n  {name}: {{min: 0}}\n");
-        let text = SCENARIOS[0].1.split("expect:").next().expect("a text has a beginning").to_owned() + &claim;
+        let text =
+            SCENARIOS[0].1.split("expect:").next().expect("a text has a beginning").to_owned()
+                + &claim;
         assert!(Scenario::parse(&text).is_ok(), "{name}");
     }
     assert_eq!(metric_value(&view, "all.turnaround"), None);

@@ -31,7 +31,9 @@ fn a_placed_task_leads_back_to_its_arrival() {
     let chain = chain(&session, placed).unwrap();
     let kinds = kinds(&session, &chain);
     let EventKind::TaskAssigned { task, .. } = *kinds[0] else { panic!() };
-    assert!(matches!(kinds.last(), Some(EventKind::TaskArrived { task: arrived, .. }) if *arrived == task));
+    assert!(
+        matches!(kinds.last(), Some(EventKind::TaskArrived { task: arrived, .. }) if *arrived == task)
+    );
     assert!(kinds.iter().any(|kind| matches!(kind, EventKind::TaskSubmitted { .. })));
     assert_eq!(chain.origin, Origin::Workload);
 }
@@ -43,8 +45,14 @@ fn task_submitted_by_the_user_leads_back_to_the_user_input() {
     let submit = Submit { class, count: 1, work: Duration::from_secs(1), ..Submit::default() };
     let first = session.act(Input::Submit(submit)).unwrap();
     session.seek(Time(8_000_000));
-    let EventKind::TaskArrived { task, .. } = session.trace().get(first).unwrap().kind else { panic!() };
-    let started = find(&session, 5, |event| matches!(event.kind, EventKind::TaskStarted { task: t, .. } if t == task));
+    let EventKind::TaskArrived { task, .. } = session.trace().get(first).unwrap().kind else {
+        panic!()
+    };
+    let started = find(
+        &session,
+        5,
+        |event| matches!(event.kind, EventKind::TaskStarted { task: t, .. } if t == task),
+    );
     let chain = chain(&session, started).unwrap();
     assert_eq!(chain.links.last().unwrap().seq, first);
     assert_eq!(chain.origin, Origin::Hand);
@@ -67,14 +75,20 @@ fn an_election_leads_back_to_the_crash_of_the_leader() {
     let (edge, last_received) = silence.beside.unwrap();
     assert_eq!(edge, EdgeKind::LastHeard);
     let last = &session.trace().get(last_received).unwrap().kind;
-    assert!(matches!(last, EventKind::MessageDelivered { what: MessageKind::LeaderBeat | MessageKind::Append, .. }));
+    assert!(matches!(
+        last,
+        EventKind::MessageDelivered { what: MessageKind::LeaderBeat | MessageKind::Append, .. }
+    ));
 }
 
 #[test]
 fn a_lost_vote_leads_back_to_the_script() {
     let session = run("split-vote", 1);
     let is_lost = |event: &Event| {
-        matches!(event.kind, EventKind::MessageDropped { what: MessageKind::RequestVote | MessageKind::Vote, .. })
+        matches!(
+            event.kind,
+            EventKind::MessageDropped { what: MessageKind::RequestVote | MessageKind::Vote, .. }
+        )
     };
     for lost in session.trace().iter().filter(|event| is_lost(event)) {
         let chain = chain(&session, lost.seq).unwrap();
@@ -100,7 +114,10 @@ fn node_declared_dead_leads_back_to_its_crash() {
         let session = run(key, until);
         let down = find(&session, 0, |event| matches!(event.kind, EventKind::NodeDown { .. }));
         let chain = chain(&session, down).unwrap();
-        assert!(matches!(kinds(&session, &chain)[1], EventKind::NodeCrashed { .. }), "{key}: {chain:?}");
+        assert!(
+            matches!(kinds(&session, &chain)[1], EventKind::NodeCrashed { .. }),
+            "{key}: {chain:?}"
+        );
         assert_eq!(chain.origin, Origin::Script);
     }
 }
@@ -108,17 +125,33 @@ fn node_declared_dead_leads_back_to_its_crash() {
 /// Samples the events of runs that include message loss, partitions, pauses, containers and random faults.
 #[test]
 fn every_chain_goes_back_and_ends_at_an_origin() {
-    for key in ["leader-crash", "partition", "crash-and-recovery", "rolling-update", "random-cluster", "single-queue"] {
+    for key in [
+        "leader-crash",
+        "partition",
+        "crash-and-recovery",
+        "rolling-update",
+        "random-cluster",
+        "single-queue",
+    ] {
         let session = run(key, 12);
         let mut origin_counts = std::collections::BTreeMap::new();
         for event in session.trace().iter().step_by(7) {
             let chain = chain(&session, event.seq).unwrap();
-            assert!(chain.links.is_sorted_by(|later, earlier| later.seq > earlier.seq), "{key} {}", event.seq);
+            assert!(
+                chain.links.is_sorted_by(|later, earlier| later.seq > earlier.seq),
+                "{key} {}",
+                event.seq
+            );
             assert_ne!(chain.origin, Origin::Forgotten, "{key} {}: {chain:?}", event.seq);
             *origin_counts.entry(format!("{:?}", chain.origin)).or_insert(0) += 1;
             let last = session.trace().get(chain.links.last().unwrap().seq).unwrap();
             let from_workload = matches!(last.kind, EventKind::TaskArrived { .. });
-            assert_eq!(from_workload, chain.origin == Origin::Workload, "{key} {}: {chain:?}", event.seq);
+            assert_eq!(
+                from_workload,
+                chain.origin == Origin::Workload,
+                "{key} {}: {chain:?}",
+                event.seq
+            );
         }
         assert!(!origin_counts.is_empty(), "{key}");
     }
@@ -137,8 +170,15 @@ fn cone_contains_causes_and_its_past_mirrors_the_future() {
         }
         for (site, last) in &event_cone.past {
             let earlier_cone = cone(trace, *last, all.clone()).unwrap();
-            assert!(earlier_cone.has_future(event, trace), "{} at {site:?} leads to {}", last, event.seq);
-            let after = trace.since(Seq(last.0 + 1)).find(|later| later.site == *site && later.seq < event.seq);
+            assert!(
+                earlier_cone.has_future(event, trace),
+                "{} at {site:?} leads to {}",
+                last,
+                event.seq
+            );
+            let after = trace
+                .since(Seq(last.0 + 1))
+                .find(|later| later.site == *site && later.seq < event.seq);
             let lost = |later: &Event| matches!(later.kind, EventKind::MessageDropped { .. });
             if let Some(after) = after.filter(|after| !lost(after)) {
                 assert!(!cone(trace, after.seq, all.clone()).unwrap().has_future(event, trace));

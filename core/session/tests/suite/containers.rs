@@ -10,7 +10,8 @@ use switchyard_world::view::{ContainerStatus, View};
 use switchyard_world::world::World;
 
 fn scenario(text: &str) -> Scenario {
-    Scenario::parse(&format!("version: 1\n{text}")).unwrap_or_else(|error| panic!("{error}\n{text}"))
+    Scenario::parse(&format!("version: 1\n{text}"))
+        .unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
 fn run(text: &str) -> (World, Trace) {
@@ -34,7 +35,11 @@ fn starts(world: &World, trace: &Trace) -> BTreeMap<String, f64> {
 }
 
 fn times(trace: &Trace, predicate: impl Fn(&EventKind) -> bool) -> Vec<f64> {
-    trace.iter().filter(|event| predicate(&event.kind)).map(|event| event.at.as_secs_f64()).collect()
+    trace
+        .iter()
+        .filter(|event| predicate(&event.kind))
+        .map(|event| event.at.as_secs_f64())
+        .collect()
 }
 
 const STACK: &str = "
@@ -63,7 +68,9 @@ fn services_start_when_their_dependency_conditions_are_met() {
 
 #[test]
 fn a_service_waits_for_ever_for_one_that_is_never_healthy() {
-    let text = STACK.replace("start: 4s", "start: 5000s").replace("start_period: 10s", "start_period: 1000s");
+    let text = STACK
+        .replace("start: 4s", "start: 5000s")
+        .replace("start_period: 10s", "start_period: 1000s");
     let (world, trace) = run(&text);
     let view = world.view();
     assert_eq!(view.services[1].containers, 0);
@@ -71,7 +78,11 @@ fn a_service_waits_for_ever_for_one_that_is_never_healthy() {
     assert!(!view.services[1].depends_on[0].met);
     assert!(view.services[1].depends_on[1].met);
     assert_eq!(times(&trace, |kind| matches!(kind, EventKind::ContainerHealthy { .. })), [0.0; 0]);
-    assert!(times(&trace, |kind| matches!(kind, EventKind::HealthCheckFailed { failures: 0, .. })).len() > 10);
+    assert!(
+        times(&trace, |kind| matches!(kind, EventKind::HealthCheckFailed { failures: 0, .. }))
+            .len()
+            > 10
+    );
 }
 
 #[test]
@@ -142,7 +153,9 @@ services:
         .collect();
     assert_eq!(counts, [(0, 0, 1, 0), (0, 0, 1, 2), (0, 1, 0, 1), (0, 0, 1, 0), (0, 0, 0, 0)]);
     // The job fails at 2 s, waits for 10 s, and then needs 5 s.
-    let done = times(&trace, |kind| matches!(kind, EventKind::ContainerExited { exit: Exit::Completed, .. }));
+    let done = times(&trace, |kind| {
+        matches!(kind, EventKind::ContainerExited { exit: Exit::Completed, .. })
+    });
     assert_eq!(done, [17.0]);
     assert_eq!(world.view().workers[0].used, [0.0; 3], "nothing is held by what is over");
 }
@@ -160,11 +173,20 @@ services:
   fails: {after: {fixed: 21s}, how: hang, times: 1}
 ");
     // The check at 5 s passes, and more follow every 5 s. The container hangs at 21 s, so the checks at 25, 32 and 39 s each time out after 2 s.
-    assert_eq!(times(&trace, |kind| matches!(kind, EventKind::HealthCheckFailed { .. })), [27.0, 34.0, 41.0]);
+    assert_eq!(
+        times(&trace, |kind| matches!(kind, EventKind::HealthCheckFailed { .. })),
+        [27.0, 34.0, 41.0]
+    );
     assert_eq!(times(&trace, |kind| matches!(kind, EventKind::ContainerUnhealthy { .. })), [41.0]);
     assert_eq!(times(&trace, |kind| matches!(kind, EventKind::ContainerExited { .. })), [42.0]);
-    assert_eq!(times(&trace, |kind| matches!(kind, EventKind::ContainerStarted { .. })), [0.0, 52.0]);
-    assert_eq!(times(&trace, |kind| matches!(kind, EventKind::ContainerHealthy { .. })), [5.0, 57.0]);
+    assert_eq!(
+        times(&trace, |kind| matches!(kind, EventKind::ContainerStarted { .. })),
+        [0.0, 52.0]
+    );
+    assert_eq!(
+        times(&trace, |kind| matches!(kind, EventKind::ContainerHealthy { .. })),
+        [5.0, 57.0]
+    );
     assert_eq!(world.view().containers[0].status, ContainerStatus::Ready);
 }
 
@@ -241,12 +263,17 @@ fn a_rolling_update_can_do_without_surge_or_without_a_gap() {
 
 #[test]
 fn failing_update_stalls_and_can_be_rolled_back() {
-    let failing = ROLLING.replace("image: web:2}}]", "image: web:2, fails: {after: {fixed: 1s}}}}]");
+    let failing =
+        ROLLING.replace("image: web:2}}]", "image: web:2, fails: {after: {fixed: 1s}}}}]");
     let (_, min_ready, view) = extremes(&failing, 10.0);
     assert_eq!(min_ready, 8, "the old ones go on");
     assert_eq!(view.services[0].ready, 8, "the old ones go on");
-    assert_eq!(view.services[0].updated, 5, "three more than ten, and two in the place of old ones");
-    let rolled_back = failing.replace("}}}}]", "}}}}, {at: 30s, update: {service: web, image: web:1}}]");
+    assert_eq!(
+        view.services[0].updated, 5,
+        "three more than ten, and two in the place of old ones"
+    );
+    let rolled_back =
+        failing.replace("}}}}]", "}}}}, {at: 30s, update: {service: web, image: web:1}}]");
     let (_, min_ready, view) = extremes(&rolled_back, 10.0);
     assert_eq!(min_ready, 8);
     assert_eq!(view.services[0].ready, 10);
@@ -267,7 +294,12 @@ script: [{at: 10s, update: {service: db, image: db:2}}, {at: 40s, scale: {servic
             EventKind::ContainerStopping { container, .. } => ('-', container),
             _ => return None,
         };
-        Some(format!("{}{}@{}", sign, world.container_name(container).unwrap(), event.at.0 / 1_000_000))
+        Some(format!(
+            "{}{}@{}",
+            sign,
+            world.container_name(container).unwrap(),
+            event.at.0 / 1_000_000
+        ))
     };
     let changes: Vec<_> = trace.iter().filter_map(describe).collect();
     let expected = "+db-1@0 +db-2@2 +db-3@4 -db-3@10 +db-3@11 -db-2@13 +db-2@14 -db-1@16 +db-1@17 -db-3@40 -db-2@41";
@@ -316,10 +348,19 @@ script: [{at: 10s, remove_node: full}]
     let view = world.view();
     let big = view.containers.iter().find(|container| container.name == "big-1").unwrap();
     assert_eq!(big.status, ContainerStatus::Pending);
-    assert_eq!(big.ruled_out, [(Verdict::TooSmall, 1), (Verdict::Tainted, 1), (Verdict::Unmatched, 1)]);
-    let first = trace.iter().find(|event| matches!(event.kind, EventKind::ContainerUnplaced { .. })).unwrap();
+    assert_eq!(
+        big.ruled_out,
+        [(Verdict::TooSmall, 1), (Verdict::Tainted, 1), (Verdict::Unmatched, 1)]
+    );
+    let first = trace
+        .iter()
+        .find(|event| matches!(event.kind, EventKind::ContainerUnplaced { .. }))
+        .unwrap();
     let verdicts: Vec<_> = trace.candidates(first.seq).map(|candidate| candidate.verdict).collect();
-    assert_eq!(verdicts, [Verdict::TooSmall, Verdict::NoRoom, Verdict::Tainted, Verdict::Unmatched]);
+    assert_eq!(
+        verdicts,
+        [Verdict::TooSmall, Verdict::NoRoom, Verdict::Tainted, Verdict::Unmatched]
+    );
     let filler = view.containers.iter().find(|container| container.name == "filler-1").unwrap();
     assert_eq!(filler.status, ContainerStatus::Pending, "its node is gone");
     assert_eq!(filler.attempt, 1, "its node is gone");
@@ -356,7 +397,10 @@ script: [{at: 10s, crash: w1}, {at: 30s, restart: w1}]
     assert!((2..=3).contains(&displaced.len()));
     assert!(displaced.iter().all(|at| (14.0..=16.0).contains(at)));
     assert_eq!(view.container_tally.displaced, displaced.len() as u64);
-    assert!(view.containers.iter().all(|container| container.node != Some(NodeId(0))), "nothing moves back");
+    assert!(
+        view.containers.iter().all(|container| container.node != Some(NodeId(0))),
+        "nothing moves back"
+    );
 }
 
 /// A node that was only paused still has containers that now run elsewhere, and is ordered to stop them.
@@ -373,7 +417,10 @@ script: [{at: 10s, pause: w1}, {at: 30s, resume: w1}]
     let view = world.view();
     assert_eq!(view.services[0].ready, 2);
     assert_eq!(view.services[0].containers, 2);
-    assert_eq!(times(&trace, |kind| matches!(kind, EventKind::ContainerExited { exit: Exit::Told, .. })), [30.001]);
+    assert_eq!(
+        times(&trace, |kind| matches!(kind, EventKind::ContainerExited { exit: Exit::Told, .. })),
+        [30.001]
+    );
     assert_eq!(view.workers[0].used, [0.0; 3]);
     assert_eq!(view.workers[1].used, [2.0, 0.0, 0.0]);
 }
@@ -404,21 +451,31 @@ fn a_drain_is_blocked_when_nothing_may_be_taken_away() {
     let blocked: Vec<_> = trace
         .iter()
         .filter_map(|event| match event.kind {
-            EventKind::DrainBlocked { container, node, ready, must_stay } => Some((container, node, ready, must_stay)),
+            EventKind::DrainBlocked { container, node, ready, must_stay } => {
+                Some((container, node, ready, must_stay))
+            }
             _ => None,
         })
         .collect();
-    assert_eq!(blocked, [(ContainerId(0), NodeId(0), 3, 3)], "67 % of 3 is 3, and that is told once");
+    assert_eq!(
+        blocked,
+        [(ContainerId(0), NodeId(0), 3, 3)],
+        "67 % of 3 is 3, and that is told once"
+    );
     assert_eq!(world.view().container_tally.evicted, 0);
     assert!(times(&trace, |kind| matches!(kind, EventKind::NodeDrained { .. })).is_empty());
 }
 
 #[test]
 fn a_drain_goes_on_as_containers_become_ready_elsewhere() {
-    let text = DRAIN.replace("BUDGET", "{min_available: 2}").replace("count: 3", "count: 2").replace("40s", "50s");
+    let text = DRAIN
+        .replace("BUDGET", "{min_available: 2}")
+        .replace("count: 3", "count: 2")
+        .replace("40s", "50s");
     let (world, trace) = run(&text);
-    let evicted =
-        times(&trace, |kind| matches!(kind, EventKind::ContainerStopping { reason: StopReason::Evicted, .. }));
+    let evicted = times(&trace, |kind| {
+        matches!(kind, EventKind::ContainerStopping { reason: StopReason::Evicted, .. })
+    });
     assert_eq!(evicted, [10.0, 12.0], "one at a time: the next when the one before is ready again");
     assert_eq!(world.view().container_tally.ready, 3);
 }
@@ -476,7 +533,10 @@ network: {bandwidth: 10}
 until: 100s
 services: [{name: a, image: {name: big, size: 50}, replicas: 2, requests: {cpu: 1}}, {name: b, image: {name: big, size: 50}}]
 ");
-    assert_eq!(times(&trace, |kind| matches!(kind, EventKind::ContainerStarted { .. })), [0.0, 5.0, 5.0]);
+    assert_eq!(
+        times(&trace, |kind| matches!(kind, EventKind::ContainerStarted { .. })),
+        [0.0, 5.0, 5.0]
+    );
 }
 
 const RAFT_SCENARIO: &str = "
@@ -516,8 +576,7 @@ fn an_update_goes_on_when_its_leader_crashes() {
 fn containers_converge_to_the_desired_state_after_random_faults() {
     let mut seen: BTreeMap<&str, u32> = BTreeMap::new();
     for seed in 0..24 {
-        let faults =
-            "{crash: 0.2, worker_crash: 0.3, partition: 0.1, pause: 0.1, cut: 0.1, impair: 0.1, fill_disk: 0.05}";
+        let faults = "{crash: 0.2, worker_crash: 0.3, partition: 0.1, pause: 0.1, cut: 0.1, impair: 0.1, fill_disk: 0.05}";
         let text = format!(
             "{RAFT_SCENARIO}seed: {seed}
 faults: {{random: {faults}, until: 20s, length: 2s}}
@@ -533,11 +592,19 @@ script:
         let web = &view.services[0];
         let job = &view.services[1];
         let found = (web.containers, web.ready, web.updated, job.completed);
-        assert_eq!(found, (7, 7, 7, 4), "seed {seed}, to see it paste:\n{}", scenario(&text).to_yaml());
+        assert_eq!(
+            found,
+            (7, 7, 7, 4),
+            "seed {seed}, to see it paste:\n{}",
+            scenario(&text).to_yaml()
+        );
         for worker in &view.workers {
-            let on_worker = view.containers.iter().filter(|container| container.node == Some(worker.id));
-            let held: f64 =
-                on_worker.filter(|container| !container.status.is_over()).map(|container| container.demand[0]).sum();
+            let on_worker =
+                view.containers.iter().filter(|container| container.node == Some(worker.id));
+            let held: f64 = on_worker
+                .filter(|container| !container.status.is_over())
+                .map(|container| container.demand[0])
+                .sum();
             assert_eq!(worker.used[0], held, "seed {seed}: what runs is what is recorded");
             assert_eq!(worker.unacknowledged, 0);
         }
@@ -566,7 +633,10 @@ services: [{name: web, replicas: 2}]
 script: [{at: 10s, crash: w1}, {at: 20s, restart: w1}]
 ");
     assert_eq!(world.view().services[0].ready, 2);
-    assert_eq!(times(&trace, |kind| matches!(kind, EventKind::ContainerStarted { .. })), [0.0, 0.0, 20.0, 20.0]);
+    assert_eq!(
+        times(&trace, |kind| matches!(kind, EventKind::ContainerStarted { .. })),
+        [0.0, 0.0, 20.0, 20.0]
+    );
 }
 
 #[test]
@@ -589,13 +659,16 @@ fn recording_and_cloning_do_not_change_the_run() {
 
 #[test]
 fn a_session_goes_back_over_an_update() {
-    let mut session = Session::new(scenario(&ROLLING.replace("script:", "notes: []\nscript:"))).unwrap();
+    let mut session =
+        Session::new(scenario(&ROLLING.replace("script:", "notes: []\nscript:"))).unwrap();
     session.seek(Time(11_000_000));
     let before = session.view();
     session.seek(Time(40_000_000));
     session.seek(Time(11_000_000));
     assert_eq!(session.view(), before);
-    session.act(switchyard_scenario::Input::Scale { service: "web".to_owned(), replicas: 4 }).unwrap();
+    session
+        .act(switchyard_scenario::Input::Scale { service: "web".to_owned(), replicas: 4 })
+        .unwrap();
     session.seek(Time(60_000_000));
     assert_eq!(session.view().services[0].ready, 4);
     let mut replay = Session::new(session.to_scenario()).unwrap();
@@ -612,7 +685,10 @@ fn inputs_that_make_no_sense_are_refused() {
             scenario(&format!("{STACK}script: [{{at: 1s, {input}}}]\n")).script.remove(0);
         session.act(step.input).unwrap_err().0
     };
-    assert_eq!(refused("update: {service: seed, image: x}"), "seed is a job: its containers run once");
+    assert_eq!(
+        refused("update: {service: seed, image: x}"),
+        "seed is a job: its containers run once"
+    );
     assert_eq!(refused("scale: {service: web, replicas: 1}"), "it has 1 containers already");
     assert_eq!(refused("uncordon: w1"), "w1 is not drained");
     assert_eq!(refused("up: all"), "services run already");

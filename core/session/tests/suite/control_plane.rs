@@ -50,15 +50,20 @@ fn a_cluster_elects_a_leader_and_does_the_work() {
 #[test]
 fn a_leader_that_crashes_under_load_costs_nothing_but_time() {
     for crashed in ["n1", "n2", "n3"] {
-        let (_, trace) =
-            run(&load(3, &format!("script: [{{at: 2s, crash: {crashed}}}, {{at: 10s, restart: {crashed}}}]\n")));
+        let (_, trace) = run(&load(
+            3,
+            &format!("script: [{{at: 2s, crash: {crashed}}}, {{at: 10s, restart: {crashed}}}]\n"),
+        ));
         assert_eq!(done_once(&trace), 50, "{crashed}");
     }
 }
 
 #[test]
 fn recording_changes_nothing() {
-    let scenario = scenario(&load(3, "script: [{at: 2s, crash: n1}, {at: 4s, restart: n1}, {at: 5s, crash: n2}]\n"));
+    let scenario = scenario(&load(
+        3,
+        "script: [{at: 2s, crash: n1}, {at: 4s, restart: n1}, {at: 5s, crash: n2}]\n",
+    ));
     let mut untraced = World::new(&scenario).unwrap();
     untraced.run(Time::NEVER, &mut ());
     let mut traced = World::new(&scenario).unwrap();
@@ -101,7 +106,13 @@ fn faults(seed: u64, nodes: u8) -> Vec<Step> {
                 let duplicate = rng.unit();
                 let from = control(&mut rng);
                 let to = control(&mut rng);
-                Input::Impair(Impair { from, to, loss, duplicate, delay: Duration(rng.below(300_000)) })
+                Input::Impair(Impair {
+                    from,
+                    to,
+                    loss,
+                    duplicate,
+                    delay: Duration(rng.below(300_000)),
+                })
             }
             20 => Input::Drift { node: control(&mut rng), rate: 0.5 + rng.unit() },
             21 => Input::SlowDisk { node: control(&mut rng), sync: Duration(rng.below(60_000)) },
@@ -109,7 +120,10 @@ fn faults(seed: u64, nodes: u8) -> Vec<Step> {
             23 => Input::FreeDisk(control(&mut rng)),
             24 => Input::Snapshot(control(&mut rng)),
             25 => Input::SplitVote(All::All),
-            26 => Input::SetReplicas { voters: vec!["n1".into(), "n2".into(), "n4".into()], way: ChangeWay::Single },
+            26 => Input::SetReplicas {
+                voters: vec!["n1".into(), "n2".into(), "n4".into()],
+                way: ChangeWay::Single,
+            },
             _ => {
                 let voters = (1..=1 + rng.below(5)).map(|number| format!("n{number}")).collect();
                 Input::SetReplicas { voters, way: ChangeWay::Joint }
@@ -127,7 +141,10 @@ fn faults(seed: u64, nodes: u8) -> Vec<Step> {
     let controls = (1..=5).map(|number| format!("n{number}"));
     for name in controls.clone() {
         steps.push(Step { at: repair_time, input: Input::Drift { node: name.clone(), rate: 1.0 } });
-        steps.push(Step { at: repair_time, input: Input::SlowDisk { node: name.clone(), sync: Duration::ZERO } });
+        steps.push(Step {
+            at: repair_time,
+            input: Input::SlowDisk { node: name.clone(), sync: Duration::ZERO },
+        });
         steps.push(Step { at: repair_time, input: Input::FreeDisk(name) });
     }
     for name in controls.chain((1..=4).map(|number| format!("w{number}"))) {
@@ -140,7 +157,8 @@ fn faults(seed: u64, nodes: u8) -> Vec<Step> {
 /// Runs the workload under random faults, asserts that every task completes once, and returns counts of notable events. `extra_task_keys` is YAML that is added to the task source.
 fn run_with_faults(seed: u64, binding: &str, extra_task_keys: &str) -> BTreeMap<&'static str, u64> {
     let nodes = if seed.is_multiple_of(2) { 3 } else { 5 };
-    let text = load(nodes, "").replace("balance: round_robin", &format!("balance: round_robin, binding: {binding}"));
+    let text = load(nodes, "")
+        .replace("balance: round_robin", &format!("balance: round_robin, binding: {binding}"));
     let text = text.replace("limit: 50", &format!("limit: 50{extra_task_keys}"));
     let mut scenario = scenario(&text);
     scenario.seed = seed;
@@ -176,7 +194,9 @@ fn run_with_faults(seed: u64, binding: &str, extra_task_keys: &str) -> BTreeMap<
 fn no_task_is_lost_and_none_is_done_twice_whatever_fails() {
     let mut seen: BTreeMap<_, u64> = BTreeMap::new();
     for seed in 0..40 {
-        for binding in ["early", "late", "late, queue: srtf", "late, queue: {round_robin: {quantum: 100ms}}"] {
+        for binding in
+            ["early", "late", "late, queue: srtf", "late, queue: {round_robin: {quantum: 100ms}}"]
+        {
             for (label, count) in run_with_faults(seed, binding, "") {
                 *seen.entry(label).or_default() += count;
             }
@@ -243,7 +263,13 @@ fn messages_are_held_dropped_and_delivered_by_the_event_that_sent_them() {
     let held = session.view().messages[0].id;
     session.act(Input::Hold(held.0)).unwrap();
     session.seek(Time(session.now().0 + 100_000));
-    assert!(session.view().messages.iter().any(|message| message.id == held && message.due == Time::NEVER));
+    assert!(
+        session
+            .view()
+            .messages
+            .iter()
+            .any(|message| message.id == held && message.due == Time::NEVER)
+    );
     session.act(Input::Drop(held.0)).unwrap();
     session.act(Input::Deliver(held.0)).unwrap();
     let dropped = session.trace().iter().find_map(|event| match event.kind {
@@ -301,7 +327,9 @@ fn while_a_majority_is_up_no_report_is_recorded_late() {
                 let mut reports = 0;
                 for event in trace.iter() {
                     match event.kind {
-                        EventKind::TaskFinished { task, attempt, .. } => drop(done.insert((task, attempt), event.at)),
+                        EventKind::TaskFinished { task, attempt, .. } => {
+                            drop(done.insert((task, attempt), event.at))
+                        }
                         EventKind::TaskCompleted { task, attempt, .. } => {
                             let delay = event.at.since(done[&(task, attempt)]);
                             let max_delay = Duration::from_millis(500 + 3 * 2 * latency[1]);

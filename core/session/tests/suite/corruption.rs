@@ -49,7 +49,9 @@ script: [{{at: 1ms, timeout: n1}}, {{at: {}}}]
     }
 
     fn first(&self, predicate: fn(DiskEvent) -> bool) -> Option<&Event> {
-        self.trace.iter().find(|event| matches!(event.kind, EventKind::Disk(disk_event) if predicate(disk_event)))
+        self.trace.iter().find(
+            |event| matches!(event.kind, EventKind::Disk(disk_event) if predicate(disk_event)),
+        )
     }
 
     fn has_recovered(&self, tasks: u64) -> bool {
@@ -68,7 +70,11 @@ fn without_checksums_a_corrupted_entry_violates_log_matching() {
     assert_eq!(run.violated_invariant(), Some(Invariant::LogMatching));
     assert_eq!(run.view.control[1].disk_misread, 1);
     let index = run.view.broken.unwrap().index.0;
-    assert!(run.trace.iter().any(|event| event.kind == EventKind::Disk(DiskEvent::EntryCorrupted { index })));
+    assert!(
+        run.trace
+            .iter()
+            .any(|event| event.kind == EventKind::Disk(DiskEvent::EntryCorrupted { index }))
+    );
 }
 
 #[test]
@@ -92,10 +98,14 @@ fn a_node_that_truncates_elects_a_leader_without_committed_entries() {
 #[test]
 fn a_repair_waits_for_the_only_intact_copy_and_takes_a_round_trip() {
     let run = Run::built_in("corrupt-disk", &[]);
-    let repaired =
-        run.first(|disk_event| matches!(disk_event, DiskEvent::EntryRepaired { from, .. } if from.0 == 0)).unwrap();
+    let repaired = run
+        .first(
+            |disk_event| matches!(disk_event, DiskEvent::EntryRepaired { from, .. } if from.0 == 0),
+        )
+        .unwrap();
     assert!((8_010_000..8_400_000).contains(&repaired.at.0), "{repaired:?}");
-    let restarted = run.trace.iter().find(|event| event.kind == EventKind::ReplicaRestarted).unwrap();
+    let restarted =
+        run.trace.iter().find(|event| event.kind == EventKind::ReplicaRestarted).unwrap();
     assert_eq!(restarted.cause, Some(repaired.seq));
     assert_eq!(run.violated_invariant(), None);
     assert_eq!(run.disks().down, 0);
@@ -133,9 +143,19 @@ fn without_an_intact_copy_the_nodes_wait() {
 
 #[test]
 fn uncommitted_corrupted_entry_is_truncated_after_the_leader_confirms() {
-    let steps = ["1s, partition: [[n1], [n2, n3]]", "1.01s, write: A", "1.1s, crash: n1", "1.2s, heal: all"];
-    let run = Run::scripted("", &[&steps[..], &["2s, corrupt_disk: {node: n1}", "3s, restart: n1"]].concat());
-    assert!(run.first(|disk_event| matches!(disk_event, DiskEvent::EntryUncommitted { .. })).is_some());
+    let steps = [
+        "1s, partition: [[n1], [n2, n3]]",
+        "1.01s, write: A",
+        "1.1s, crash: n1",
+        "1.2s, heal: all",
+    ];
+    let run = Run::scripted(
+        "",
+        &[&steps[..], &["2s, corrupt_disk: {node: n1}", "3s, restart: n1"]].concat(),
+    );
+    assert!(
+        run.first(|disk_event| matches!(disk_event, DiskEvent::EntryUncommitted { .. })).is_some()
+    );
     assert!(run.has_recovered(20), "{:?}", run.disks());
     assert!(run.disks().truncated == 1, "{:?}", run.disks());
 }
@@ -144,16 +164,25 @@ fn uncommitted_corrupted_entry_is_truncated_after_the_leader_confirms() {
 fn an_entry_that_the_peers_have_compacted_comes_with_a_snapshot() {
     let steps = ["500ms, crash: n3", "600ms, corrupt_disk: {node: n3}", "5s, restart: n3"];
     let run = Run::scripted(", snapshot_entries: 20", &steps);
-    assert!(run.first(|disk_event| matches!(disk_event, DiskEvent::SnapshotFetched { .. })).is_some());
+    assert!(
+        run.first(|disk_event| matches!(disk_event, DiskEvent::SnapshotFetched { .. })).is_some()
+    );
     assert!(run.has_recovered(20), "{:?}", run.disks());
     assert!(run.disks().repaired == 1, "{:?}", run.disks());
 }
 
 #[test]
 fn a_snapshot_of_its_own_replaces_a_corrupted_entry_before_it_is_read() {
-    let steps = ["1s, corrupt_disk: {node: n3, back: 2}", "2s, snapshot: n3", "3s, crash: n3", "4s, restart: n3"];
+    let steps = [
+        "1s, corrupt_disk: {node: n3, back: 2}",
+        "2s, snapshot: n3",
+        "3s, crash: n3",
+        "4s, restart: n3",
+    ];
     let run = Run::scripted("", &steps);
-    assert!(run.first(|disk_event| matches!(disk_event, DiskEvent::ChecksumFailed { .. })).is_none());
+    assert!(
+        run.first(|disk_event| matches!(disk_event, DiskEvent::ChecksumFailed { .. })).is_none()
+    );
     assert!(run.has_recovered(20));
     assert!(run.disks().corrupted == 1);
 }
@@ -201,7 +230,12 @@ fn repair_stays_safe_and_live_with_a_minority_of_corrupt_disks() {
             let offset = (seed + step * 7) % 5;
             format!("{{at: {}ms, corrupt_disk: {{node: n{node}, back: {offset}}}}}", step * 250)
         };
-        let run = Run::to_end(&fault_scenario(seed, "repair", "", &(1..24).map(step).collect::<Vec<_>>().join(", ")));
+        let run = Run::to_end(&fault_scenario(
+            seed,
+            "repair",
+            "",
+            &(1..24).map(step).collect::<Vec<_>>().join(", "),
+        ));
         assert!(
             run.has_recovered(25),
             "seed {seed}: {:?} {:?} {:?}",
@@ -216,9 +250,12 @@ fn repair_stays_safe_and_live_with_a_minority_of_corrupt_disks() {
 
 #[test]
 fn only_ignoring_or_truncating_corruption_violates_safety() {
-    for (checksums, is_safe) in [("none", false), ("crash", true), ("truncate", false), ("repair", true)] {
+    for (checksums, is_safe) in
+        [("none", false), ("crash", true), ("truncate", false), ("repair", true)]
+    {
         let violates_safety = |seed: &u64| {
-            let mut world = World::new(&fault_scenario(*seed, checksums, ", corrupt_disk: 3", "")).unwrap();
+            let mut world =
+                World::new(&fault_scenario(*seed, checksums, ", corrupt_disk: 3", "")).unwrap();
             world.run(Time::NEVER, &mut ());
             world.view().broken.is_some()
         };
@@ -262,12 +299,23 @@ fn a_checkpoint_in_the_middle_of_a_repair_goes_on_like_the_run() {
 fn unsupported_corruption_is_rejected_with_the_path() {
     for (rest, path) in [
         ("control: zab\nscript: [{at: 1s, corrupt_disk: {node: n1}}]", "script.0"),
-        ("control: zab\nfaults: {random: {corrupt_disk: 1}, until: 1s}", "faults.random.corrupt_disk"),
-        ("control: raft\nscript: [{at: 1s, corrupt_disk: {node: w1}}]", "script.0.corrupt_disk.node"),
+        (
+            "control: zab\nfaults: {random: {corrupt_disk: 1}, until: 1s}",
+            "faults.random.corrupt_disk",
+        ),
+        (
+            "control: raft\nscript: [{at: 1s, corrupt_disk: {node: w1}}]",
+            "script.0.corrupt_disk.node",
+        ),
         ("control: raft\nscript: [{at: 1s, corrupt_results: w1}]", "script.0.corrupt_results"),
         ("control: raft\ndisks: {checksums: crc}", "disks.checksums"),
         ("disks: {results: true}", "disks"),
     ] {
-        assert_eq!(Scenario::parse(&format!("version: 1\nnodes: [{{}}]\nuntil: 2s\n{rest}")).unwrap_err().path, path);
+        assert_eq!(
+            Scenario::parse(&format!("version: 1\nnodes: [{{}}]\nuntil: 2s\n{rest}"))
+                .unwrap_err()
+                .path,
+            path
+        );
     }
 }

@@ -18,7 +18,9 @@ const DIAMOND: &str = "
 ";
 
 fn run(header: &str, tasks: &str) -> (World, Trace) {
-    let scenario = Scenario::parse(&format!("version: 1\n{header}\nworkload:\n  - class: jobs{tasks}")).unwrap();
+    let scenario =
+        Scenario::parse(&format!("version: 1\n{header}\nworkload:\n  - class: jobs{tasks}"))
+            .unwrap();
     let mut world = World::new(&scenario).unwrap();
     let mut trace = Trace::new(1_000_000);
     world.run(Time::NEVER, &mut trace);
@@ -45,7 +47,8 @@ fn times(world: &World, trace: &Trace) -> BTreeMap<String, (f64, f64)> {
 #[test]
 fn task_starts_when_its_last_dependency_completes() {
     for binding in ["early", "late"] {
-        let (world, trace) = run(&format!("nodes: [{{count: 2}}]\npolicies: {{binding: {binding}}}"), DIAMOND);
+        let (world, trace) =
+            run(&format!("nodes: [{{count: 2}}]\npolicies: {{binding: {binding}}}"), DIAMOND);
         let times = times(&world, &trace);
         assert_eq!(times["fetch"], (0.0, 1.0));
         assert_eq!(times["left"], (1.0, 4.0), "{binding}");
@@ -55,7 +58,10 @@ fn task_starts_when_its_last_dependency_completes() {
         assert_eq!(trace.iter().filter(released).count(), 3);
         let graph = world.graph();
         assert_eq!(graph.iter().map(|vertex| vertex.level).collect::<Vec<_>>(), [2, 1, 1, 0]);
-        assert_eq!(graph.iter().map(|vertex| vertex.critical).collect::<Vec<_>>(), [true, true, false, true]);
+        assert_eq!(
+            graph.iter().map(|vertex| vertex.critical).collect::<Vec<_>>(),
+            [true, true, false, true]
+        );
         assert!(
             world
                 .graph_progress()
@@ -68,7 +74,9 @@ fn task_starts_when_its_last_dependency_completes() {
 /// Checks the states that the web page displays (blocked, runnable, running or completed) and the task's node.
 #[test]
 fn graph_progress_reports_each_task_state_at_any_time() {
-    let text = format!("version: 1\nnodes: [{{}}]\npolicies: {{binding: late}}\nworkload:\n  - class: steps{DIAMOND}");
+    let text = format!(
+        "version: 1\nnodes: [{{}}]\npolicies: {{binding: late}}\nworkload:\n  - class: steps{DIAMOND}"
+    );
     let mut session = Session::new(Scenario::parse(&text).unwrap()).unwrap();
     let mut states_at = |seconds: f64| {
         session.seek(Time((seconds * 1e6) as u64));
@@ -135,7 +143,9 @@ fn the_order_holds_however_leaders_and_workers_fail() {
             .map(|number| {
                 // Each task depends on up to three earlier ones.
                 let after: Vec<_> = (1..=3)
-                    .filter(|distance| number >= distance * 4 && (number + seed + distance) % 2 == 0)
+                    .filter(|distance| {
+                        number >= distance * 4 && (number + seed + distance) % 2 == 0
+                    })
                     .map(|distance| format!("t{}", number - distance * 4))
                     .collect();
                 format!("      - {{name: t{number}, work: 200ms, after: [{}]}}\n", after.join(", "))
@@ -155,7 +165,11 @@ fn the_order_holds_however_leaders_and_workers_fail() {
         for vertex in world.graph() {
             for dependency in vertex.after {
                 let dependency = format!("t{dependency}");
-                assert!(times[&dependency].1 <= times[&vertex.name].0, "seed {seed}: {} and {dependency}", vertex.name);
+                assert!(
+                    times[&dependency].1 <= times[&vertex.name].0,
+                    "seed {seed}: {} and {dependency}",
+                    vertex.name
+                );
             }
         }
     }
@@ -164,13 +178,16 @@ fn the_order_holds_however_leaders_and_workers_fail() {
 #[test]
 fn cyclic_or_unknown_dependency_is_an_error_with_its_line() {
     let error = |tasks: &str| {
-        let text = format!("version: 1\nnodes: [{{}}]\nworkload:\n  - class: jobs\n    tasks:\n{tasks}");
+        let text =
+            format!("version: 1\nnodes: [{{}}]\nworkload:\n  - class: jobs\n    tasks:\n{tasks}");
         Scenario::parse(&text).unwrap_err().to_string()
     };
-    let cycle = error("      - {name: a, work: 1s, after: [b]}\n      - {name: b, work: 1s, after: [a]}\n");
+    let cycle =
+        error("      - {name: a, work: 1s, after: [b]}\n      - {name: b, work: 1s, after: [a]}\n");
     assert!(cycle.contains("tasks wait for each other: a after b after a"), "{cycle}");
     assert!(cycle.contains("line 6"), "{cycle}");
-    let unknown = error("      - {name: prepare, work: 1s}\n      - {name: b, work: 1s, after: [prepar]}\n");
+    let unknown =
+        error("      - {name: prepare, work: 1s}\n      - {name: b, work: 1s, after: [prepar]}\n");
     assert!(unknown.contains("there is no task \"prepar\""), "{unknown}");
     assert!(unknown.contains("line 7"), "{unknown}");
 }

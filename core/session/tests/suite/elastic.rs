@@ -12,7 +12,8 @@ use switchyard_world::view::View;
 use switchyard_world::world::World;
 
 fn parse(text: &str) -> Scenario {
-    Scenario::parse(&format!("version: 1\n{text}")).unwrap_or_else(|error| panic!("{error}\n{text}"))
+    Scenario::parse(&format!("version: 1\n{text}"))
+        .unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
 pub fn built_in(key: &str, overrides: &[(&str, &str)]) -> Scenario {
@@ -35,7 +36,8 @@ impl Run {
     }
 
     fn metric(&self, name: &str) -> f64 {
-        switchyard_world::expect::metric_value(&self.view, name).unwrap_or_else(|| panic!("no {name}"))
+        switchyard_world::expect::metric_value(&self.view, name)
+            .unwrap_or_else(|| panic!("no {name}"))
     }
 
     /// Returns the scaling and data movement events, with their times in whole seconds.
@@ -80,5 +82,8 @@ fn a_run_shows_only_the_parts_that_it_uses() {
     };
     assert_eq!(parts(&built_in("metastable", &[])), (false, true));
     assert_eq!(parts(&built_in("shard-join", &[])), (true, false));
-    assert_eq!(parts(&built_in("shard-join", &[("policies.client", "{timeout: 1s}")])), (true, true));
+    assert_eq!(
+        parts(&built_in("shard-join", &[("policies.client", "{timeout: 1s}")])),
+        (true, true)
+    );
 }

@@ -14,7 +14,10 @@ fn inputs(text: &str) -> Vec<Step> {
 
 fn solved(key: &str) -> (Exercise, Vec<Step>) {
     let file = format!("{}/../../tests/solutions/{key}.yaml", env!("CARGO_MANIFEST_DIR"));
-    (exercise(key).expect("it is in the table"), inputs(&std::fs::read_to_string(file).expect("it has a solution")))
+    (
+        exercise(key).expect("it is in the table"),
+        inputs(&std::fs::read_to_string(file).expect("it has a solution")),
+    )
 }
 
 #[test]
@@ -49,7 +52,10 @@ fn nothing_but_a_solution_has_a_code() {
     assert_eq!(refusal(submit), Refused::Foul(RuleViolation::MayNot("submit".to_owned())));
     let many = format!("[{}]", [r#"{"at": "1s", "pause": "n1"}"#; 3].join(","));
     assert_eq!(refusal(&many), Refused::Foul(RuleViolation::TooMany(2)));
-    assert!(matches!(refusal(r#"[{"at": "1s", "pause": "n9"}]"#), Refused::Foul(RuleViolation::Wrong(_))));
+    assert!(matches!(
+        refusal(r#"[{"at": "1s", "pause": "n9"}]"#),
+        Refused::Foul(RuleViolation::Wrong(_))
+    ));
 }
 
 #[test]

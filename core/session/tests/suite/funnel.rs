@@ -21,9 +21,12 @@ fn run(text: &str) -> (World, Trace) {
 /// Returns the node and name of each ready container, such as `a web-1`, sorted.
 fn placements(world: &World) -> Vec<String> {
     let view = world.view();
-    let ready = view.containers.iter().filter(|container| container.status == ContainerStatus::Ready);
+    let ready =
+        view.containers.iter().filter(|container| container.status == ContainerStatus::Ready);
     let mut placed: Vec<String> = ready
-        .map(|container| format!("{} {}", view.workers[container.node.unwrap().index()].name, container.name))
+        .map(|container| {
+            format!("{} {}", view.workers[container.node.unwrap().index()].name, container.name)
+        })
         .collect();
     placed.sort_unstable();
     placed
@@ -31,9 +34,8 @@ fn placements(world: &World) -> Vec<String> {
 
 fn container_of(kind: &EventKind) -> Option<switchyard_base::ids::ContainerId> {
     match *kind {
-        EventKind::ContainerPlaced { container, .. } | EventKind::ContainerUnplaced { container, .. } => {
-            Some(container)
-        }
+        EventKind::ContainerPlaced { container, .. }
+        | EventKind::ContainerUnplaced { container, .. } => Some(container),
         _ => None,
     }
 }
@@ -41,7 +43,8 @@ fn container_of(kind: &EventKind) -> Option<switchyard_base::ids::ContainerId> {
 /// Returns the funnels of all placement attempts for the container `name`.
 fn funnels(world: &World, trace: &Trace, name: &str) -> Vec<FunnelView> {
     let decisions = trace.iter().filter(|event| {
-        container_of(&event.kind).is_some_and(|container| world.container_name(container).as_deref() == Some(name))
+        container_of(&event.kind)
+            .is_some_and(|container| world.container_name(container).as_deref() == Some(name))
     });
     decisions.map(|event| world.funnel(event.seq).unwrap()).collect()
 }
@@ -77,15 +80,25 @@ fn containers_that_avoid_each_other_are_one_to_a_node_and_the_rest_wait() {
 "
     ));
     assert_eq!(placements(&world), ["a db-1", "b db-2", "c db-3"]);
-    let [pending] = &funnels(&world, &trace, "db-4")[..] else { panic!("it is tried once, as nothing changes") };
-    assert_eq!(pending.pending.as_deref(), Some("0/4 nodes are available: 1 TaintToleration, 3 InterPodAffinity"));
+    let [pending] = &funnels(&world, &trace, "db-4")[..] else {
+        panic!("it is tried once, as nothing changes")
+    };
+    assert_eq!(
+        pending.pending.as_deref(),
+        Some("0/4 nodes are available: 1 TaintToleration, 3 InterPodAffinity")
+    );
     assert_eq!(pending.chosen, None);
     assert_eq!(pending.looked_at, 4);
     let left: Vec<_> = pending.stages.iter().map(|stage| (stage.filter, stage.left)).collect();
     assert_eq!(left[2], (Filter::TaintToleration, 3));
     assert_eq!(left[6], (Filter::InterPodAffinity, 0));
-    let Outcome::Rejected(reasons) = &pending.nodes[0].outcome else { panic!("{:?}", pending.nodes[0]) };
-    assert!(matches!(&reasons[0].reason, Reason::Refused { domain, .. } if domain == "a"), "{reasons:?}");
+    let Outcome::Rejected(reasons) = &pending.nodes[0].outcome else {
+        panic!("{:?}", pending.nodes[0])
+    };
+    assert!(
+        matches!(&reasons[0].reason, Reason::Refused { domain, .. } if domain == "a"),
+        "{reasons:?}"
+    );
     let view = world.view();
     let waiting = view.containers.iter().find(|container| container.name == "db-4").unwrap();
     assert_eq!(waiting.ruled_out, [(Verdict::TooClose, 3), (Verdict::Tainted, 1)]);
@@ -119,8 +132,15 @@ services:
         Outcome::Rejected(reasons) => reasons[0].reason.clone(),
         other => panic!("{other:?}"),
     };
-    assert_eq!(reason(0), Reason::Insufficient { resource: "cpu".into(), asked: 1_000, free: 0, allocatable: 1_000 });
-    assert!(matches!(reason(1), Reason::Skew { count: 2, own: 1, least: 1, max_skew: 1, .. }), "{:?}", reason(1));
+    assert_eq!(
+        reason(0),
+        Reason::Insufficient { resource: "cpu".into(), asked: 1_000, free: 0, allocatable: 1_000 }
+    );
+    assert!(
+        matches!(reason(1), Reason::Skew { count: 2, own: 1, least: 1, max_skew: 1, .. }),
+        "{:?}",
+        reason(1)
+    );
 }
 
 #[test]
@@ -139,7 +159,10 @@ fn the_winner_has_the_largest_total_and_the_total_is_the_sum_of_its_parts() {
         assert_eq!(funnel.looked_at, reason.among);
         let totals = funnel.nodes.iter().filter_map(|candidate| match &candidate.outcome {
             Outcome::Scored { plugins, total } => {
-                assert_eq!(plugins.iter().map(|plugin| plugin.normalized * plugin.weight).sum::<i64>(), *total);
+                assert_eq!(
+                    plugins.iter().map(|plugin| plugin.normalized * plugin.weight).sum::<i64>(),
+                    *total
+                );
                 Some((candidate.node, *total))
             }
             _ => None,
@@ -176,15 +199,23 @@ fn higher_priority_container_is_placed_once_its_victims_have_stopped() {
     let (world, trace) = run(URGENT);
     let preempted: Vec<_> = trace
         .iter()
-        .filter(|event| matches!(event.kind, EventKind::ContainerStopping { reason: StopReason::Preempted, .. }))
+        .filter(|event| {
+            matches!(event.kind, EventKind::ContainerStopping { reason: StopReason::Preempted, .. })
+        })
         .collect();
     assert_eq!(preempted.len(), 2, "as many as it takes, and once");
-    let mut placed = trace.iter().filter(|event| matches!(event.kind, EventKind::ContainerPlaced { .. }));
+    let mut placed =
+        trace.iter().filter(|event| matches!(event.kind, EventKind::ContainerPlaced { .. }));
     let placed = placed.next_back().unwrap();
-    assert!((placed.at.as_secs_f64() - 12.0).abs() < 0.1, "when they are gone, not at {}", placed.at);
+    assert!(
+        (placed.at.as_secs_f64() - 12.0).abs() < 0.1,
+        "when they are gone, not at {}",
+        placed.at
+    );
     assert_eq!(placements(&world).len(), 3, "{:?}", placements(&world));
     let view = world.view();
-    let waiting = view.containers.iter().filter(|container| container.status == ContainerStatus::Pending);
+    let waiting =
+        view.containers.iter().filter(|container| container.status == ContainerStatus::Pending);
     assert_eq!(waiting.count(), 2, "those that made way wait again");
 }
 
@@ -192,7 +223,8 @@ fn higher_priority_container_is_placed_once_its_victims_have_stopped() {
 fn no_preemption_for_equal_priority_or_if_the_container_still_would_not_fit() {
     for other in ["priority: 0, requests: {cpu: 2}", "priority: 10, requests: {cpu: 3}"] {
         let (_, trace) = run(&URGENT.replace("requests: {cpu: 2}, priority: 10", other));
-        let stopping = trace.iter().filter(|event| matches!(event.kind, EventKind::ContainerStopping { .. }));
+        let stopping =
+            trace.iter().filter(|event| matches!(event.kind, EventKind::ContainerStopping { .. }));
         assert_eq!(stopping.count(), 0, "{other}");
     }
 }
@@ -201,7 +233,9 @@ fn no_preemption_for_equal_priority_or_if_the_container_still_would_not_fit() {
 fn preemption_prefers_victims_whose_disruption_budget_allows_it() {
     let (_, trace) = run(&URGENT.replace("{name: batch, replicas: 4,", "{name: kept, replicas: 2, requests: {cpu: 1}, budget: {min_available: 2}, node_selector: {kubernetes.io/hostname: a}}\n- {name: batch, replicas: 2,"));
     let preempted = trace.iter().filter_map(|event| match event.kind {
-        EventKind::ContainerStopping { container, reason: StopReason::Preempted } => Some(container.0),
+        EventKind::ContainerStopping { container, reason: StopReason::Preempted } => {
+            Some(container.0)
+        }
         _ => None,
     });
     // The service `kept` has containers 0 and 1, on node `a`.
@@ -252,12 +286,20 @@ policies: {binding: late, place: kube}
 ";
     let mut session = Session::new(Scenario::parse(text).unwrap()).unwrap();
     session.seek(Time(1_000_000));
-    let named = |name: &str| (0..4).map(TaskId).find(|task| session.task_name(*task) == name).unwrap();
+    let named =
+        |name: &str| (0..4).map(TaskId).find(|task| session.task_name(*task) == name).unwrap();
     let third = session.prospect(named("third")).unwrap();
     assert_eq!(third.chosen, None);
     assert_eq!(third.looked_at, 2);
-    let Outcome::Rejected(reasons) = &third.nodes[1].outcome else { panic!("{:?}", third.nodes[1]) };
-    let expected = Reason::Insufficient { resource: "cpu".into(), asked: 2_000, free: 1_000, allocatable: 4_000 };
+    let Outcome::Rejected(reasons) = &third.nodes[1].outcome else {
+        panic!("{:?}", third.nodes[1])
+    };
+    let expected = Reason::Insufficient {
+        resource: "cpu".into(),
+        asked: 2_000,
+        free: 1_000,
+        allocatable: 4_000,
+    };
     assert_eq!(reasons[0].reason, expected);
     // The next in the queue would fit, and waits for its turn.
     assert_eq!(session.prospect(named("fourth")).unwrap().chosen, Some(NodeId(1)));
@@ -269,7 +311,8 @@ policies: {binding: late, place: kube}
 #[test]
 fn only_the_last_thousand_funnels_are_kept() {
     let (world, trace) = run(&TASKS.replace("until: 60s", "until: 20m"));
-    let assigned = trace.iter().filter(|event| matches!(event.kind, EventKind::TaskAssigned { .. }));
+    let assigned =
+        trace.iter().filter(|event| matches!(event.kind, EventKind::TaskAssigned { .. }));
     let assigned: Vec<_> = assigned.map(|event| event.seq).collect();
     assert!(assigned.len() > 1_100);
     assert!(world.funnels().eq(assigned[assigned.len() - 1_000..].iter().copied()));
@@ -281,8 +324,10 @@ fn rewound_session_has_the_funnels_of_past_decisions() {
     let text = format!("version: 1\n{URGENT}");
     let mut session = Session::new(Scenario::parse(&text).unwrap()).unwrap();
     session.seek(Time::NEVER);
-    let placed: Vec<_> = session.trace().iter().filter(|event| container_of(&event.kind).is_some()).collect();
-    let all: Vec<_> = placed.iter().map(|event| (event.seq, session.funnel(event.seq).unwrap())).collect();
+    let placed: Vec<_> =
+        session.trace().iter().filter(|event| container_of(&event.kind).is_some()).collect();
+    let all: Vec<_> =
+        placed.iter().map(|event| (event.seq, session.funnel(event.seq).unwrap())).collect();
     let early = placed.iter().filter(|event| event.at <= Time(5_000_000)).count();
     assert!(0 < early);
     assert!(early < all.len());
@@ -303,7 +348,8 @@ fn a_new_leader_places_by_the_same_rules() {
 script: [{{at: 5s, crash: {crashed}}}, {{at: 10s, scale: {{service: web, replicas: 7}}}}]
 "
         ));
-        let leaderships = trace.iter().filter(|event| matches!(event.kind, EventKind::TookOffice { .. }));
+        let leaderships =
+            trace.iter().filter(|event| matches!(event.kind, EventKind::TookOffice { .. }));
         changes += leaderships.count() - 1;
         let placed = placements(&world);
         let east = placed.iter().filter(|placement| placement.starts_with(['a', 'b'])).count();

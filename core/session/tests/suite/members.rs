@@ -18,7 +18,8 @@ until: 60s
 script: [{{at: 1ms, timeout: n1}}]
 "
     );
-    let mut session = Session::new(Scenario::parse(&text).unwrap_or_else(|error| panic!("{error}"))).unwrap();
+    let mut session =
+        Session::new(Scenario::parse(&text).unwrap_or_else(|error| panic!("{error}"))).unwrap();
     session.seek(Time(1_000_000));
     session
 }
@@ -130,17 +131,27 @@ fn read(session: &mut Session, node: &str, mode: ReadWay) -> (Option<ReadRule>, 
 fn read_uses_the_requested_mode() {
     let mut session = session(", reads: lease, check_quorum: false");
     assert_eq!(read(&mut session, "n1", ReadWay::Lease), (Some(ReadRule::Lease), Some(false)));
-    assert_eq!(read(&mut session, "n1", ReadWay::ReadIndex), (Some(ReadRule::QuorumAnswered), Some(false)));
-    assert_eq!(read(&mut session, "n2", ReadWay::ReadIndex), (Some(ReadRule::QuorumAnswered), Some(false)));
+    assert_eq!(
+        read(&mut session, "n1", ReadWay::ReadIndex),
+        (Some(ReadRule::QuorumAnswered), Some(false))
+    );
+    assert_eq!(
+        read(&mut session, "n2", ReadWay::ReadIndex),
+        (Some(ReadRule::QuorumAnswered), Some(false))
+    );
     assert_eq!(read(&mut session, "n2", ReadWay::Lease), (Some(ReadRule::Lease), Some(false)));
     act(
         &mut session,
-        Input::Partition(vec![vec!["n1".into()], ["n2", "n3", "gateway", "w1", "w2"].map(String::from).to_vec()]),
+        Input::Partition(vec![
+            vec!["n1".into()],
+            ["n2", "n3", "gateway", "w1", "w2"].map(String::from).to_vec(),
+        ]),
     );
     // The isolated leader has neither a quorum nor a lease, and a local read returns stale data.
     assert_eq!(read(&mut session, "n1", ReadWay::ReadIndex), (None, None));
     assert_eq!(read(&mut session, "n1", ReadWay::Lease), (None, None));
     assert_eq!(read(&mut session, "n1", ReadWay::Stale), (Some(ReadRule::Local), Some(true)));
-    let leader_count = session.view().control.iter().filter(|node| node.replica.role == Role::Leader).count();
+    let leader_count =
+        session.view().control.iter().filter(|node| node.replica.role == Role::Leader).count();
     assert_eq!(leader_count, 2, "it still believes to lead");
 }

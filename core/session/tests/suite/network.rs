@@ -31,7 +31,8 @@ fn max_in_flight(trace: &Trace, from: Site, to: Site) -> usize {
             EventKind::MessageSent { to: receiver, .. } if (event.site, receiver) == (from, to) => {
                 in_flight.insert(event.seq, ());
             }
-            EventKind::MessageDelivered { message, .. } | EventKind::MessageDropped { message, .. } => {
+            EventKind::MessageDelivered { message, .. }
+            | EventKind::MessageDropped { message, .. } => {
                 in_flight.remove(&message);
             }
             _ => {}
@@ -54,7 +55,8 @@ script:
 
 #[test]
 fn a_slow_control_node_takes_its_time_over_each_message() {
-    let (world, trace) = run(&format!("{THREE_REPLICAS}  - {{at: 1s, slow: {{node: n2, delay: 20ms}}}}\n"));
+    let (world, trace) =
+        run(&format!("{THREE_REPLICAS}  - {{at: 1s, slow: {{node: n2, delay: 20ms}}}}\n"));
     let n1 = Site::Control(ReplicaId(0));
     let n2 = Site::Control(ReplicaId(1));
     let mut answers = 0;
@@ -68,14 +70,18 @@ fn a_slow_control_node_takes_its_time_over_each_message() {
     }
     assert!(answers > 100, "{answers}");
     let view = world.view();
-    assert_eq!([0, 1, 2].map(|node: usize| view.control[node].health), [Health::Up, Health::Slow, Health::Up]);
+    assert_eq!(
+        [0, 1, 2].map(|node: usize| view.control[node].health),
+        [Health::Up, Health::Slow, Health::Up]
+    );
     assert!(trace.iter().any(|event| event.site == n1), "the leader goes on");
     assert_eq!(view.control_tally.term, 1, "whoever keeps up does not campaign");
 }
 
 #[test]
 fn a_leader_that_is_too_slow_is_replaced_and_comes_back_as_a_follower() {
-    let slow = "  - {at: 2s, slow: {node: n1, delay: 400ms}}\n  - {at: 6s, slow: {node: n1, delay: 0s}}\n";
+    let slow =
+        "  - {at: 2s, slow: {node: n1, delay: 400ms}}\n  - {at: 6s, slow: {node: n1, delay: 0s}}\n";
     let (world, _) = run(&format!("{THREE_REPLICAS}{slow}"));
     let view = world.view();
     assert!(view.control_tally.offices > 1, "{:?}", view.control_tally);
@@ -116,7 +122,8 @@ fn a_node_whose_disk_is_too_far_behind_reads_no_more_until_it_has_caught_up() {
 #[test]
 fn link_holds_a_bounded_number_of_messages() {
     let text = THREE_REPLICAS.replace("nodes: 3}", "nodes: 3, heartbeat: 1ms}");
-    let (_, trace) = run(&format!("{text}  - {{at: 1s, impair: {{from: n1, to: all, delay: 1h}}}}\n"));
+    let (_, trace) =
+        run(&format!("{text}  - {{at: 1s, impair: {{from: n1, to: all, delay: 1h}}}}\n"));
     let n1 = Site::Control(ReplicaId(0));
     let n2 = Site::Control(ReplicaId(1));
     assert_eq!(max_in_flight(&trace, n1, n2), 1_024);
@@ -144,7 +151,8 @@ workload: [{arrivals: {deterministic: {every: 200ms}}, service: {fixed: 300ms}, 
 /// A cut link delivers nothing, even in a network without latency.
 #[test]
 fn isolated_worker_is_declared_dead_and_rejoins() {
-    let (world, trace) = run(&format!("{TWO_WORKERS}script: [{{at: 1s, isolate: w1}}, {{at: 3s, heal: all}}]\n"));
+    let (world, trace) =
+        run(&format!("{TWO_WORKERS}script: [{{at: 1s, isolate: w1}}, {{at: 3s, heal: all}}]\n"));
     assert_eq!(world.tally().completed, 20);
     let down = trace.iter().find(|event| matches!(event.kind, EventKind::NodeDown { .. })).unwrap();
     let up = trace.iter().find(|event| matches!(event.kind, EventKind::NodeUp { .. })).unwrap();
@@ -157,11 +165,17 @@ fn isolated_worker_is_declared_dead_and_rejoins() {
 
 #[test]
 fn run_ends_even_if_a_link_stays_cut() {
-    for cut in ["isolate: w1", "impair: {from: w1, to: control, loss: 1}", "cut: {from: control, to: w1}"] {
+    for cut in
+        ["isolate: w1", "impair: {from: w1, to: control, loss: 1}", "cut: {from: control, to: w1}"]
+    {
         for detect in [", detect: {heartbeat: 100ms, timeout: 450ms}", ""] {
             let text = TWO_WORKERS.replace(", detect: {heartbeat: 100ms, timeout: 450ms}", detect);
-            let mut world = World::new(&scenario(&format!("{text}script: [{{at: 1s, {cut}}}]\n"))).unwrap();
-            assert!(world.run_some(Time::NEVER, 200_000, &mut ()), "{cut}{detect} goes on for ever");
+            let mut world =
+                World::new(&scenario(&format!("{text}script: [{{at: 1s, {cut}}}]\n"))).unwrap();
+            assert!(
+                world.run_some(Time::NEVER, 200_000, &mut ()),
+                "{cut}{detect} goes on for ever"
+            );
         }
     }
 }
@@ -173,7 +187,12 @@ fn messages_of_every_kind_are_held_dropped_and_delivered() {
     let mut session = Session::new(scenario(&text)).unwrap();
     session.seek(Time(210_000));
     let find_in_flight = |session: &Session, kind: MessageKind| {
-        session.view().messages.into_iter().find(|message| message.what == kind).map(|message| message.id)
+        session
+            .view()
+            .messages
+            .into_iter()
+            .find(|message| message.what == kind)
+            .map(|message| message.id)
     };
     let submit = find_in_flight(&session, MessageKind::Submit).unwrap();
     session.act(Input::Drop(submit.0)).unwrap();
@@ -186,7 +205,8 @@ fn messages_of_every_kind_are_held_dropped_and_delivered() {
     assert!(session.act(Input::Drop(submit.0)).is_err(), "that try is over");
     session.act(Input::Hold(retransmission.0)).unwrap();
     session.seek(Time(2_050_000));
-    let held = session.view().messages.into_iter().find(|message| message.id == retransmission).unwrap();
+    let held =
+        session.view().messages.into_iter().find(|message| message.id == retransmission).unwrap();
     assert_eq!(held.due, Time::NEVER);
     assert_eq!(session.view().tally.submitting, 1);
     session.act(Input::Deliver(retransmission.0)).unwrap();
@@ -217,13 +237,20 @@ script:
     let duplicates = dropped(&trace, DropReason::Duplicate);
     assert!(duplicates.len() > 10, "{}", duplicates.len());
     for site in [Site::Gateway, Site::Worker(switchyard_base::ids::NodeId(0))] {
-        assert!(dropped(&trace, DropReason::Lost).iter().any(|event| event.site == site), "nothing lost at {site:?}");
+        assert!(
+            dropped(&trace, DropReason::Lost).iter().any(|event| event.site == site),
+            "nothing lost at {site:?}"
+        );
     }
     // Connections preserve order, so submissions reach the gateway in the order in which they were sent.
     let mut last = None;
     for event in trace.iter().filter(|event| event.site == Site::Gateway) {
-        let EventKind::MessageDelivered { message, what: MessageKind::Submit } = event.kind else { continue };
-        let EventKind::MessageSent { task, .. } = trace.get(message).unwrap().kind else { continue };
+        let EventKind::MessageDelivered { message, what: MessageKind::Submit } = event.kind else {
+            continue;
+        };
+        let EventKind::MessageSent { task, .. } = trace.get(message).unwrap().kind else {
+            continue;
+        };
         assert!(task > last, "{task:?} after {last:?}");
         last = task;
     }
@@ -234,11 +261,14 @@ script:
 fn errors_name_unknown_sites() {
     let mut world = World::new(&scenario(TWO_WORKERS)).unwrap();
     world.run(Time(1), &mut ());
-    let impair = |from: &str| Input::Impair(Impair { from: from.to_owned(), to: "w1".to_owned(), ..Impair::default() });
+    let impair = |from: &str| {
+        Input::Impair(Impair { from: from.to_owned(), to: "w1".to_owned(), ..Impair::default() })
+    };
     for name in ["control", "gateway", "w2", "client/tasks"] {
         assert_eq!(world.allows(&impair(name)), Ok(()), "{name}");
     }
-    let all = Input::Impair(Impair { from: "all".to_owned(), to: "all".to_owned(), ..Impair::default() });
+    let all =
+        Input::Impair(Impair { from: "all".to_owned(), to: "all".to_owned(), ..Impair::default() });
     assert!(world.allows(&impair("all")).is_ok());
     assert!(world.allows(&all).is_err());
     for name in ["n1", "client/other", "w3"] {
@@ -256,13 +286,16 @@ fn errors_name_unknown_sites() {
         ("impair: {from: client/mail, to: gateway}", "script.0.impair.from"),
         ("isolate: n1", "script.0.isolate"),
     ] {
-        let error = Scenario::parse(&format!("{TWO_WORKERS}script: [{{at: 1s, {step}}}]\n")).unwrap_err();
+        let error =
+            Scenario::parse(&format!("{TWO_WORKERS}script: [{{at: 1s, {step}}}]\n")).unwrap_err();
         assert_eq!(error.path, path, "{error}");
     }
-    for (step, path) in
-        [("slow: {node: n1}", "script.1.slow.delay"), ("slow: {node: leader, factor: 2}", "script.1.slow.factor")]
-    {
-        let error = Scenario::parse(&format!("{THREE_REPLICAS}  - {{at: 1s, {step}}}\n")).unwrap_err();
+    for (step, path) in [
+        ("slow: {node: n1}", "script.1.slow.delay"),
+        ("slow: {node: leader, factor: 2}", "script.1.slow.factor"),
+    ] {
+        let error =
+            Scenario::parse(&format!("{THREE_REPLICAS}  - {{at: 1s, {step}}}\n")).unwrap_err();
         assert_eq!(error.path, path, "{error}");
     }
 }

@@ -51,9 +51,16 @@ fn every_task_is_done_and_no_node_overfull_under_every_rule() {
                 let to = world.now() + switchyard_base::clock::Duration::from_millis(700);
                 world.run(to, &mut ());
                 for worker in world.view().workers {
-                    let is_overcommitted =
-                        worker.used.iter().zip(worker.capacity).any(|(used, capacity)| *used > capacity + 1e-9);
-                    assert!(!is_overcommitted, "{policy} {seed}: {} holds {:?}", worker.name, worker.used);
+                    let is_overcommitted = worker
+                        .used
+                        .iter()
+                        .zip(worker.capacity)
+                        .any(|(used, capacity)| *used > capacity + 1e-9);
+                    assert!(
+                        !is_overcommitted,
+                        "{policy} {seed}: {} holds {:?}",
+                        worker.name, worker.used
+                    );
                 }
             }
             let tally = world.tally();
@@ -77,7 +84,10 @@ fn decision_records_feasible_nodes_and_their_scores() {
         assert_eq!(candidates[0].verdict, Verdict::Chosen);
         for other in &candidates[1..] {
             match other.verdict {
-                Verdict::Passed => assert!(other.score >= candidates[0].score, "the least is left on the chosen one"),
+                Verdict::Passed => assert!(
+                    other.score >= candidates[0].score,
+                    "the least is left on the chosen one"
+                ),
                 _ => ruled_out += 1,
             }
         }
@@ -94,7 +104,10 @@ fn bounds(policy: &str) -> (u32, u32) {
     let mut seen = 0;
     let mut proved = 0;
     for event in trace.iter() {
-        let EventKind::TaskAssigned { node, why: DecisionReason { rule: Rule::Place(_), .. }, .. } = event.kind else {
+        let EventKind::TaskAssigned {
+            node, why: DecisionReason { rule: Rule::Place(_), .. }, ..
+        } = event.kind
+        else {
             continue;
         };
         let candidates: Vec<_> = trace.candidates(event.seq).collect();
@@ -104,8 +117,16 @@ fn bounds(policy: &str) -> (u32, u32) {
         assert_eq!(chosen.verdict, Verdict::Chosen, "{policy}");
         assert_eq!(bound.who, CandidateId::Bound, "{policy}");
         let reached = chosen.score == bound.score;
-        assert_eq!(bound.verdict, if reached { Verdict::Proved } else { Verdict::Unproved }, "{policy}");
-        let within = if policy == "knapsack" { chosen.score <= bound.score } else { chosen.score >= bound.score };
+        assert_eq!(
+            bound.verdict,
+            if reached { Verdict::Proved } else { Verdict::Unproved },
+            "{policy}"
+        );
+        let within = if policy == "knapsack" {
+            chosen.score <= bound.score
+        } else {
+            chosen.score >= bound.score
+        };
         assert!(within, "{policy}: {} and {}", chosen.score, bound.score);
         seen += 1;
         proved += u32::from(reached);
@@ -150,7 +171,9 @@ fn packing_leaves_capacity_for_a_large_task_but_spreading_does_not() {
         let view = run_fragmentation(policy);
         view.classes.iter().find(|class| class.name == "large").unwrap().metrics.wait.max
     };
-    for (policy, expected) in [("first_fit", 0.0), ("best_fit", 0.0), ("next_fit", 0.0), ("worst_fit", 8.0)] {
+    for (policy, expected) in
+        [("first_fit", 0.0), ("best_fit", 0.0), ("next_fit", 0.0), ("worst_fit", 8.0)]
+    {
         assert_eq!(wait(policy), expected, "{policy}");
     }
 }
@@ -187,13 +210,19 @@ workload:
 fn a_plan_of_the_whole_graph_beats_the_next_free_node() {
     let first_fit = graph_makespan("first_fit");
     for policy in ["heft", "cpop"] {
-        assert!(graph_makespan(policy) < 0.9 * first_fit, "{policy}: {} against {first_fit}", graph_makespan(policy));
+        assert!(
+            graph_makespan(policy) < 0.9 * first_fit,
+            "{policy}: {} against {first_fit}",
+            graph_makespan(policy)
+        );
     }
 }
 
 #[test]
 fn placement_with_early_binding_is_an_error_that_suggests_late_binding() {
-    let error = Scenario::parse("version: 1\nnodes: [{}]\npolicies: {place: best_fit}\nworkload: []").unwrap_err();
+    let error =
+        Scenario::parse("version: 1\nnodes: [{}]\npolicies: {place: best_fit}\nworkload: []")
+            .unwrap_err();
     assert!(error.to_string().contains("best_fit chooses among nodes with room"), "{error}");
     assert!(error.to_string().contains("binding: late"), "{error}");
 }

@@ -61,7 +61,9 @@ fn predicates_evaluate_against_the_world() {
     ] {
         assert_eq!(parse(text).holds(&world, EventCategories::default()), holds, "{text}");
     }
-    let same = format!("queue of w3 = {queue} and tally.completed == {done} and queue of w3 >= queue of w3");
+    let same = format!(
+        "queue of w3 = {queue} and tally.completed == {done} and queue of w3 >= queue of w3"
+    );
     assert!(parse(&same).holds(&world, EventCategories::default()), "{same}");
 }
 
@@ -107,8 +109,14 @@ fn parse_errors_have_a_position() {
 #[test]
 fn names_are_those_of_the_scenario() {
     let scenario = builtin::scenario("playground").unwrap();
-    for good in ["queue of w8 > 1", "w1 is down", "n5 leads", "task T7 finished", "tally.completed > 3", "\"w1\" slow"]
-    {
+    for good in [
+        "queue of w8 > 1",
+        "w1 is down",
+        "n5 leads",
+        "task T7 finished",
+        "tally.completed > 3",
+        "\"w1\" slow",
+    ] {
         assert_eq!(parse(good).check(&scenario.names()), Ok(()), "{good}");
     }
     for (text, at, expected) in [
@@ -139,12 +147,25 @@ fn a_run_stops_at_exactly_the_event() {
     let mut session = Session::new(builtin::scenario("playground").unwrap()).unwrap();
     let hit = stop(&mut session, "task T7 finished").unwrap();
     let event = session.trace().get(hit.event).unwrap();
-    assert!(matches!(event.kind, EventKind::TaskCompleted { task, .. } if task.0 == 6), "{event:?}");
-    assert_eq!(session.task(switchyard_base::ids::TaskId(6)).unwrap().status, TaskStatus::Completed);
+    assert!(
+        matches!(event.kind, EventKind::TaskCompleted { task, .. } if task.0 == 6),
+        "{event:?}"
+    );
+    assert_eq!(
+        session.task(switchyard_base::ids::TaskId(6)).unwrap().status,
+        TaskStatus::Completed
+    );
     let end = session.view().next;
-    assert_eq!(session.trace().iter().next_back().map(|event| event.seq.0 + 1), Some(end.0), "nothing was seen beyond");
+    assert_eq!(
+        session.trace().iter().next_back().map(|event| event.seq.0 + 1),
+        Some(end.0),
+        "nothing was seen beyond"
+    );
     session.step_back();
-    assert_ne!(session.task(switchyard_base::ids::TaskId(6)).unwrap().status, TaskStatus::Completed);
+    assert_ne!(
+        session.task(switchyard_base::ids::TaskId(6)).unwrap().status,
+        TaskStatus::Completed
+    );
     // The predicate stays true, so it does not trigger again.
     session.step();
     assert_eq!(session.view().next, end);
@@ -159,9 +180,16 @@ fn a_run_stops_at_exactly_the_event() {
     session.seek(Time::ZERO);
     for nth in 1..=2 {
         let hit = stop(&mut session, "on leader change").unwrap();
-        assert!(EventCategory::LeaderChange.matches(session.trace().get(hit.event).unwrap()), "leader change {nth}");
+        assert!(
+            EventCategory::LeaderChange.matches(session.trace().get(hit.event).unwrap()),
+            "leader change {nth}"
+        );
     }
-    assert_eq!(session.view().control_tally.offices, 1, "the second one leads and has not taken office");
+    assert_eq!(
+        session.view().control_tally.offices,
+        1,
+        "the second one leads and has not taken office"
+    );
 }
 
 #[test]
@@ -194,17 +222,31 @@ fn breakpoint_hits_the_same_event_after_rewinding() {
 fn the_events_before_and_after_are_found() {
     let mut session = Session::new(builtin::scenario("playground").unwrap()).unwrap();
     session.seek(Time(60_000_000));
-    for kind in [EventCategory::Completion, EventCategory::Commit, EventCategory::LeaderChange, EventCategory::Crash] {
+    for kind in [
+        EventCategory::Completion,
+        EventCategory::Commit,
+        EventCategory::LeaderChange,
+        EventCategory::Crash,
+    ] {
         session.seek(Time(30_000_000));
-        let expected: Vec<_> =
-            session.trace().iter().filter(|event| kind.matches(event)).map(|event| event.seq).collect();
+        let expected: Vec<_> = session
+            .trace()
+            .iter()
+            .filter(|event| kind.matches(event))
+            .map(|event| event.seq)
+            .collect();
         let last = session.last_known(kind).unwrap();
         session.visit(last);
         assert!(session.view().next > last);
         assert!(session.now() <= Time(30_000_000));
         assert!(expected.contains(&last));
         let next = session.next_known(kind);
-        assert_eq!(next, expected.iter().copied().find(|seq| *seq >= session.view().next), "{}", kind.name());
+        assert_eq!(
+            next,
+            expected.iter().copied().find(|seq| *seq >= session.view().next),
+            "{}",
+            kind.name()
+        );
         if let Some(next) = next {
             session.visit(next);
             assert!(session.view().next > next);

@@ -47,7 +47,11 @@ fn probe_metrics(control: &str, script: &str) -> ProbeFigures {
 
 fn final_view_per_protocol(key: &str) -> Vec<View> {
     let scenario = builtin::scenario(key).unwrap();
-    lanes(&scenario, &of_protocols(&scenario)).unwrap().iter().map(|lane| run(&lane.scenario).0).collect()
+    lanes(&scenario, &of_protocols(&scenario))
+        .unwrap()
+        .iter()
+        .map(|lane| run(&lane.scenario).0)
+        .collect()
 }
 
 fn meets_its_claims(scenario: &Scenario) -> bool {
@@ -62,11 +66,22 @@ fn each_mistake_example_fails_only_with_its_mistake() {
         for rule in profile(key).unwrap().mistakes {
             let scenario = Scenario::parse(rule.example).unwrap();
             let view = run(&scenario).0;
-            assert_eq!(view.protocol.map(|protocol| (protocol.key, protocol.mistake)), Some((key, Some(rule.key))));
+            assert_eq!(
+                view.protocol.map(|protocol| (protocol.key, protocol.mistake)),
+                Some((key, Some(rule.key)))
+            );
             let corrected = scenario.with(&[(&format!("control.{key}.mistake"), "none")]).unwrap();
             match view.broken {
-                Some(violation) => assert!(rule.breaks.contains(&violation.invariant), "{}: {violation:?}", rule.key),
-                None => assert!(meets_its_claims(&scenario) && !meets_its_claims(&corrected), "{}", rule.key),
+                Some(violation) => assert!(
+                    rule.breaks.contains(&violation.invariant),
+                    "{}: {violation:?}",
+                    rule.key
+                ),
+                None => assert!(
+                    meets_its_claims(&scenario) && !meets_its_claims(&corrected),
+                    "{}",
+                    rule.key
+                ),
             }
             assert_eq!(run(&corrected).0.broken, None, "{}", rule.key);
         }
@@ -76,8 +91,9 @@ fn each_mistake_example_fails_only_with_its_mistake() {
 #[test]
 fn the_scheduler_finishes_every_task_once_under_each_protocol() {
     let scenario = builtin::scenario("leader-crash").unwrap();
-    let scenario =
-        scenario.with(&[("until", "60s"), ("script", "[{at: 6s, crash: leader}, {at: 9s, crash: w1}]")]).unwrap();
+    let scenario = scenario
+        .with(&[("until", "60s"), ("script", "[{at: 6s, crash: leader}, {at: 9s, crash: w1}]")])
+        .unwrap();
     for key in keys() {
         let view = run(&scenario.with_protocols(&[ControlPolicy::new(key).unwrap()])).0;
         assert_eq!(view.tally.arrived, 94, "{key}");
@@ -103,10 +119,18 @@ fn cost_per_command_matches_the_protocol_comparison_table() {
         } else {
             "heartbeat: 5s, election_timeout_min: 20s, election_timeout_max: 40s"
         };
-        let text =
-            text(&format!("{{{key}: {{nodes: 5, snapshot_entries: 0, {long_timers}}}}}"), "compare: {probe: 40ms}", "");
-        let found = run(&Scenario::parse(&text.replace("until: 3s", "until: 40s")).unwrap()).0.metrics.probe.unwrap();
-        let costs = [found.messages, found.disk_writes, found.round_trips].map(|cost| cost.round() as i32);
+        let text = text(
+            &format!("{{{key}: {{nodes: 5, snapshot_entries: 0, {long_timers}}}}}"),
+            "compare: {probe: 40ms}",
+            "",
+        );
+        let found = run(&Scenario::parse(&text.replace("until: 3s", "until: 40s")).unwrap())
+            .0
+            .metrics
+            .probe
+            .unwrap();
+        let costs =
+            [found.messages, found.disk_writes, found.round_trips].map(|cost| cost.round() as i32);
         assert_eq!(costs, [messages, writes, trips], "{key}: {found:?}");
     }
 }
@@ -126,12 +150,18 @@ fn only_multi_paxos_commits_b_without_a() {
 
 #[test]
 fn lanes_notice_a_crash_together_and_zab_recovers_last() {
-    let probes: Vec<_> =
-        final_view_per_protocol("protocols-crash").iter().map(|view| view.metrics.probe.unwrap()).collect();
-    let noticed = |lane: usize| probes[lane].failover.unwrap().phases.into_iter().flatten().next().unwrap().0;
+    let probes: Vec<_> = final_view_per_protocol("protocols-crash")
+        .iter()
+        .map(|view| view.metrics.probe.unwrap())
+        .collect();
+    let noticed =
+        |lane: usize| probes[lane].failover.unwrap().phases.into_iter().flatten().next().unwrap().0;
     assert!(noticed(0).abs_diff(noticed(1)) < 10_000, "{probes:?}");
     assert!(noticed(0).abs_diff(noticed(2)) < 10_000, "{probes:?}");
-    assert!(probes[2].longest_outage > probes[0].longest_outage.max(probes[1].longest_outage) + 0.04, "{probes:?}");
+    assert!(
+        probes[2].longest_outage > probes[0].longest_outage.max(probes[1].longest_outage) + 0.04,
+        "{probes:?}"
+    );
 }
 
 #[test]
@@ -141,7 +171,10 @@ fn a_leader_in_the_minority_is_not_taken_for_its_successor() {
         assert!(failover.phases[0].is_some(), "{failover:?}");
         assert!(failover.phases.is_sorted(), "{failover:?}");
         // A no-op, the announcement, the wait for the next write, and its two round trips.
-        assert!(failover.answered.unwrap().since(failover.phases[2].unwrap()).0 < 55_000, "{failover:?}");
+        assert!(
+            failover.answered.unwrap().since(failover.phases[2].unwrap()).0 < 55_000,
+            "{failover:?}"
+        );
     }
 }
 
@@ -175,9 +208,11 @@ fn vr_survives_the_crash_of_a_majority_only_with_a_disk() {
 /// Paxos Made Simple, section 3: a leader runs at most α instances ahead.
 #[test]
 fn multi_paxos_keeps_to_its_window() {
-    let view =
-        run_with_probe("{multi_paxos: {window: 4}}", "{at: 2900ms, cut: {from: n2, to: n1}}, {at: 2900ms, crash: n3}")
-            .0;
+    let view = run_with_probe(
+        "{multi_paxos: {window: 4}}",
+        "{at: 2900ms, cut: {from: n2, to: n1}}, {at: 2900ms, crash: n3}",
+    )
+    .0;
     assert_eq!(view.control[1].replica.last_index.0 - view.control[0].replica.commit_index.0, 4);
 }
 
@@ -186,9 +221,13 @@ fn multi_paxos_keeps_to_its_window() {
 fn a_zab_follower_that_restarts_joins_the_epoch_that_runs() {
     let (view, events) = run_with_probe("zab", "{at: 1s, crash: n2}, {at: 2s, restart: n2}");
     let after = events.iter().skip_while(|event| **event != EventKind::ReplicaRestarted);
-    let reasons =
-        after.filter_map(|event| if let EventKind::Protocol { note } = event { Some(note.key()) } else { None });
-    assert_eq!(reasons.filter(|key| *key != "Delivered").collect::<Vec<_>>(), ["Looks", "Joins", "TookHistory"]);
+    let reasons = after.filter_map(|event| {
+        if let EventKind::Protocol { note } = event { Some(note.key()) } else { None }
+    });
+    assert_eq!(
+        reasons.filter(|key| *key != "Delivered").collect::<Vec<_>>(),
+        ["Looks", "Joins", "TookHistory"]
+    );
     assert_eq!(view.control_tally.offices, 1);
 }
 
@@ -210,11 +249,16 @@ fn a_node_that_missed_a_compaction_catches_up() {
 fn a_leader_that_is_cut_off_answers_only_stale_reads() {
     for key in keys() {
         let answers = |at: &str, mode: &str| {
-            let script =
-                format!("{{at: 1s, partition: [[n1], [others]]}}, {{at: {at}, read_as: {{node: n1, way: {mode}}}}}");
+            let script = format!(
+                "{{at: 1s, partition: [[n1], [others]]}}, {{at: {at}, read_as: {{node: n1, way: {mode}}}}}"
+            );
             let events = run_with_probe(key, &script).1.into_iter();
             let fresh = |event| {
-                if let EventKind::ReadAnswered { index, recorded } = event { Some(index >= recorded) } else { None }
+                if let EventKind::ReadAnswered { index, recorded } = event {
+                    Some(index >= recorded)
+                } else {
+                    None
+                }
             };
             events.filter_map(fresh).collect::<Vec<_>>()
         };
@@ -229,7 +273,9 @@ fn writes_that_are_answered_before_they_are_replicated_count_as_lost() {
     let cut = "{at: 1s, partition: [[leader], [others]]}";
     assert_eq!(probe_metrics("primary_backup", cut).lost, 0);
     // One write is lost for every 10 ms that remain of a 136 ms lease, which is renewed every 37 ms.
-    assert!((9..=14).contains(&probe_metrics("{primary_backup: {mistake: answer_first}}", cut).lost));
+    assert!(
+        (9..=14).contains(&probe_metrics("{primary_backup: {mistake: answer_first}}", cut).lost)
+    );
 }
 
 /// A node that is a majority by itself commits before its disk write finishes. No other site has seen the commit by then.
@@ -240,8 +286,12 @@ fn a_lone_commit_that_never_reached_the_disk_breaks_nothing() {
         "{multi_paxos: {nodes: 1, sync: 8ms}}",
         "{primary_backup: {nodes: 2, sync: 8ms}}",
     ] {
-        let (view, events) = run_with_probe(control, "{at: 1007ms, crash: n1}, {at: 1100ms, restart: n1}");
-        assert!(events.iter().any(|event| matches!(event, EventKind::ReplicaCrashed { lost: 1.. })), "{control}");
+        let (view, events) =
+            run_with_probe(control, "{at: 1007ms, crash: n1}, {at: 1100ms, restart: n1}");
+        assert!(
+            events.iter().any(|event| matches!(event, EventKind::ReplicaCrashed { lost: 1.. })),
+            "{control}"
+        );
         assert_eq!(view.broken, None, "{control}");
         assert_eq!(view.metrics.probe.unwrap().lost, 0, "{control}");
     }

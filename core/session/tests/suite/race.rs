@@ -15,8 +15,8 @@ use switchyard_policies::queue::{Queue, QueuePolicy};
 use switchyard_scenario::{Policies, Scenario};
 use switchyard_session::builtin;
 use switchyard_session::race::{
-    FIGURES, LANES, Measure, Race, Setting, Sweep, Table, axis, lanes as race_lanes, loads, of_policies, product,
-    setting,
+    FIGURES, LANES, Measure, Race, Setting, Sweep, Table, axis, lanes as race_lanes, loads,
+    of_policies, product, setting,
 };
 use switchyard_trace::trace::Fingerprint;
 use switchyard_world::world::World;
@@ -30,7 +30,8 @@ fn queue(key: &str) -> QueuePolicy {
 }
 
 fn race(scenario: &Scenario, settings: &[Setting], seeds: u32) -> Table {
-    let mut race = Race::new(scenario, settings, seeds).unwrap_or_else(|refused| panic!("{refused}"));
+    let mut race =
+        Race::new(scenario, settings, seeds).unwrap_or_else(|refused| panic!("{refused}"));
     let mut progress = 0.0;
     while !race.advance(97).unwrap_or_else(|refused| panic!("{refused}\n{}", scenario.to_yaml())) {
         assert!((progress..=1.0).contains(&race.progress()), "{progress} then {}", race.progress());
@@ -48,7 +49,8 @@ fn metric_mean(table: &Table, lane: usize, key: &str) -> f64 {
 
 /// Runs one lane outside a race.
 fn run_alone(scenario: &Scenario, setting: &Setting) -> (World, Fingerprint) {
-    let overrides: Vec<_> = setting.sets.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
+    let overrides: Vec<_> =
+        setting.sets.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
     let scenario = Scenario { expect: Default::default(), ..scenario.clone() };
     let mut world = World::new(&scenario.with(&overrides).unwrap()).unwrap();
     let mut fingerprint = Fingerprint::default();
@@ -59,9 +61,11 @@ fn run_alone(scenario: &Scenario, setting: &Setting) -> (World, Fingerprint) {
 /// Returns a lane for each queue, balance and placement policy, split into as many races as needed.
 fn every_policy() -> Vec<Vec<Setting>> {
     let queues = Queue::TABLE.iter().map(|entry| format!("queue={}", entry.key));
-    let balances = Balance::TABLE.iter().map(|entry| format!("balance={},binding=early", entry.key));
+    let balances =
+        Balance::TABLE.iter().map(|entry| format!("balance={},binding=early", entry.key));
     let placements = Place::TABLE.iter().map(|entry| format!("place={},binding=late", entry.key));
-    let mut all: Vec<_> = queues.chain(balances).chain(placements).map(|text| setting(&text).unwrap()).collect();
+    let mut all: Vec<_> =
+        queues.chain(balances).chain(placements).map(|text| setting(&text).unwrap()).collect();
     if !all.len().is_multiple_of(2) {
         all.push(setting("as-is").unwrap());
     }
@@ -71,16 +75,27 @@ fn every_policy() -> Vec<Vec<Setting>> {
 
 /// Returns one race whose lanes end at different times and make different random draws.
 fn sample_policies() -> Vec<Vec<Setting>> {
-    let lanes = ["as-is", "queue=srtf", "queue=round_robin", "balance=random,binding=early", "binding=late"];
+    let lanes = [
+        "as-is",
+        "queue=srtf",
+        "queue=round_robin",
+        "balance=random,binding=early",
+        "binding=late",
+    ];
     vec![lanes.map(|text| setting(text).unwrap()).to_vec()]
 }
 
 #[test]
 fn every_lane_is_as_if_it_ran_alone() {
     // These scenarios are cut off at their end time, finish before it, or have none, in which case lanes end at different times.
-    let truncated = |key: &str| Scenario { until: Some(Time(12_000_000)), ..builtin::scenario(key).unwrap() };
-    let with_few_tasks =
-        |key: &str| builtin::scenario(key).unwrap().with(&[("workload.0.limit", "60"), ("expect", "{}")]).unwrap();
+    let truncated =
+        |key: &str| Scenario { until: Some(Time(12_000_000)), ..builtin::scenario(key).unwrap() };
+    let with_few_tasks = |key: &str| {
+        builtin::scenario(key)
+            .unwrap()
+            .with(&[("workload.0.limit", "60"), ("expect", "{}")])
+            .unwrap()
+    };
     for (key, scenario) in [
         ("playground", truncated("playground")),
         ("crash-and-recovery", truncated("crash-and-recovery")),
@@ -99,7 +114,13 @@ fn every_lane_is_as_if_it_ran_alone() {
                 let tally = world.tally();
                 for (metric, estimate) in FIGURES.iter().zip(&lane.figures) {
                     let value = metric.measure(&world, &metrics, &tally);
-                    assert_eq!(estimate.map(|estimate| estimate.mean), value, "{key}: {} {}", setting.name, metric.key);
+                    assert_eq!(
+                        estimate.map(|estimate| estimate.mean),
+                        value,
+                        "{key}: {} {}",
+                        setting.name,
+                        metric.key
+                    );
                 }
             }
         }
@@ -138,7 +159,9 @@ fn paired_comparison_shows_the_convoy_effect() {
     assert_eq!(divergence.difference.at, Time::ZERO);
     assert_eq!(divergence.here.as_str(), "starts P2 on cpu");
     assert_eq!(divergence.first.as_str(), "starts P1 on cpu");
-    let best = |key: &str| FIGURES.iter().position(|metric| metric.key == key).map(|index| table.lanes[1].best[index]);
+    let best = |key: &str| {
+        FIGURES.iter().position(|metric| metric.key == key).map(|index| table.lanes[1].best[index])
+    };
     assert_eq!(best("turnaround_mean"), Some(true));
     assert_eq!(best("completed"), Some(false));
     assert_eq!(best("utilisation"), Some(false));
@@ -148,11 +171,14 @@ fn paired_comparison_shows_the_convoy_effect() {
 #[test]
 fn policy_change_input_does_not_override_the_raced_policy() {
     let base = builtin::scenario("shortest-remaining-time").unwrap();
-    let with_input = base.with(&[("script", "[{at: 0.000001s, set_queue: fcfs}]"), ("expect", "{}")]).unwrap();
-    let policies = ["fcfs", "sjf", "srtf"].map(|key| Policies { queue: queue(key), ..base.policies.clone() });
+    let with_input =
+        base.with(&[("script", "[{at: 0.000001s, set_queue: fcfs}]"), ("expect", "{}")]).unwrap();
+    let policies =
+        ["fcfs", "sjf", "srtf"].map(|key| Policies { queue: queue(key), ..base.policies.clone() });
     for lanes in [of_policies(&policies), settings(&["queue=fcfs,sjf,srtf"])] {
         let table = race(&with_input, &lanes, 1);
-        let means = [0, 1, 2].map(|lane| (metric_mean(&table, lane, "turnaround_mean") * 10.0).round() / 10.0);
+        let means = [0, 1, 2]
+            .map(|lane| (metric_mean(&table, lane, "turnaround_mean") * 10.0).round() / 10.0);
         assert_eq!(means, [15.3, 14.3, 13.0]);
     }
 }
@@ -168,7 +194,10 @@ fn pairing_narrows_the_confidence_interval() {
     let width = |interval: Option<[f64; 2]>| interval.map(|[low, high]| high - low).unwrap();
     let mean = |lane: usize| table.lanes[lane].figures[2].unwrap();
     let paired = table.lanes[1].paired.unwrap().difference;
-    assert!((mean(1).mean - mean(0).mean - paired.mean).abs() < 1e-9, "all tasks are done in both lanes");
+    assert!(
+        (mean(1).mean - mean(0).mean - paired.mean).abs() < 1e-9,
+        "all tasks are done in both lanes"
+    );
     assert!(paired.is_significant(), "{paired:?}");
     assert!(paired.mean < 0.0, "{paired:?}");
     // Without common random numbers the variances would add up.
@@ -180,13 +209,19 @@ fn lanes_with_other_tasks_are_refused() {
     let scenario = builtin::scenario("single-queue").unwrap();
     let refused = |text: &str| {
         let settings = [setting("as-is").unwrap(), setting(text).unwrap()];
-        Race::new(&scenario, &settings, 1).err().map(|refused| refused.to_string()).unwrap_or_default()
+        Race::new(&scenario, &settings, 1)
+            .err()
+            .map(|refused| refused.to_string())
+            .unwrap_or_default()
     };
     for path in ["workload.0.limit=5", "seed=7", "until=5s"] {
         let top = path.split(['.', '=']).next().unwrap();
         let message = refused(path);
         assert!(message.starts_with("lane "), "{message}");
-        assert!(message.contains(&format!("{top}: the lanes of a race have the same tasks")), "{message}");
+        assert!(
+            message.contains(&format!("{top}: the lanes of a race have the same tasks")),
+            "{message}"
+        );
     }
     assert_eq!(
         refused("queue=sjff").split(": expected").next(),
@@ -197,7 +232,10 @@ fn lanes_with_other_tasks_are_refused() {
         let message = Race::new(&scenario, settings, 1).err().unwrap().to_string();
         assert_eq!(message, format!("a race has 2 to 6 lanes, not {}", settings.len()));
     }
-    assert_eq!(Race::new(&scenario, &many[..2], 0).err().unwrap().to_string(), "a race has 1 to 1000 seeds, not 0");
+    assert_eq!(
+        Race::new(&scenario, &many[..2], 0).err().unwrap().to_string(),
+        "a race has 1 to 1000 seeds, not 0"
+    );
 }
 
 #[test]
@@ -210,7 +248,8 @@ workload:
     )
     .unwrap();
     for rho in [0.2, 0.5, 0.8] {
-        let mut world = World::new(&switchyard_session::race::at_load(&scenario, rho).unwrap()).unwrap();
+        let mut world =
+            World::new(&switchyard_session::race::at_load(&scenario, rho).unwrap()).unwrap();
         world.run(Time::NEVER, &mut ());
         // The work done, over what could have been done: utilisation with each node counted by its speed.
         let view = world.view();
@@ -247,13 +286,19 @@ workload: [{arrivals: {poisson: {rate: 1}}, service: {hyperexponential: {p: 0.95
 fn a_sweep_needs_a_load_to_change() {
     let refused = |key: &str| {
         let scenario = builtin::scenario(key).unwrap();
-        Sweep::new(&scenario, &settings(&["queue=fcfs,sjf"]), vec![0.5], 1).err().unwrap().to_string()
+        Sweep::new(&scenario, &settings(&["queue=fcfs,sjf"]), vec![0.5], 1)
+            .err()
+            .unwrap()
+            .to_string()
     };
     assert_eq!(
         refused("convoy-fcfs"),
         "workload.0: the tasks of this source are written out, and only drawn arrivals have a rate to change"
     );
-    assert_eq!(refused("first-election"), "workload: there are no tasks, so there is no load to change");
+    assert_eq!(
+        refused("first-election"),
+        "workload: there are no tasks, so there is no load to change"
+    );
 }
 
 /// Generates a scenario with one worker and a random list of tasks.
@@ -271,8 +316,10 @@ fn one_worker() -> impl Strategy<Value = String> {
 /// Generates a small scenario with random and listed tasks, deadlines, tenants, latency and loss, and optionally random faults and a replicated control plane.
 fn any_system() -> impl Strategy<Value = String> {
     let control = prop_oneof![Just(""), Just("control: {raft: {nodes: 3}}\n")];
-    let queue_limit =
-        prop_oneof![Just(""), Just("policies: {queue_limit: 3, detect: {heartbeat: 500ms, timeout: 2s}}\n")];
+    let queue_limit = prop_oneof![
+        Just(""),
+        Just("policies: {queue_limit: 3, detect: {heartbeat: 500ms, timeout: 2s}}\n")
+    ];
     let faults = prop_oneof![Just(""), Just("faults: {until: 15s, random: {worker_crash: 0.2}}\n")];
     (any::<u64>(), 1..5_u32, 1..40_u32, control, queue_limit, faults).prop_map(
         |(seed, nodes, rate, control, policies, faults)| {
@@ -366,11 +413,17 @@ fn all_lanes_of_any_system_have_the_same_tasks(text in any_system(), race_index 
 
 #[test]
 fn parallel_and_sequential_runs_give_the_same_results() {
-    let scenario = builtin::scenario("single-queue").unwrap().with(&[("workload.0.limit", "300"), ("expect", "{}")]);
+    let scenario = builtin::scenario("single-queue")
+        .unwrap()
+        .with(&[("workload.0.limit", "300"), ("expect", "{}")]);
     let scenario = scenario.unwrap();
     let settings = settings(&["queue=fcfs,sjf"]);
-    let run_parallel =
-        |seeds| Race::new(&scenario, &settings, seeds).unwrap().finish(&|share| assert!(share <= 1.0)).unwrap();
+    let run_parallel = |seeds| {
+        Race::new(&scenario, &settings, seeds)
+            .unwrap()
+            .finish(&|share| assert!(share <= 1.0))
+            .unwrap()
+    };
     assert_eq!(run_parallel(5), race(&scenario, &settings, 5));
 
     let sweep = || Sweep::new(&scenario, &settings, loads("0.5,0.7,0.9").unwrap(), 3).unwrap();

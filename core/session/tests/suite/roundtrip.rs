@@ -11,9 +11,9 @@ use switchyard_base::clock::{Duration, LONGEST, Time};
 use switchyard_base::ids::Seq;
 use switchyard_base::policy::{Family, ParamKind, Policy, Stack, Value};
 use switchyard_scenario::{
-    All, Arrivals, Binding, Bounds, ChangeWay, Client, Compare, Detect, DirectedLink, Distribution, FaultRates, Faults,
-    Impair, Input, Io, Keys, Network, NodeSpec, Place, Policies, ReadWay, Scenario, Slow, Source, Step, Submit,
-    TaskSpec,
+    All, Arrivals, Binding, Bounds, ChangeWay, Client, Compare, Detect, DirectedLink, Distribution,
+    FaultRates, Faults, Impair, Input, Io, Keys, Network, NodeSpec, Place, Policies, ReadWay,
+    Scenario, Slow, Source, Step, Submit, TaskSpec,
 };
 use switchyard_session::builtin;
 use switchyard_session::link::{self, Link};
@@ -29,15 +29,22 @@ fn time() -> impl Strategy<Value = Time> {
 }
 
 fn real() -> impl Strategy<Value = f64> {
-    prop_oneof![(0..1_000_u32).prop_map(f64::from), any::<f64>().prop_filter("finite", |real| real.is_finite())]
+    prop_oneof![
+        (0..1_000_u32).prop_map(f64::from),
+        any::<f64>().prop_filter("finite", |real| real.is_finite())
+    ]
 }
 
 fn text() -> impl Strategy<Value = String> {
     let tricky = [
-        "", "no", "null", "~", "1e5", "0x1f", " padded ", "- dash", "a: b", "a #b", "'", "\"", "true", "1:2", "😀",
-        "\u{85}",
+        "", "no", "null", "~", "1e5", "0x1f", " padded ", "- dash", "a: b", "a #b", "'", "\"",
+        "true", "1:2", "😀", "\u{85}",
     ];
-    prop_oneof![any::<String>(), "[a-z0-9 .:,#'{}]{0,12}", proptest::sample::select(tricky.map(str::to_owned).to_vec())]
+    prop_oneof![
+        any::<String>(),
+        "[a-z0-9 .:,#'{}]{0,12}",
+        proptest::sample::select(tricky.map(str::to_owned).to_vec())
+    ]
 }
 
 fn distribution() -> impl Strategy<Value = Distribution> {
@@ -47,11 +54,8 @@ fn distribution() -> impl Strategy<Value = Distribution> {
         (duration(), duration()).prop_map(|(low, high)| Distribution::Uniform { low, high }),
         (duration(), real()).prop_map(|(mean, sigma)| Distribution::Lognormal { mean, sigma }),
         (duration(), real()).prop_map(|(scale, shape)| Distribution::Pareto { scale, shape }),
-        (real(), duration(), duration()).prop_map(|(p, mean1, mean2)| Distribution::Hyperexponential {
-            p,
-            mean1,
-            mean2
-        }),
+        (real(), duration(), duration())
+            .prop_map(|(p, mean1, mean2)| Distribution::Hyperexponential { p, mean1, mean2 }),
     ]
 }
 
@@ -60,24 +64,36 @@ fn arrivals() -> impl Strategy<Value = Arrivals> {
         real().prop_map(|rate| Arrivals::Poisson { rate }),
         duration().prop_map(|every| Arrivals::Deterministic { every }),
         (duration(), duration()).prop_map(|(low, high)| Arrivals::Uniform { low, high }),
-        (real(), duration(), duration()).prop_map(|(rate, on, off)| Arrivals::Bursty { rate, on, off }),
-        (real(), real(), duration()).prop_map(|(rate, swing, period)| Arrivals::Diurnal { rate, swing, period }),
+        (real(), duration(), duration()).prop_map(|(rate, on, off)| Arrivals::Bursty {
+            rate,
+            on,
+            off
+        }),
+        (real(), real(), duration()).prop_map(|(rate, swing, period)| Arrivals::Diurnal {
+            rate,
+            swing,
+            period
+        }),
     ]
 }
 
 fn value(kind: ParamKind) -> BoxedStrategy<Value> {
     match kind {
-        ParamKind::Duration { min, max, .. } => {
-            (min.0..=max.0.min(LONGEST / 9)).prop_map(|micros| Value::Duration(Duration(micros))).boxed()
-        }
+        ParamKind::Duration { min, max, .. } => (min.0..=max.0.min(LONGEST / 9))
+            .prop_map(|micros| Value::Duration(Duration(micros)))
+            .boxed(),
         ParamKind::Integer { min, max, .. } => (min..=max).prop_map(Value::Integer).boxed(),
         ParamKind::Real { min, max, .. } => (min..=max).prop_map(Value::Real).boxed(),
         ParamKind::Flag { .. } => any::<bool>().prop_map(Value::Flag).boxed(),
         ParamKind::Choice { options, .. } => (0..options.len()).prop_map(Value::Choice).boxed(),
         ParamKind::Durations { min, max, .. } => {
-            vec((min.0..=max.0.min(LONGEST / 9)).prop_map(Duration), 0..4).prop_map(Value::Durations).boxed()
+            vec((min.0..=max.0.min(LONGEST / 9)).prop_map(Duration), 0..4)
+                .prop_map(Value::Durations)
+                .boxed()
         }
-        ParamKind::Integers { min, max, .. } => vec(min..=max, 0..4).prop_map(Value::Integers).boxed(),
+        ParamKind::Integers { min, max, .. } => {
+            vec(min..=max, 0..4).prop_map(Value::Integers).boxed()
+        }
     }
 }
 
@@ -122,63 +138,76 @@ fn node() -> impl Strategy<Value = NodeSpec> {
 
 fn task() -> impl Strategy<Value = TaskSpec> {
     let amounts = [of(real()), of(real()), of(real())];
-    (of(text()), time(), duration(), of(any::<i32>()), amounts, of(duration()), of(text())).prop_map(
-        |(name, arrival, work, priority, [cpu, memory, disk], deadline, tenant)| TaskSpec {
-            class: tenant.clone(),
-            region: tenant.clone(),
-            after: name.iter().cloned().collect(),
-            output: cpu.unwrap_or(0.0).abs(),
-            weight: priority.map(i32::unsigned_abs),
-            period: deadline,
-            io: deadline.map(|length| Io { every: Duration(length.0 / 3), length }),
-            key: tenant.clone(),
-            estimate: deadline,
-            name,
-            arrival,
-            work,
-            priority,
-            cpu,
-            memory,
-            disk,
-            deadline,
-            tenant,
-        },
-    )
+    (of(text()), time(), duration(), of(any::<i32>()), amounts, of(duration()), of(text()))
+        .prop_map(|(name, arrival, work, priority, [cpu, memory, disk], deadline, tenant)| {
+            TaskSpec {
+                class: tenant.clone(),
+                region: tenant.clone(),
+                after: name.iter().cloned().collect(),
+                output: cpu.unwrap_or(0.0).abs(),
+                weight: priority.map(i32::unsigned_abs),
+                period: deadline,
+                io: deadline.map(|length| Io { every: Duration(length.0 / 3), length }),
+                key: tenant.clone(),
+                estimate: deadline,
+                name,
+                arrival,
+                work,
+                priority,
+                cpu,
+                memory,
+                disk,
+                deadline,
+                tenant,
+            }
+        })
 }
 
 fn source() -> impl Strategy<Value = Source> {
     let random_fields = (of(arrivals()), of(distribution()), of(any::<u64>()), time(), of(time()));
     let keys = of((any::<u32>(), real()).prop_map(|(count, skew)| Keys { count, skew }));
-    (text(), vec(task(), 0..3), random_fields, of(real()), keys).prop_map(|(class, tasks, random_fields, cpu, keys)| {
-        let (arrivals, service, limit, start, end) = random_fields;
-        Source { class, tasks, arrivals, service, limit, start, end, cpu, keys, ..Source::default() }
-    })
+    (text(), vec(task(), 0..3), random_fields, of(real()), keys).prop_map(
+        |(class, tasks, random_fields, cpu, keys)| {
+            let (arrivals, service, limit, start, end) = random_fields;
+            Source {
+                class,
+                tasks,
+                arrivals,
+                service,
+                limit,
+                start,
+                end,
+                cpu,
+                keys,
+                ..Source::default()
+            }
+        },
+    )
 }
 
 fn step() -> impl Strategy<Value = Step> {
-    let input = prop_oneof![
-        text().prop_map(Input::Crash),
-        text().prop_map(Input::Restart),
-        (text(), of(real()), of(duration())).prop_map(|(node, factor, delay)| Input::Slow(Slow {
-            node,
-            factor,
-            delay
-        })),
-        node().prop_map(Input::AddNode),
-        (text(), any::<u32>(), duration())
-            .prop_map(|(class, count, work)| { Input::Submit(Submit { class, count, work, ..Submit::default() }) }),
-        policy().prop_map(Input::SetQueue),
-        policy().prop_map(Input::SetBalance),
-        policy().prop_map(Input::SetPlace),
-        policy().prop_map(Input::SetPredict),
-        vec(vec(text(), 0..3), 0..3).prop_map(Input::Partition),
-        (text(), text()).prop_map(|(from, to)| Input::Cut(DirectedLink { from, to })),
-        Just(Input::Heal(All::All)),
-        text().prop_map(Input::Timeout),
-        text().prop_map(Input::Transfer),
-        control_plane_input(),
-        containers::input(),
-    ];
+    let input =
+        prop_oneof![
+            text().prop_map(Input::Crash),
+            text().prop_map(Input::Restart),
+            (text(), of(real()), of(duration()))
+                .prop_map(|(node, factor, delay)| Input::Slow(Slow { node, factor, delay })),
+            node().prop_map(Input::AddNode),
+            (text(), any::<u32>(), duration()).prop_map(|(class, count, work)| {
+                Input::Submit(Submit { class, count, work, ..Submit::default() })
+            }),
+            policy().prop_map(Input::SetQueue),
+            policy().prop_map(Input::SetBalance),
+            policy().prop_map(Input::SetPlace),
+            policy().prop_map(Input::SetPredict),
+            vec(vec(text(), 0..3), 0..3).prop_map(Input::Partition),
+            (text(), text()).prop_map(|(from, to)| Input::Cut(DirectedLink { from, to })),
+            Just(Input::Heal(All::All)),
+            text().prop_map(Input::Timeout),
+            text().prop_map(Input::Transfer),
+            control_plane_input(),
+            containers::input(),
+        ];
     (time(), input).prop_map(|(at, input)| Step { at, input })
 }
 
@@ -187,8 +216,15 @@ fn control_plane_input() -> impl Strategy<Value = Input> {
     let read = prop_oneof![Just(ReadWay::Stale), Just(ReadWay::ReadIndex), Just(ReadWay::Lease)];
     prop_oneof![
         text().prop_map(Input::Isolate),
-        (text(), text(), real(), real(), duration())
-            .prop_map(|(from, to, loss, duplicate, delay)| Input::Impair(Impair { from, to, loss, duplicate, delay })),
+        (text(), text(), real(), real(), duration()).prop_map(
+            |(from, to, loss, duplicate, delay)| Input::Impair(Impair {
+                from,
+                to,
+                loss,
+                duplicate,
+                delay
+            })
+        ),
         (text(), real()).prop_map(|(node, rate)| Input::Drift { node, rate }),
         (text(), duration()).prop_map(|(node, sync)| Input::SlowDisk { node, sync }),
         (text(), any::<u32>()).prop_map(|(node, writes)| Input::LyingDisk { node, writes }),
@@ -202,7 +238,8 @@ fn control_plane_input() -> impl Strategy<Value = Input> {
         text().prop_map(Input::Promote),
         text().prop_map(Input::RemoveMember),
         (text(), read).prop_map(|(node, mode)| Input::ReadAs { node, way: mode }),
-        (vec(text(), 0..3), mode).prop_map(|(voters, mode)| Input::SetReplicas { voters, way: mode }),
+        (vec(text(), 0..3), mode)
+            .prop_map(|(voters, mode)| Input::SetReplicas { voters, way: mode }),
         proptest::sample::select(vec![
             Input::SplitVote(All::All),
             Input::AlignTimers(All::All),
@@ -215,9 +252,11 @@ fn control_plane_input() -> impl Strategy<Value = Input> {
 }
 
 fn policies() -> impl Strategy<Value = Policies> {
-    let detect = of((duration(), duration()).prop_map(|(heartbeat, timeout)| Detect { heartbeat, timeout }));
-    let client = of((of(duration()), of(duration()), any::<[bool; 2]>())
-        .prop_map(|(timeout, deadline, [propagate, cancel])| Client { timeout, deadline, propagate, cancel }));
+    let detect =
+        of((duration(), duration()).prop_map(|(heartbeat, timeout)| Detect { heartbeat, timeout }));
+    let client = of((of(duration()), of(duration()), any::<[bool; 2]>()).prop_map(
+        |(timeout, deadline, [propagate, cancel])| Client { timeout, deadline, propagate, cancel },
+    ));
     let resilience = (
         of(policy()),
         client,
@@ -228,8 +267,8 @@ fn policies() -> impl Strategy<Value = Policies> {
         vec(policy(), 0..3),
     )
         .boxed();
-    (any::<bool>(), policy(), policy(), policy(), policy(), detect, of(any::<u32>()), resilience).prop_map(
-        |(late, queue, balance, placement, predict, detect, queue_limit, resilience)| {
+    (any::<bool>(), policy(), policy(), policy(), policy(), detect, of(any::<u32>()), resilience)
+        .prop_map(|(late, queue, balance, placement, predict, detect, queue_limit, resilience)| {
             let (detector, client, retry, standby, guard, admit, heal) = resilience;
             let detector = detector.filter(|_| detect.is_none());
             let guard = Stack(guard);
@@ -252,8 +291,7 @@ fn policies() -> impl Strategy<Value = Policies> {
                 heal,
                 standby,
             }
-        },
-    )
+        })
 }
 
 /// Generates any `Scenario`, valid or not, since only serialisation is under test.
@@ -272,11 +310,12 @@ fn scenario() -> impl Strategy<Value = Scenario> {
     });
     let bounds = (of(real()), of(real())).prop_map(|(min, max)| Bounds { min, max });
     let head = (text(), text(), any::<u64>(), of(time()));
-    let faults = of((real(), real(), time(), duration()).prop_map(|(crash, cut, until, length)| Faults {
-        random: FaultRates { crash, cut, ..FaultRates::default() },
-        until,
-        length,
-    }));
+    let faults =
+        of((real(), real(), time(), duration()).prop_map(|(crash, cut, until, length)| Faults {
+            random: FaultRates { crash, cut, ..FaultRates::default() },
+            until,
+            length,
+        }));
     let body = (
         (of(policy()), btree_map(text(), vec(any::<u64>(), 0..3), 0..3), vec(node(), 0..3)),
         vec(source(), 0..3),
@@ -284,15 +323,13 @@ fn scenario() -> impl Strategy<Value = Scenario> {
         network,
         (vec(step(), 0..3), faults, vec(containers::service(), 0..3)),
     );
-    let compare = of((vec(policy(), 0..3), duration(), duration()).prop_map(|(with, probe, timeout)| Compare {
-        with,
-        probe,
-        timeout,
-    }));
+    let compare = of((vec(policy(), 0..3), duration(), duration())
+        .prop_map(|(with, probe, timeout)| Compare { with, probe, timeout }));
     (head, body, btree_map(text(), bounds, 0..3), vec(text(), 0..3), compare).prop_map(
         |(head, body, expect, notes, compare)| {
             let (title, summary, seed, until) = head;
-            let ((control, logs, nodes), workload, policies, network, (script, faults, services)) = body;
+            let ((control, logs, nodes), workload, policies, network, (script, faults, services)) =
+                body;
             Scenario {
                 version: 1,
                 title,
@@ -369,17 +406,30 @@ fn damaged_link_gives_a_specific_error() {
     let length = link.rsplit('.').next().unwrap().len();
     let error = |text: &str| link::decode(text).unwrap_err().to_string();
     let half = &link[..link.len() - length / 2];
-    let expected = format!("the link ends after {} of {length} characters: it was cut", length - length / 2);
+    let expected =
+        format!("the link ends after {} of {length} characters: it was cut", length - length / 2);
     assert_eq!(error(half), expected);
     assert_eq!(error("#"), "there is no run in this link: expected #v2. and what follows");
-    assert_eq!(error("#v3.3.abc"), "the link is of format \"v3\", and this program reads v1 and v2");
+    assert_eq!(
+        error("#v3.3.abc"),
+        "the link is of format \"v3\", and this program reads v1 and v2"
+    );
     assert_eq!(error("#v1.3"), "the link ends after 4 characters, before its content");
-    assert_eq!(error("#v1.4.AAAA"), "characters of the link were changed: its checksum does not match");
+    assert_eq!(
+        error("#v1.4.AAAA"),
+        "characters of the link were changed: its checksum does not match"
+    );
     assert_eq!(error("#v1.4.AÄÄA"), "the link has characters that no link has");
-    let unknown_node =
-        link::encode(&scenario, &[Step { at: Time(1), input: Input::Crash("w99".to_owned()) }], Time(0), None);
-    let expected =
-        format!("the link's content is wrong: script.{}.crash: at 1us there is no node", scenario.script.len());
+    let unknown_node = link::encode(
+        &scenario,
+        &[Step { at: Time(1), input: Input::Crash("w99".to_owned()) }],
+        Time(0),
+        None,
+    );
+    let expected = format!(
+        "the link's content is wrong: script.{}.crash: at 1us there is no node",
+        scenario.script.len()
+    );
     assert!(error(&unknown_node).starts_with(&expected), "{}", error(&unknown_node));
 }
 
@@ -400,18 +450,33 @@ fn encode_format_1(json: &serde_json::Value) -> String {
 
 fn branches() -> impl Strategy<Value = Tree> {
     let branch_fields = (of("[^\\x00]{0,60}"), 0..usize::MAX, time(), time(), vec(time(), 0..3));
-    (vec(branch_fields, 1..6), 0..usize::MAX, of(1..usize::MAX)).prop_map(|(all_fields, current, compared)| {
-        let count = all_fields.len();
-        let branch = |(index, (name, parent, from, known_until, times)): (usize, (_, usize, Time, Time, Vec<Time>))| {
-            let crash = |at| Step { at, input: Input::Crash("w2".to_owned()) };
-            let parent = (index > 0).then(|| (parent % index.max(1), from));
-            SharedBranch { name, parent, known_until, inputs: times.into_iter().map(crash).collect() }
-        };
-        let current = current % count;
-        let compared =
-            compared.map(|compared| (current + compared % count) % count).filter(|compared| *compared != current);
-        Tree { branches: all_fields.into_iter().enumerate().map(branch).collect(), present: current, beside: compared }
-    })
+    (vec(branch_fields, 1..6), 0..usize::MAX, of(1..usize::MAX)).prop_map(
+        |(all_fields, current, compared)| {
+            let count = all_fields.len();
+            let branch = |(index, (name, parent, from, known_until, times)): (
+                usize,
+                (_, usize, Time, Time, Vec<Time>),
+            )| {
+                let crash = |at| Step { at, input: Input::Crash("w2".to_owned()) };
+                let parent = (index > 0).then(|| (parent % index.max(1), from));
+                SharedBranch {
+                    name,
+                    parent,
+                    known_until,
+                    inputs: times.into_iter().map(crash).collect(),
+                }
+            };
+            let current = current % count;
+            let compared = compared
+                .map(|compared| (current + compared % count) % count)
+                .filter(|compared| *compared != current);
+            Tree {
+                branches: all_fields.into_iter().enumerate().map(branch).collect(),
+                present: current,
+                beside: compared,
+            }
+        },
+    )
 }
 
 proptest! {
@@ -450,15 +515,28 @@ proptest! {
 fn invalid_branch_trees_are_refused() {
     let refused = |changed: &dyn Fn(&mut Link)| {
         let mut link = Link::to(builtin::scenario("playground").unwrap());
-        let child_of = |parent| SharedBranch { parent: Some((parent, Time(5))), ..SharedBranch::default() };
+        let child_of =
+            |parent| SharedBranch { parent: Some((parent, Time(5))), ..SharedBranch::default() };
         link.tree.branches.extend([child_of(0), child_of(1)]);
         changed(&mut link);
-        link::decode(&link.encode()).unwrap_err().to_string().replace("the link's content is wrong: ", "")
+        link::decode(&link.encode())
+            .unwrap_err()
+            .to_string()
+            .replace("the link's content is wrong: ", "")
     };
     let parent = "parent: every branch but the first hangs on an earlier one";
-    assert_eq!(refused(&|link| link.tree.branches[0].parent = Some((0, Time(1)))), format!("branches.0.{parent}"));
-    assert_eq!(refused(&|link| link.tree.branches[1].parent = None), format!("branches.1.{parent}"));
-    assert_eq!(refused(&|link| link.tree.branches[2].parent = Some((2, Time(1)))), format!("branches.2.{parent}"));
+    assert_eq!(
+        refused(&|link| link.tree.branches[0].parent = Some((0, Time(1)))),
+        format!("branches.0.{parent}")
+    );
+    assert_eq!(
+        refused(&|link| link.tree.branches[1].parent = None),
+        format!("branches.1.{parent}")
+    );
+    assert_eq!(
+        refused(&|link| link.tree.branches[2].parent = Some((2, Time(1)))),
+        format!("branches.2.{parent}")
+    );
     let index_error = "branch, beside: two of 3 branches were expected, counted from 0";
     assert_eq!(refused(&|link| link.tree.present = 3), index_error);
     assert_eq!(refused(&|link| link.tree.beside = Some(0)), index_error);

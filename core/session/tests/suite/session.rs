@@ -29,7 +29,8 @@ fn scenario() -> Scenario {
 /// Returns `SCENARIO` with the queue policy `queue` and with tasks that do I/O.
 fn with_io(queue: &str) -> Scenario {
     let text = SCENARIO.replace("queue: srtf", &format!("queue: {queue}"));
-    Scenario::parse(&text.replace("class: web", "class: web\n    io: {every: 120ms, length: 80ms}")).unwrap()
+    Scenario::parse(&text.replace("class: web", "class: web\n    io: {every: 120ms, length: 80ms}"))
+        .unwrap()
 }
 
 const TIME_SHARING_POLICIES: [&str; 4] = [
@@ -178,7 +179,14 @@ script: [{at: 7500ms, crash: w1}]
     let mut session = Session::new(Scenario::parse(scenario).unwrap()).unwrap();
     session.seek(Time(20_000_000));
     let bar = |span: &Span| {
-        (span.task.0, span.stretch, span.start.0 / 100_000, span.end.unwrap().0 / 100_000, span.lane, span.outcome)
+        (
+            span.task.0,
+            span.stretch,
+            span.start.0 / 100_000,
+            span.end.unwrap().0 / 100_000,
+            span.lane,
+            span.outcome,
+        )
     };
     let bars: Vec<_> = session.spans().iter().map(bar).collect();
     let run = TaskPhase::Run;

@@ -51,8 +51,11 @@ fn assert_same_as_fresh(session: &mut Session, context: &str) {
     assert!(expected == actual, "{context}: {:?}", contrast(&actual, &expected));
     // Each trace retains only its newest events, so compare the overlap.
     let first = fresh.trace().first().max(session.trace().first());
-    let mismatch =
-        fresh.trace().since(first).zip(session.trace().since(first)).find(|(expected, actual)| expected != actual);
+    let mismatch = fresh
+        .trace()
+        .since(first)
+        .zip(session.trace().since(first))
+        .find(|(expected, actual)| expected != actual);
     assert_eq!(mismatch, None, "{context}");
     assert!(
         session.trace().iter().next_back().map(|event| event.seq)
@@ -307,12 +310,15 @@ fn the_first_divergence_names_the_input_and_the_event() {
     assert_eq!(current, &None);
     assert_eq!(compared.as_ref().map(|step| step.at), Some(Time(4_000_001)));
     assert_eq!(branch_point.at, Time(4_000_001));
-    let [current, compared] =
-        branch_point.events.clone().map(|event| event.unwrap_or_else(|| panic!("{branch_point:?}")));
+    let [current, compared] = branch_point
+        .events
+        .clone()
+        .map(|event| event.unwrap_or_else(|| panic!("{branch_point:?}")));
     assert!(matches!(compared.kind, EventKind::NodeCrashed { .. }), "{compared:?}");
     assert_eq!(current.seq, compared.seq);
     // The traces are equal before this event and differ at it.
-    let [root_trace, crashed_trace] = [BranchId(0), crashed].map(|branch| session.trace_of(branch).unwrap());
+    let [root_trace, crashed_trace] =
+        [BranchId(0), crashed].map(|branch| session.trace_of(branch).unwrap());
     assert!(
         root_trace
             .iter()
@@ -333,7 +339,11 @@ fn compared_branch_follows_the_current_time_and_differences_are_reported() {
         assert_eq!(compared.now, Time(at));
         let differences = contrast(&session.view(), &compared);
         assert_eq!(differences.is_empty(), at < 4_000_001, "at {at}: {differences:?}");
-        assert_eq!(differences.workers.iter().any(|node| node.0 == 0), at > 4_000_000, "at {at}: {differences:?}");
+        assert_eq!(
+            differences.workers.iter().any(|node| node.0 == 0),
+            at > 4_000_000,
+            "at {at}: {differences:?}"
+        );
     }
     session.seek(Time(8_000_000));
     let differences = contrast(&session.view(), &session.compared_view().unwrap());
@@ -362,7 +372,12 @@ fn identical_branches_have_no_branch_point() {
     assert!(contrast(&session.view(), &session.compared_view().unwrap()).is_empty());
     // A new input makes the branches diverge, once both are simulated that far.
     session
-        .act(Input::Submit(Submit { class: "web".to_owned(), count: 1, work: Duration(1), ..Submit::default() }))
+        .act(Input::Submit(Submit {
+            class: "web".to_owned(),
+            count: 1,
+            work: Duration(1),
+            ..Submit::default()
+        }))
         .unwrap();
     assert_eq!(session.branch_point().map(|branch_point| branch_point.at), Some(Time(6_000_001)));
     session.undo();

@@ -68,7 +68,16 @@ fn one_worker_schedules_like_the_textbook_under_both_bindings() {
         ("srtf", &[(0, 0, 1), (1, 1, 5), (3, 5, 10), (0, 10, 17), (2, 17, 26)]),
         (
             "{round_robin: {quantum: 4s}}",
-            &[(0, 0, 4), (1, 4, 8), (2, 8, 12), (3, 12, 16), (0, 16, 20), (2, 20, 24), (3, 24, 25), (2, 25, 26)],
+            &[
+                (0, 0, 4),
+                (1, 4, 8),
+                (2, 8, 12),
+                (3, 12, 16),
+                (0, 16, 20),
+                (2, 20, 24),
+                (3, 24, 25),
+                (2, 25, 26),
+            ],
         ),
     ];
     for (queue, bars) in cases {
@@ -169,9 +178,17 @@ fn work_is_conserved() {
                         _ => None,
                     })
                     .sum();
-                let busy: f64 = world.view().workers.iter().map(|worker| worker.utilisation * worker.capacity[0]).sum();
+                let busy: f64 = world
+                    .view()
+                    .workers
+                    .iter()
+                    .map(|worker| worker.utilisation * worker.capacity[0])
+                    .sum();
                 let busy = busy * world.now().0 as f64;
-                assert!((busy - work as f64).abs() < 1e-6 * work as f64, "{queue} {binding}: {busy} is not {work}");
+                assert!(
+                    (busy - work as f64).abs() < 1e-6 * work as f64,
+                    "{queue} {binding}: {busy} is not {work}"
+                );
             }
         }
     }
@@ -222,7 +239,8 @@ fn node_wrongly_declared_dead_is_fenced() {
     assert_eq!(tally.completed, 40);
     let up = trace.iter().find(|event| matches!(event.kind, EventKind::NodeUp { .. })).unwrap();
     assert!(up.at > Time(9_000_000));
-    let fenced = trace.iter().filter(|event| matches!(event.kind, EventKind::Fenced { .. })).count();
+    let fenced =
+        trace.iter().filter(|event| matches!(event.kind, EventKind::Fenced { .. })).count();
     assert_eq!(fenced as u64, tally.fenced);
     assert!(tally.fenced > 0, "the paused node went on with what had been given to another");
 }
@@ -310,7 +328,11 @@ workload:
 ";
     for binding in ["early", "late"] {
         let (world, trace) = run(&text.replace("BINDING", binding));
-        assert_eq!(gantt(&trace), [(0, 0, 2), (1, 2, 6), (0, 6, 8), (1, 8, 10), (0, 11, 12)], "{binding}");
+        assert_eq!(
+            gantt(&trace),
+            [(0, 0, 2), (1, 2, 6), (0, 6, 8), (1, 8, 10), (0, 11, 12)],
+            "{binding}"
+        );
         let mut halfway = World::new(&scenario(&text.replace("BINDING", binding))).unwrap();
         halfway.run(Time(3_000_000), &mut ());
         let detail = halfway.task_detail(TaskId(0)).unwrap();
@@ -318,7 +340,11 @@ workload:
         assert_eq!(detail.task.remaining, Duration::from_secs(3), "{binding}");
         let view = halfway.view();
         let queue = if binding == "late" { &view.central } else { &view.workers[0].queue };
-        let names: Vec<_> = queue.blocked.iter().map(|blocked| (blocked.task.name.as_str(), blocked.until.0)).collect();
+        let names: Vec<_> = queue
+            .blocked
+            .iter()
+            .map(|blocked| (blocked.task.name.as_str(), blocked.until.0))
+            .collect();
         assert_eq!(names, vec![("A", 5_000_000)], "{binding}");
         assert_eq!(queue.length, 0, "{binding}");
         // A waits from 5 to 6, B from 0 to 2 and from 6 to 8.
@@ -326,14 +352,19 @@ workload:
         let io_events: Vec<_> = trace
             .iter()
             .filter_map(|event| match event.kind {
-                EventKind::TaskBlocked { remaining, until, .. } => Some((event.at.0, remaining.0, until.0)),
+                EventKind::TaskBlocked { remaining, until, .. } => {
+                    Some((event.at.0, remaining.0, until.0))
+                }
                 EventKind::TaskUnblocked { .. } => Some((event.at.0, 0, 0)),
                 _ => None,
             })
             .collect();
         let second = 1_000_000;
         let expected = [(2, 3, 5), (5, 0, 0), (8, 1, 11), (11, 0, 0)];
-        assert_eq!(io_events, expected.map(|(at, left, until)| (at * second, left * second, until * second)));
+        assert_eq!(
+            io_events,
+            expected.map(|(at, left, until)| (at * second, left * second, until * second))
+        );
     }
 }
 
@@ -350,7 +381,10 @@ workload: [{{tasks: [{{work: 5s}}, {{work: 4s}}, {{arrival: 20s, work: 2s}}]}}]
 "
         ));
         assert_eq!(world.now(), Time(22_000_000), "{binding}");
-        let boosts = trace.iter().filter(|event| event.kind == EventKind::QueueBoosted).map(|event| event.at.0);
+        let boosts = trace
+            .iter()
+            .filter(|event| event.kind == EventKind::QueueBoosted)
+            .map(|event| event.at.0);
         assert_eq!(boosts.collect::<Vec<_>>(), [7_000_000, 21_000_000], "{binding}");
     }
 }
@@ -385,7 +419,8 @@ services: [{{name: index, kind: job, work: 4s, requests: {{cpu: {cpu}}}}}]
 workload: [{{tasks: [{{work: 4s}}, {{work: 4s}}]}}]
 "
         ));
-        let done = trace.iter().filter(|event| matches!(event.kind, EventKind::TaskFinished { .. }));
+        let done =
+            trace.iter().filter(|event| matches!(event.kind, EventKind::TaskFinished { .. }));
         let done: Vec<_> = done.map(|event| event.at.0).collect();
         assert_eq!(done, [first, second], "{cpu} processors for the container");
         let worker = &world.view().workers[0];
@@ -414,24 +449,35 @@ script: [{script}]
         trace.iter().filter_map(end).collect::<Vec<_>>()
     };
     // Both run at half speed from 1 s to 3 s, and then the first runs alone.
-    assert_eq!(finish_times("{}", "{work: 3s}, {arrival: 1s, work: 1s}", ""), [(1, 3_000_000), (0, 4_000_000)]);
+    assert_eq!(
+        finish_times("{}", "{work: 3s}, {arrival: 1s, work: 1s}", ""),
+        [(1, 3_000_000), (0, 4_000_000)]
+    );
     // Three tasks share two processors, so each runs at two thirds of full speed.
     assert_eq!(
         finish_times("{cpu: 2}", "{work: 2s}, {work: 2s}, {work: 4s}", ""),
         [(0, 3_000_000), (1, 3_000_000), (2, 5_000_000)]
     );
     // A task that needs both processors counts as two.
-    assert_eq!(finish_times("{cpu: 2}", "{work: 2s, cpu: 2}, {work: 2s}", ""), [(0, 3_000_000), (1, 3_000_000)]);
+    assert_eq!(
+        finish_times("{cpu: 2}", "{work: 2s, cpu: 2}, {work: 2s}", ""),
+        [(0, 3_000_000), (1, 3_000_000)]
+    );
     // The node is paused for 2 s, and later slowed to half speed.
-    let script = "{at: 1s, pause: w1}, {at: 3s, resume: w1}, {at: 4s, slow: {node: w1, factor: 0.5}}";
-    assert_eq!(finish_times("{}", "{work: 3s}, {work: 1500ms}", script), [(1, 6_000_000), (0, 9_000_000)]);
+    let script =
+        "{at: 1s, pause: w1}, {at: 3s, resume: w1}, {at: 4s, slow: {node: w1, factor: 0.5}}";
+    assert_eq!(
+        finish_times("{}", "{work: 3s}, {work: 1500ms}", script),
+        [(1, 6_000_000), (0, 9_000_000)]
+    );
     // Memory suffices for only one task at a time, so nothing is shared.
     assert_eq!(
         finish_times("{memory: 1}", "{work: 2s, memory: 1}, {work: 2s, memory: 1}", ""),
         [(0, 2_000_000), (1, 4_000_000)]
     );
     // No work is lost to rounding when tasks end between two microseconds.
-    let thirds: Vec<_> = (0..7).map(|index| format!("{{arrival: {}us, work: 1s}}", index * 333_333)).collect();
+    let thirds: Vec<_> =
+        (0..7).map(|index| format!("{{arrival: {}us, work: 1s}}", index * 333_333)).collect();
     assert_eq!(finish_times("{}", &thirds.join(", "), "").last().map(|end| end.1), Some(7_000_000));
 }
 
@@ -446,7 +492,8 @@ workload: [{tasks: [{work: 5s}, {arrival: 1s, work: 5s}, {arrival: 1s, work: 5s}
     let tally = world.tally();
     assert_eq!(tally.completed, 3);
     assert_eq!(tally.rejected, 1);
-    let rejected = trace.iter().find(|event| matches!(event.kind, EventKind::TaskRejected { .. })).unwrap();
+    let rejected =
+        trace.iter().find(|event| matches!(event.kind, EventKind::TaskRejected { .. })).unwrap();
     assert!(matches!(rejected.kind, EventKind::TaskRejected { task: TaskId(3), .. }));
     assert_eq!(world.metrics().makespan, Duration::from_secs(15).as_secs_f64());
 }
@@ -510,9 +557,15 @@ fn utilisation_and_latency_series_agree_with_the_overall_metrics() {
     assert_eq!(series.busy.len(), series.waiting.len());
     let bucket_width = series.width.0 as f64;
     let last = world.now().0 as f64 - bucket_width * (series.busy.len() - 1) as f64;
-    let weights = (0..series.busy.len()).map(|index| if index + 1 < series.busy.len() { bucket_width } else { last });
-    let mean: f64 = series.busy.iter().zip(weights).map(|(busy, width)| f64::from(*busy) * width).sum();
-    assert!((mean / world.now().0 as f64 - metrics.utilisation).abs() < 1e-4, "{mean} {}", metrics.utilisation);
+    let weights = (0..series.busy.len())
+        .map(|index| if index + 1 < series.busy.len() { bucket_width } else { last });
+    let mean: f64 =
+        series.busy.iter().zip(weights).map(|(busy, width)| f64::from(*busy) * width).sum();
+    assert!(
+        (mean / world.now().0 as f64 - metrics.utilisation).abs() < 1e-4,
+        "{mean} {}",
+        metrics.utilisation
+    );
     assert!(series.busy.iter().all(|busy| (0.0..=1.0).contains(busy)));
     assert!(series.busy.iter().any(|busy| *busy > 0.5));
     let histogram_total: u32 = series.latency.bars.iter().map(|(_, count)| count).sum();

@@ -34,7 +34,10 @@ pub(in super::super) fn ketama(case: &JsonInput) -> Result<Answer, Problem> {
     let total: u64 = weights.iter().map(|weight| u64::from(*weight)).sum();
     if total * POINTS > POINTS_MAX {
         let max = POINTS_MAX / POINTS;
-        return Err(case.problem_at("weights", format!("{total} in all: expected at most {max}, {POINTS} points each")));
+        return Err(case.problem_at(
+            "weights",
+            format!("{total} in all: expected at most {max}, {POINTS} points each"),
+        ));
     }
     picks(case, "ketama", &servers, &weights)
 }
@@ -48,7 +51,12 @@ pub(in super::super) fn modulo_hash(case: &JsonInput) -> Result<Answer, Problem>
 }
 
 /// Returns the index of each key's server.
-fn picks(case: &JsonInput, policy: &str, servers: &[&str], weights: &[u32]) -> Result<Answer, Problem> {
+fn picks(
+    case: &JsonInput,
+    policy: &str,
+    servers: &[&str],
+    weights: &[u32],
+) -> Result<Answer, Problem> {
     let keys = texts(case, "keys", 0, KEYS_MAX)?;
     check_steps(case, "keys", servers.len(), keys.len() as u64)?;
     let nodes = named_nodes(servers, weights);
@@ -63,26 +71,47 @@ pub(in super::super) fn ring_hash(case: &JsonInput) -> Result<Answer, Problem> {
     let hash = case.field("hash", "a text")?;
     let name = hash.as_text()?;
     let index = HASHES.iter().position(|candidate| *candidate == name);
-    let function = RingHash::from_index(index.ok_or_else(|| hash.mismatch(&format!("one of {}", HASHES.join(", "))))?);
+    let function = RingHash::from_index(
+        index.ok_or_else(|| hash.mismatch(&format!("one of {}", HASHES.join(", "))))?,
+    );
     let hosts = texts(case, "hosts", 1, HOSTS_MAX)?;
     let weights = weights(case, hosts.len())?;
     let minimum = case.integer("minimum_ring_size", 1, POINTS_MAX as i64)?;
     let maximum = case.optional("maximum_ring_size")?;
     let maximum = maximum.map(|input| input.as_integer(minimum, POINTS_MAX as i64)).transpose()?;
-    let size =
-        ring_hash::ring_scale(weights.iter().copied(), minimum as u64, maximum.map_or(u64::MAX, |max| max as u64));
+    let size = ring_hash::ring_scale(
+        weights.iter().copied(),
+        minimum as u64,
+        maximum.map_or(u64::MAX, |max| max as u64),
+    );
     if size > POINTS_MAX as f64 {
-        let message = format!("so uneven weights make a ring of {size:.0} points: expected at most {POINTS_MAX}");
+        let message = format!(
+            "so uneven weights make a ring of {size:.0} points: expected at most {POINTS_MAX}"
+        );
         return Err(case.problem_at("weights", message));
     }
     let hashes = list(case, "hashes", 0, KEYS_MAX)?;
-    let hosts: Vec<_> =
-        (0..).map(NodeId).zip(hosts).zip(weights).map(|((id, name), weight)| (id, name, weight)).collect();
-    let ring = ring_hash::ring(function, &hosts, minimum as u64, maximum.map_or(POINTS_MAX, |max| max as u64));
-    let pair = |at: u64, node: NodeId| Answer::List(vec![Answer::Text(at.to_string()), number(node.index())]);
+    let hosts: Vec<_> = (0..)
+        .map(NodeId)
+        .zip(hosts)
+        .zip(weights)
+        .map(|((id, name), weight)| (id, name, weight))
+        .collect();
+    let ring = ring_hash::ring(
+        function,
+        &hosts,
+        minimum as u64,
+        maximum.map_or(POINTS_MAX, |max| max as u64),
+    );
+    let pair = |at: u64, node: NodeId| {
+        Answer::List(vec![Answer::Text(at.to_string()), number(node.index())])
+    };
     let pick = |input: &JsonInput| {
         let hash = input.as_u64()?;
-        Ok(pair(hash, ring.walk(hash).next().expect("some host has a weight, so the ring has points")))
+        Ok(pair(
+            hash,
+            ring.walk(hash).next().expect("some host has a weight, so the ring has points"),
+        ))
     };
     let picks = hashes.iter().map(pick).collect::<Result<_, Problem>>()?;
     let points = ring.points().iter().map(|point| pair(point.at, point.node)).collect();
@@ -93,7 +122,9 @@ pub(in super::super) fn ring_hash(case: &JsonInput) -> Result<Answer, Problem> {
 pub(in super::super) fn maglev(case: &JsonInput) -> Result<Answer, Problem> {
     let slots = case.integer("M", 2, SLOTS_MAX)? as u64;
     if !is_prime(slots) {
-        return Err(case.field("M", "a prime")?.mismatch("a prime: in others not every skip comes to every slot"));
+        return Err(case
+            .field("M", "a prime")?
+            .mismatch("a prime: in others not every skip comes to every slot"));
     }
     let members = match case.optional("offset_skip")? {
         Some(rows) => permutations(case, &rows, slots)?,
@@ -108,7 +139,11 @@ pub(in super::super) fn maglev(case: &JsonInput) -> Result<Answer, Problem> {
     Ok(Answer::Record(vec![("table", Answer::List(table))]))
 }
 
-fn permutations(case: &JsonInput, rows: &JsonInput, slots: u64) -> Result<Vec<TableMember>, Problem> {
+fn permutations(
+    case: &JsonInput,
+    rows: &JsonInput,
+    slots: u64,
+) -> Result<Vec<TableMember>, Problem> {
     let rows = check_length(case, "offset_skip", rows.items()?, 1, HOSTS_MAX)?;
     let weights = weights(case, rows.len())?;
     let row = |(host, row): (usize, &JsonInput)| {
@@ -137,7 +172,9 @@ pub(in super::super) fn rendezvous(case: &JsonInput) -> Result<Answer, Problem> 
     check_steps(case, "keys", names.len() * 10, keys.len() as u64)?;
     let nodes = named_nodes(&names, &vec![1; names.len()]);
     let mut harness = BalancerHarness::new("rendezvous");
-    let pick = |key: &&str| ((*key).to_owned(), Value::from(names[harness.pick_by_key(key, &nodes).index()]));
+    let pick = |key: &&str| {
+        ((*key).to_owned(), Value::from(names[harness.pick_by_key(key, &nodes).index()]))
+    };
     let picks = keys.iter().map(pick).gather();
     Ok(Answer::Record(vec![("picks", Answer::Verbatim(Value::Object(picks)))]))
 }
@@ -167,7 +204,12 @@ fn weights(case: &JsonInput, count: usize) -> Result<Vec<u32>, Problem> {
     }
 }
 
-fn list<'a>(case: &JsonInput<'a>, key: &str, min: usize, max: usize) -> Result<Vec<JsonInput<'a>>, Problem> {
+fn list<'a>(
+    case: &JsonInput<'a>,
+    key: &str,
+    min: usize,
+    max: usize,
+) -> Result<Vec<JsonInput<'a>>, Problem> {
     check_length(case, key, case.list(key)?, min, max)
 }
 
@@ -185,7 +227,12 @@ fn check_length<'a>(
     }
 }
 
-fn texts<'a>(case: &JsonInput<'a>, key: &str, min: usize, max: usize) -> Result<Vec<&'a str>, Problem> {
+fn texts<'a>(
+    case: &JsonInput<'a>,
+    key: &str,
+    min: usize,
+    max: usize,
+) -> Result<Vec<&'a str>, Problem> {
     list(case, key, min, max)?.iter().map(JsonInput::as_text).collect()
 }
 
@@ -205,26 +252,50 @@ mod tests {
     #[test]
     fn keys_map_to_the_expected_hosts() {
         for (kind, case, expected) in [
-            ("ketama", r#"{"servers": ["a:1"], "keys": ["x", "", "数据"]}"#, r#"{"picks":[0,0,0]}"#),
-            ("ketama", r#"{"servers": ["a:1", "b:1"], "weights": [0, 3], "keys": ["x", "y"]}"#, r#"{"picks":[1,1]}"#),
+            (
+                "ketama",
+                r#"{"servers": ["a:1"], "keys": ["x", "", "数据"]}"#,
+                r#"{"picks":[0,0,0]}"#,
+            ),
+            (
+                "ketama",
+                r#"{"servers": ["a:1", "b:1"], "weights": [0, 3], "keys": ["x", "y"]}"#,
+                r#"{"picks":[1,1]}"#,
+            ),
             ("ketama", r#"{"servers": ["a:1"], "keys": []}"#, r#"{"picks":[]}"#),
-            ("modulo_hash", r#"{"servers": ["a", "b"], "weights": [0, 1], "keys": ["x", "y"]}"#, r#"{"picks":[1,1]}"#),
+            (
+                "modulo_hash",
+                r#"{"servers": ["a", "b"], "weights": [0, 1], "keys": ["x", "y"]}"#,
+                r#"{"picks":[1,1]}"#,
+            ),
             (
                 "ring_hash",
                 r#"{"hash": "xxhash64", "hosts": ["127.0.0.1:80"], "minimum_ring_size": 1, "hashes": ["0", 7, "18446744073709551615"]}"#,
                 r#"{"ring":[["5454692015285649509",0]],"picks":[["0",0],["7",0],["18446744073709551615",0]]}"#,
             ),
-            ("maglev", r#"{"offset_skip": [[3, 4], [0, 2], [3, 1]], "M": 7}"#, r#"{"table":[1,0,1,0,2,2,0]}"#),
+            (
+                "maglev",
+                r#"{"offset_skip": [[3, 4], [0, 2], [3, 1]], "M": 7}"#,
+                r#"{"table":[1,0,1,0,2,2,0]}"#,
+            ),
             (
                 "maglev",
                 r#"{"offset_skip": [[3, 4], [3, 1]], "M": 7, "weights": [0, 1]}"#,
                 r#"{"table":[1,1,1,1,1,1,1]}"#,
             ),
             ("maglev", r#"{"hosts": ["a"], "M": 2}"#, r#"{"table":[0,0]}"#),
-            ("jump_hash", r#"{"key": "16045690984833335023", "buckets": 255}"#, r#"{"bucket":237}"#),
+            (
+                "jump_hash",
+                r#"{"key": "16045690984833335023", "buckets": 255}"#,
+                r#"{"bucket":237}"#,
+            ),
             ("jump_hash", r#"{"key": 16045690984833335023, "buckets": 255}"#, r#"{"bucket":237}"#),
             ("jump_hash", r#"{"key": 1, "buckets": 18}"#, r#"{"bucket":17}"#),
-            ("rendezvous", r#"{"nodes": ["0", "1", "2"], "keys": ["ok", "lol"]}"#, r#"{"picks":{"lol":"2","ok":"0"}}"#),
+            (
+                "rendezvous",
+                r#"{"nodes": ["0", "1", "2"], "keys": ["ok", "lol"]}"#,
+                r#"{"picks":{"lol":"2","ok":"0"}}"#,
+            ),
         ] {
             assert_solved(kind, case, expected);
         }
@@ -232,9 +303,15 @@ mod tests {
 
     #[test]
     fn invalid_input_is_reported_with_its_path() {
-        const U64: &str = "expected a whole number from 0 to 18446744073709551615, as a text or a number, not";
+        const U64: &str =
+            "expected a whole number from 0 to 18446744073709551615, as a text or a number, not";
         for (kind, case, path, message) in [
-            ("ketama", r#"{"servers": [], "keys": []}"#, "servers", "expected 1 to 10000 of them, not 0"),
+            (
+                "ketama",
+                r#"{"servers": [], "keys": []}"#,
+                "servers",
+                "expected 1 to 10000 of them, not 0",
+            ),
             ("ketama", r#"{"servers": ["a"]}"#, "keys", "missing: expected a list"),
             ("ketama", r#"{"servers": ["a"], "keys": [5]}"#, "keys[0]", "expected a text, not 5"),
             (
@@ -249,7 +326,12 @@ mod tests {
                 "weights",
                 "7000 in all: expected at most 6553, 160 points each",
             ),
-            ("modulo_hash", r#"{"servers": ["a"], "keys": []}"#, "weights", "missing: expected a list"),
+            (
+                "modulo_hash",
+                r#"{"servers": ["a"], "keys": []}"#,
+                "weights",
+                "missing: expected a list",
+            ),
             (
                 "modulo_hash",
                 r#"{"servers": ["a"], "weights": [0], "keys": []}"#,
@@ -293,7 +375,12 @@ mod tests {
                 "offset_skip[0][1]",
                 "expected a whole number from 1 to 6, not 0",
             ),
-            ("maglev", r#"{"offset_skip": [[0]], "M": 7}"#, "offset_skip[0]", "expected [offset, skip], not a list"),
+            (
+                "maglev",
+                r#"{"offset_skip": [[0]], "M": 7}"#,
+                "offset_skip[0]",
+                "expected [offset, skip], not a list",
+            ),
             ("jump_hash", r#"{"key": "x", "buckets": 1}"#, "key", &format!(r#"{U64} \"x\""#)),
             ("jump_hash", r#"{"key": -1, "buckets": 1}"#, "key", &format!("{U64} -1")),
             (
@@ -308,7 +395,12 @@ mod tests {
                 "buckets",
                 "expected a whole number from 1 to 2147483647, not 0",
             ),
-            ("rendezvous", r#"{"nodes": [], "keys": []}"#, "nodes", "expected 1 to 10000 of them, not 0"),
+            (
+                "rendezvous",
+                r#"{"nodes": [], "keys": []}"#,
+                "nodes",
+                "expected 1 to 10000 of them, not 0",
+            ),
             ("rendezvous", r#"{"nodes": [1], "keys": []}"#, "nodes[0]", "expected a text, not 1"),
         ] {
             assert_error(kind, case, path, message);

@@ -42,13 +42,18 @@ pub(in super::super) fn locality_weighted(case: &JsonInput) -> Result<Answer, Pr
 /// Reads a percentage, scaled to [`HUNDRED_PERCENT`].
 fn read_percent(input: &JsonInput) -> Result<u64, Problem> {
     match input.as_number()? {
-        percent if (0.0..=100.0).contains(&percent) => Ok((percent * (HUNDRED_PERCENT / 100) as f64 + 0.5) as u64),
+        percent if (0.0..=100.0).contains(&percent) => {
+            Ok((percent * (HUNDRED_PERCENT / 100) as f64 + 0.5) as u64)
+        }
         _ => Err(input.mismatch("a number from 0 to 100")),
     }
 }
 
 fn whole_numbers(key: &'static str, values: &[u64]) -> Answer {
-    Answer::Record(vec![(key, Answer::List(values.iter().map(|value| Answer::Number(*value as f64)).collect()))])
+    Answer::Record(vec![(
+        key,
+        Answer::List(values.iter().map(|value| Answer::Number(*value as f64)).collect()),
+    )])
 }
 
 /// Computes `km`, the great-circle distance between `a` and `b` on a sphere of radius `R_km`, by the haversine formula.
@@ -63,7 +68,9 @@ pub(in super::super) fn geo(case: &JsonInput) -> Result<Answer, Problem> {
 fn read_coordinates(case: &JsonInput, key: &str) -> Result<[f64; 2], Problem> {
     let location = case.field(key, "[latitude, longitude]")?;
     let parts = location.items()?;
-    let [latitude, longitude] = &parts[..] else { return Err(location.mismatch("[latitude, longitude]")) };
+    let [latitude, longitude] = &parts[..] else {
+        return Err(location.mismatch("[latitude, longitude]"));
+    };
     let angle = |input: &JsonInput, max: f64| match input.as_number()? {
         degrees if degrees.abs() <= max => Ok(degrees),
         _ => Err(input.mismatch(&format!("degrees from -{max} to {max}"))),
@@ -78,10 +85,26 @@ mod tests {
     #[test]
     fn traffic_and_distances_are_the_published_ones() {
         for (kind, case, expected) in [
-            ("geo", r#"{"a": [36.12, -86.67], "b": [33.94, -118.4], "R_km": 6372.8}"#, r#"{"km":2887.259951}"#),
-            ("priority_failover", r#"{"healthy_percent": [25, 25, 20]}"#, r#"{"traffic_percent":[36,36,28]}"#),
-            ("priority_failover", r#"{"healthy_percent": [71.9, 100]}"#, r#"{"traffic_percent":[100,0]}"#),
-            ("priority_failover", r#"{"healthy_percent": [0, 0]}"#, r#"{"traffic_percent":[100,0]}"#),
+            (
+                "geo",
+                r#"{"a": [36.12, -86.67], "b": [33.94, -118.4], "R_km": 6372.8}"#,
+                r#"{"km":2887.259951}"#,
+            ),
+            (
+                "priority_failover",
+                r#"{"healthy_percent": [25, 25, 20]}"#,
+                r#"{"traffic_percent":[36,36,28]}"#,
+            ),
+            (
+                "priority_failover",
+                r#"{"healthy_percent": [71.9, 100]}"#,
+                r#"{"traffic_percent":[100,0]}"#,
+            ),
+            (
+                "priority_failover",
+                r#"{"healthy_percent": [0, 0]}"#,
+                r#"{"traffic_percent":[100,0]}"#,
+            ),
             ("priority_failover", r#"{"healthy_percent": [3]}"#, r#"{"traffic_percent":[100]}"#),
             ("locality_weighted", r#"{"x_available_percent": 69}"#, r#"{"traffic":[32,68]}"#),
             ("locality_weighted", r#"{"x_available_percent": 25}"#, r#"{"traffic":[15,85]}"#),
@@ -94,10 +117,30 @@ mod tests {
     #[test]
     fn invalid_input_is_reported_with_its_path() {
         for (kind, case, path, message) in [
-            ("geo", r#"{"a": [91, 0], "b": [0, 0], "R_km": 1}"#, "a[0]", "expected degrees from -90 to 90, not 91"),
-            ("geo", r#"{"a": [1, 0], "b": [0, 0], "R_km": 0}"#, "R_km", "expected a number above 0, not 0"),
-            ("geo", r#"{"a": [1], "b": [0, 0], "R_km": 0}"#, "a", "expected [latitude, longitude], not a list"),
-            ("priority_failover", r#"{"healthy_percent": []}"#, "healthy_percent", "expected 1 to 1000 levels, not 0"),
+            (
+                "geo",
+                r#"{"a": [91, 0], "b": [0, 0], "R_km": 1}"#,
+                "a[0]",
+                "expected degrees from -90 to 90, not 91",
+            ),
+            (
+                "geo",
+                r#"{"a": [1, 0], "b": [0, 0], "R_km": 0}"#,
+                "R_km",
+                "expected a number above 0, not 0",
+            ),
+            (
+                "geo",
+                r#"{"a": [1], "b": [0, 0], "R_km": 0}"#,
+                "a",
+                "expected [latitude, longitude], not a list",
+            ),
+            (
+                "priority_failover",
+                r#"{"healthy_percent": []}"#,
+                "healthy_percent",
+                "expected 1 to 1000 levels, not 0",
+            ),
             (
                 "priority_failover",
                 r#"{"healthy_percent": [100, 101]}"#,
@@ -110,7 +153,12 @@ mod tests {
                 "x_available_percent",
                 "expected a number from 0 to 100, not -1",
             ),
-            ("locality_weighted", "{}", "x_available_percent", "missing: expected a number from 0 to 100"),
+            (
+                "locality_weighted",
+                "{}",
+                "x_available_percent",
+                "missing: expected a number from 0 to 100",
+            ),
         ] {
             assert_error(kind, case, path, message);
         }

@@ -35,29 +35,43 @@ pub(super) fn check_bounds(
     let (ios, io_time) = io(jobs);
     let slices: u64 = match quantum {
         Duration::ZERO => 2 * count + ios,
-        quantum => jobs.iter().map(|job| job.length.0.div_ceil(quantum.0)).fold(ios, u64::saturating_add),
+        quantum => {
+            jobs.iter().map(|job| job.length.0.div_ceil(quantum.0)).fold(ios, u64::saturating_add)
+        }
     };
     if slices > SLICES_MAX {
-        return Err(case.problem_at(path, format!("{slices} slices are too many: expected at most {SLICES_MAX}")));
+        return Err(case.problem_at(
+            path,
+            format!("{slices} slices are too many: expected at most {SLICES_MAX}"),
+        ));
     }
     if policy.key() == "lottery" {
         check_draws(case, policy, slices, count)?;
     }
     // An arrival may cut one switch short and cause another.
     let switches = context_switch.0.saturating_mul(slices + ticks + count);
-    let durations =
-        jobs.iter().map(|job| held_time(policy, job.length).0).chain([io_time, switches]).fold(0, u64::saturating_add);
+    let durations = jobs
+        .iter()
+        .map(|job| held_time(policy, job.length).0)
+        .chain([io_time, switches])
+        .fold(0, u64::saturating_add);
     if policy.key() == "mlfq" && !policy.keyed_values().duration("boost").is_zero() {
         let boosts = durations / policy.keyed_values().duration("boost").0;
         if boosts > SLICES_MAX || boosts.saturating_mul(count) > SCAN_STEPS_MAX {
-            return Err(case.problem_at("params.boost_period", format!("{boosts} boosts are too many: expected fewer")));
+            return Err(case.problem_at(
+                "params.boost_period",
+                format!("{boosts} boosts are too many: expected fewer"),
+            ));
         }
     }
     let last_arrival = jobs.iter().map(|job| job.arrival.0).max().unwrap_or(0);
     if last_arrival.saturating_add(durations) <= LONGEST {
         Ok(())
     } else {
-        Err(case.problem_at("jobs", format!("all together would take more than {} ticks", LONGEST / 1_000_000)))
+        Err(case.problem_at(
+            "jobs",
+            format!("all together would take more than {} ticks", LONGEST / 1_000_000),
+        ))
     }
 }
 
@@ -74,7 +88,9 @@ fn scans_queue(policy: &QueuePolicy) -> bool {
 fn quantum(policy: &QueuePolicy) -> (&'static str, Duration) {
     let values = policy.keyed_values();
     match policy.key() {
-        "round_robin" | "feedback" | "lottery" | "stride" => ("params.quantum", values.duration("quantum")),
+        "round_robin" | "feedback" | "lottery" | "stride" => {
+            ("params.quantum", values.duration("quantum"))
+        }
         "priority" => ("params.quantum", values.duration("quantum")),
         "cfs" => ("params.min_granularity", values.duration("min_granularity")),
         "mlfq" => {
@@ -87,7 +103,9 @@ fn quantum(policy: &QueuePolicy) -> (&'static str, Duration) {
 
 /// Returns the number of I/O operations of all jobs and their total duration.
 fn io(jobs: &[Job]) -> (u64, u64) {
-    let ios = jobs.iter().filter_map(|job| job.io.map(|io| (job.length.0.saturating_sub(1) / io.every.0, io.length.0)));
+    let ios = jobs.iter().filter_map(|job| {
+        job.io.map(|io| (job.length.0.saturating_sub(1) / io.every.0, io.length.0))
+    });
     let listed = jobs.iter().flat_map(|job| &job.bursts).map(|burst| (1, burst.length.0));
     ios.chain(listed).fold((0, 0), |(count, time), (times, length)| {
         (count.saturating_add(times), time.saturating_add(times.saturating_mul(length)))
@@ -95,7 +113,12 @@ fn io(jobs: &[Job]) -> (u64, u64) {
 }
 
 /// Checks that a lottery has a draw for every slice, and that scanning all tickets for each draw is affordable.
-fn check_draws(case: &JsonInput, policy: &QueuePolicy, slices: u64, jobs: u64) -> Result<(), Problem> {
+fn check_draws(
+    case: &JsonInput,
+    policy: &QueuePolicy,
+    slices: u64,
+    jobs: u64,
+) -> Result<(), Problem> {
     let draws = policy.keyed_values().integers("draws").len() as u64;
     if draws < slices {
         let message = format!("{draws} draws are too few: {slices} quanta are run");
@@ -104,7 +127,8 @@ fn check_draws(case: &JsonInput, policy: &QueuePolicy, slices: u64, jobs: u64) -
     if slices.saturating_mul(jobs) <= SCAN_STEPS_MAX {
         Ok(())
     } else {
-        Err(case.problem_at("params.quantum", format!("{slices} draws among {jobs} jobs are too many")))
+        Err(case
+            .problem_at("params.quantum", format!("{slices} draws among {jobs} jobs are too many")))
     }
 }
 
@@ -119,11 +143,13 @@ pub(super) fn check_slices(
         return Ok(0);
     }
     let tick = policy.keyed_values().duration("tick").0;
-    let ticks: u64 = durations.map(|length| length.0.div_ceil(tick)).fold(jobs, u64::saturating_add);
+    let ticks: u64 =
+        durations.map(|length| length.0.div_ceil(tick)).fold(jobs, u64::saturating_add);
     if ticks <= SLICES_MAX && ticks.saturating_mul(jobs) <= SCAN_STEPS_MAX {
         Ok(ticks)
     } else {
-        let message = format!("{ticks} ticks of {jobs} jobs are too many: expected fewer, or a longer tick");
+        let message =
+            format!("{ticks} ticks of {jobs} jobs are too many: expected fewer, or a longer tick");
         Err(case.problem_at("params.tick", message))
     }
 }

@@ -74,7 +74,8 @@ impl Chart {
         let done = std::mem::take(&mut self.remaining[task.index()]).saturating_sub(remaining);
         let position = self.running.iter().position(|(other, _)| *other == task);
         let since = position.map(|index| self.running.swap_remove(index).1);
-        let start = since.filter(|_| self.kind == ChartKind::Shared).unwrap_or(Time(end.0 - done.0));
+        let start =
+            since.filter(|_| self.kind == ChartKind::Shared).unwrap_or(Time(end.0 - done.0));
         if !done.is_zero() {
             self.bars.push(Bar { task, start, end, level: self.level[task.index()] });
         }
@@ -104,7 +105,9 @@ impl Chart {
         let mut last: Vec<Option<usize>> = vec![None; self.remaining.len()];
         for bar in bars {
             let previous = last[bar.task.index()].map(|index| &mut merged[index]);
-            match previous.filter(|previous| previous.end == bar.start && previous.level == bar.level) {
+            match previous
+                .filter(|previous| previous.end == bar.start && previous.level == bar.level)
+            {
                 Some(previous) => previous.end = bar.end,
                 None => {
                     last[bar.task.index()] = Some(merged.len());
@@ -119,9 +122,13 @@ impl Chart {
 impl Sink for Chart {
     fn emit(&mut self, event: Event, candidates: &[Candidate]) {
         match event.kind {
-            EventKind::TaskStarted { task, remaining, .. } => self.start(task, event.at, remaining, candidates),
+            EventKind::TaskStarted { task, remaining, .. } => {
+                self.start(task, event.at, remaining, candidates)
+            }
             EventKind::QueueBoosted => self.boost(event.at),
-            EventKind::TaskPreempted { task, remaining, .. } => self.stop(task, event.at, remaining),
+            EventKind::TaskPreempted { task, remaining, .. } => {
+                self.stop(task, event.at, remaining)
+            }
             EventKind::TaskBlocked { task, remaining, until, .. } => {
                 self.io[task.index()] = (self.io[task.index()].0 + until.since(event.at), until);
                 self.stop(task, event.at, remaining);

@@ -40,11 +40,18 @@ pub(super) fn answer(jobs: &[Job], order: &[usize], chart: &Chart, format: Answe
     }
     let ticks = |time: Time| time.as_secs_f64() / format.time_scale;
     let spans = jobs.iter().zip(&first_and_last).zip(io);
-    let metrics: Vec<_> = spans.map(|((job, span), io)| metrics_of(job, ticks(span.0), ticks(span.1), io)).collect();
-    let mean = |metric: fn(&JobMetrics) -> f64| metrics.iter().map(metric).sum::<f64>() / metrics.len() as f64;
+    let metrics: Vec<_> =
+        spans.map(|((job, span), io)| metrics_of(job, ticks(span.0), ticks(span.1), io)).collect();
+    let mean = |metric: fn(&JobMetrics) -> f64| {
+        metrics.iter().map(metric).sum::<f64>() / metrics.len() as f64
+    };
     let row = |bar: &Bar| {
         let id = jobs[order[bar.task.index()]].id.clone();
-        let mut row = vec![Answer::Number(ticks(bar.start)), Answer::Number(ticks(bar.end)), Answer::Verbatim(id)];
+        let mut row = vec![
+            Answer::Number(ticks(bar.start)),
+            Answer::Number(ticks(bar.end)),
+            Answer::Verbatim(id),
+        ];
         // Reference simulators number the levels from the lowest.
         row.extend(format.levels.map(|levels| Answer::Number((levels - 1 - bar.level) as f64)));
         Answer::List(row)
@@ -93,12 +100,19 @@ fn per_job(job: &Job, metrics: &JobMetrics, is_reported: impl Fn(&&str) -> bool)
         ("finish", metrics.finish),
         ("slowdown", metrics.slowdown),
     ];
-    let fields =
-        fields.into_iter().filter(|(key, _)| is_reported(key)).map(|(key, value)| (key, Answer::Number(value)));
+    let fields = fields
+        .into_iter()
+        .filter(|(key, _)| is_reported(key))
+        .map(|(key, value)| (key, Answer::Number(value)));
     let id = ("id", Answer::Verbatim(job.id.clone()));
     let deadline_fields = job.deadline.map(|deadline| {
         let lateness = metrics.finish - deadline.as_secs_f64();
-        [("lateness", Answer::Number(lateness)), ("missed", Answer::Verbatim((lateness > 0.0).into()))]
+        [
+            ("lateness", Answer::Number(lateness)),
+            ("missed", Answer::Verbatim((lateness > 0.0).into())),
+        ]
     });
-    Answer::Record(std::iter::once(id).chain(fields).chain(deadline_fields.into_iter().flatten()).collect())
+    Answer::Record(
+        std::iter::once(id).chain(fields).chain(deadline_fields.into_iter().flatten()).collect(),
+    )
 }

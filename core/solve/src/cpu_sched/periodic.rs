@@ -36,11 +36,16 @@ struct Job {
 }
 
 /// Computes `trace_start_end_task_job` and `jobs` from `tasks` and `params.horizon`.
-pub(super) fn solve(case: &JsonInput, policy: &QueuePolicy, context_switch: Duration) -> Result<Answer, Problem> {
+pub(super) fn solve(
+    case: &JsonInput,
+    policy: &QueuePolicy,
+    context_switch: Duration,
+) -> Result<Answer, Problem> {
     if !["edf", "rate_monotonic", "least_laxity"].contains(&policy.key()) {
-        return Err(
-            case.problem_at("jobs", "missing: expected a list; periodic tasks are scheduled by edf, rm, dm or llf")
-        );
+        return Err(case.problem_at(
+            "jobs",
+            "missing: expected a list; periodic tasks are scheduled by edf, rm, dm or llf",
+        ));
     }
     let params = case.object_or_empty("params")?;
     // Exercises quote the utilisation, but it follows from the tasks.
@@ -49,19 +54,34 @@ pub(super) fn solve(case: &JsonInput, policy: &QueuePolicy, context_switch: Dura
     let horizon = Time(read_positive_ticks(&horizon)?.0);
     let tasks = case.list("tasks")?.iter().map(read_task).collect::<Result<Vec<_>, _>>()?;
     if tasks.is_empty() || tasks.len() > 1_000 {
-        return Err(case.problem_at("tasks", format!("expected 1 to 1000 tasks, not {}", tasks.len())));
+        return Err(
+            case.problem_at("tasks", format!("expected 1 to 1000 tasks, not {}", tasks.len()))
+        );
     }
     let jobs = releases(&tasks, horizon).ok_or_else(|| {
-        case.problem_at("params.horizon", format!("more than {JOBS_MAX} jobs are released before it"))
+        case.problem_at(
+            "params.horizon",
+            format!("more than {JOBS_MAX} jobs are released before it"),
+        )
     })?;
-    let lengths = jobs.iter().map(|job| tasks[job.task].wcet.0).fold(horizon.0, u64::saturating_add);
-    let ticks = check_slices(case, policy, jobs.len() as u64, jobs.iter().map(|job| tasks[job.task].wcet))?;
-    if lengths.saturating_add(context_switch.0.saturating_mul(ticks + 2 * jobs.len() as u64)) > LONGEST {
-        return Err(case.problem_at("tasks", "all jobs together would take longer than can be counted"));
+    let lengths =
+        jobs.iter().map(|job| tasks[job.task].wcet.0).fold(horizon.0, u64::saturating_add);
+    let ticks =
+        check_slices(case, policy, jobs.len() as u64, jobs.iter().map(|job| tasks[job.task].wcet))?;
+    if lengths.saturating_add(context_switch.0.saturating_mul(ticks + 2 * jobs.len() as u64))
+        > LONGEST
+    {
+        return Err(
+            case.problem_at("tasks", "all jobs together would take longer than can be counted")
+        );
     }
     let spec = |job: &Job| {
         let Task { period, wcet, deadline, .. } = tasks[job.task];
-        TaskSpec { deadline: Some(deadline), period: Some(period), ..scenarios::task(job.release, wcet, None) }
+        TaskSpec {
+            deadline: Some(deadline),
+            period: Some(period),
+            ..scenarios::task(job.release, wcet, None)
+        }
     };
     let source = Source { tasks: jobs.iter().map(spec).collect(), ..scenarios::source("jobs") };
     let scenario = scenarios::scenario(1, policy.clone(), vec![source]);
@@ -86,23 +106,35 @@ pub(super) fn note_missing_releases(case: &JsonInput, end: Time) -> Result<(), P
 fn read_task(task: &JsonInput) -> Result<Task, Problem> {
     let period = read_positive_ticks(&task.field("period", "a number of ticks above 0")?)?;
     let wcet = read_positive_ticks(&task.field("wcet", "a number of ticks above 0")?)?;
-    let deadline = task.optional("deadline")?.map_or(Ok(period), |deadline| read_positive_ticks(&deadline))?;
-    let offset = task.optional("offset")?.map_or(Ok(Duration::ZERO), |offset| read_ticks(&offset))?;
+    let deadline =
+        task.optional("deadline")?.map_or(Ok(period), |deadline| read_positive_ticks(&deadline))?;
+    let offset =
+        task.optional("offset")?.map_or(Ok(Duration::ZERO), |offset| read_ticks(&offset))?;
     Ok(Task { period, wcet, deadline, offset: Time(offset.0) })
 }
 
 /// Returns the jobs released before `horizon` in release order, or `None` if there are too many.
 fn releases(tasks: &[Task], horizon: Time) -> Option<Vec<Job>> {
     // Each entry is (release time, insertion order, task index, job number).
-    let mut upcoming: BinaryHeap<_> =
-        tasks.iter().enumerate().map(|(index, task)| Reverse((task.offset, index, index, 1))).collect();
+    let mut upcoming: BinaryHeap<_> = tasks
+        .iter()
+        .enumerate()
+        .map(|(index, task)| Reverse((task.offset, index, index, 1)))
+        .collect();
     let mut jobs = Vec::new();
-    while let Some(Reverse((release, _, task, number))) = upcoming.pop().filter(|next| next.0.0 < horizon) {
+    while let Some(Reverse((release, _, task, number))) =
+        upcoming.pop().filter(|next| next.0.0 < horizon)
+    {
         if jobs.len() == JOBS_MAX {
             return None;
         }
         jobs.push(Job { task, number, release });
-        upcoming.push(Reverse((release + tasks[task].period, tasks.len() + jobs.len(), task, number + 1)));
+        upcoming.push(Reverse((
+            release + tasks[task].period,
+            tasks.len() + jobs.len(),
+            task,
+            number + 1,
+        )));
     }
     Some(jobs)
 }
@@ -118,7 +150,12 @@ fn answer(tasks: &[Task], jobs: &[Job], bars: &[Bar], horizon: Time) -> Answer {
     let row = |bar: &Bar| {
         let job = jobs[bar.task.index()];
         let end = bar.end.min(horizon);
-        Answer::List(vec![time_answer(bar.start), time_answer(end), integer(job.task), integer(job.number as usize)])
+        Answer::List(vec![
+            time_answer(bar.start),
+            time_answer(end),
+            integer(job.task),
+            integer(job.number as usize),
+        ])
     };
     let job_record = |index: &usize| {
         let job = jobs[*index];
@@ -132,13 +169,19 @@ fn answer(tasks: &[Task], jobs: &[Job], bars: &[Bar], horizon: Time) -> Answer {
             ("deadline", time_answer(deadline)),
             ("finish", or_null(finish)),
             ("response", or_null(finish.map(|finish| Time(finish.since(job.release).0)))),
-            ("missed", Answer::Flag(finish.map_or(deadline <= horizon, |finish| finish > deadline))),
+            (
+                "missed",
+                Answer::Flag(finish.map_or(deadline <= horizon, |finish| finish > deadline)),
+            ),
         ])
     };
     let mut order: Vec<usize> = (0..jobs.len()).collect();
     order.order_by_key(|index| (jobs[*index].task, jobs[*index].number));
     Answer::Record(vec![
-        ("trace_start_end_task_job", Answer::List(bars.iter().filter(|bar| bar.start < horizon).map(row).collect())),
+        (
+            "trace_start_end_task_job",
+            Answer::List(bars.iter().filter(|bar| bar.start < horizon).map(row).collect()),
+        ),
         ("jobs", Answer::List(order.iter().map(job_record).collect())),
     ])
 }

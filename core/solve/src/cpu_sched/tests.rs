@@ -10,7 +10,9 @@ use crate::scenarios;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::TaskId;
 use switchyard_base::rng::Rng;
-use switchyard_policies::queue::{EnqueueReason, Item, QueueDiscipline, QueuePolicy, RemainingWork};
+use switchyard_policies::queue::{
+    EnqueueReason, Item, QueueDiscipline, QueuePolicy, RemainingWork,
+};
 use switchyard_scenario::{Binding, Io, Scenario, Source, TaskSpec};
 use switchyard_world::world::World;
 
@@ -59,7 +61,8 @@ fn world(policy: &str, binding: Binding, jobs: &[Job]) -> Vec<(TaskId, u64, u64)
         ..scenarios::task(Time(job.arrival), Duration(job.work), Some(job.priority))
     };
     let tasks = Source { tasks: jobs.iter().map(task).collect(), ..scenarios::source("jobs") };
-    let mut scenario: Scenario = scenarios::scenario(1, one_worker::parse_policy(policy), vec![tasks]);
+    let mut scenario: Scenario =
+        scenarios::scenario(1, one_worker::parse_policy(policy), vec![tasks]);
     scenario.policies.binding = binding;
     let mut chart = Chart::new(jobs.len());
     World::new(&scenario).expect("a good scenario").run(Time::NEVER, &mut chart);
@@ -130,7 +133,11 @@ fn the_world_and_a_model_of_one_worker_agree() {
         let jobs = jobs(&mut rng, round % 2 == 1);
         let lottery = lottery(&mut rng);
         for policy in POLICIES.iter().chain(EARLY).copied().chain([&*lottery]) {
-            assert_eq!(world(policy, Binding::Early, &jobs), model(policy, &jobs), "{policy} {jobs:?}");
+            assert_eq!(
+                world(policy, Binding::Early, &jobs),
+                model(policy, &jobs),
+                "{policy} {jobs:?}"
+            );
         }
     }
 }
@@ -142,7 +149,8 @@ fn early_and_late_binding_agree_on_one_worker() {
         let jobs = jobs(&mut rng, round % 2 == 1);
         let lottery = lottery(&mut rng);
         for policy in POLICIES.iter().copied().chain([&*lottery]) {
-            let [early, late] = [Binding::Early, Binding::Late].map(|binding| world(policy, binding, &jobs));
+            let [early, late] =
+                [Binding::Early, Binding::Late].map(|binding| world(policy, binding, &jobs));
             assert_eq!(early, late, "{policy} {jobs:?}");
         }
     }

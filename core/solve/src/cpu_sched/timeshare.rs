@@ -17,7 +17,10 @@ const SHARE_MAX: i64 = 1_000_000;
 const DRAW_MAX: i64 = 1 << 53;
 
 /// Reads a policy whose parameters are written differently in exercises and scenarios. Returns `None` for any other policy.
-pub(super) fn read_timeshare_policy(key: &str, params: &JsonInput) -> Result<Option<QueuePolicy>, Problem> {
+pub(super) fn read_timeshare_policy(
+    key: &str,
+    params: &JsonInput,
+) -> Result<Option<QueuePolicy>, Problem> {
     let new = || QueuePolicy::new(key).expect("the table has it");
     Ok(Some(match key {
         "mlfq" => mlfq(new(), params)?,
@@ -31,9 +34,13 @@ pub(super) fn read_timeshare_policy(key: &str, params: &JsonInput) -> Result<Opt
             new().with("quantum", quantum(params)?).with("big", Value::Integer(big))
         }
         "cfs" => {
-            let time =
-                |name| read_positive_ticks(&params.field(name, "a number of ticks above 0")?).map(Value::Duration);
-            new().with("sched_latency", time("sched_latency")?).with("min_granularity", time("min_granularity")?)
+            let time = |name| {
+                read_positive_ticks(&params.field(name, "a number of ticks above 0")?)
+                    .map(Value::Duration)
+            };
+            new()
+                .with("sched_latency", time("sched_latency")?)
+                .with("min_granularity", time("min_granularity")?)
         }
         _ => return Ok(None),
     }))
@@ -53,27 +60,47 @@ fn aliased_param<'a>(
 }
 
 fn mlfq(policy: QueuePolicy, params: &JsonInput) -> Result<QueuePolicy, Problem> {
-    let ParamKind::Integer { max: max_levels, .. } = policy.keyed_values().param("num_queues").kind else {
+    let ParamKind::Integer { max: max_levels, .. } = policy.keyed_values().param("num_queues").kind
+    else {
         unreachable!("levels are a number")
     };
-    let required = |name: &str, scenario_name: &str, expected: &str| match aliased_param(params, name, scenario_name)? {
+    let required = |name: &str, scenario_name: &str, expected: &str| match aliased_param(
+        params,
+        name,
+        scenario_name,
+    )? {
         Some(input) => Ok(input),
         None => Err(params.problem_at(name, format!("missing: expected {expected}"))),
     };
-    let levels = required("levels", "num_queues", "the number of levels")?.as_integer(1, max_levels)?;
-    let quanta = required("quantum_per_level_high_to_low", "quantum", "a list of lengths, the highest level first")?;
-    let quanta = per_level(&quanta, levels)?.iter().map(read_positive_ticks).collect::<Result<Vec<_>, _>>()?;
-    let slices =
-        required("allotment_slices_per_level_high_to_low", "allotment", "a list of slices, the highest level first")?;
+    let levels =
+        required("levels", "num_queues", "the number of levels")?.as_integer(1, max_levels)?;
+    let quanta = required(
+        "quantum_per_level_high_to_low",
+        "quantum",
+        "a list of lengths, the highest level first",
+    )?;
+    let quanta = per_level(&quanta, levels)?
+        .iter()
+        .map(read_positive_ticks)
+        .collect::<Result<Vec<_>, _>>()?;
+    let slices = required(
+        "allotment_slices_per_level_high_to_low",
+        "allotment",
+        "a list of slices, the highest level first",
+    )?;
     let slices = per_level(&slices, levels)?;
     // No job is demoted from the lowest level, so its allotment does not matter.
     let min_allotment = |index: usize| i64::from(index + 1 < levels as usize);
-    let allotment =
-        slices.iter().enumerate().map(|(index, input)| Ok(input.as_integer(min_allotment(index), 65_535)?.max(1)));
-    let boost =
-        aliased_param(params, "boost_period", "boost")?.map_or(Ok(Duration::ZERO), |input| read_ticks(&input))?;
+    let allotment = slices
+        .iter()
+        .enumerate()
+        .map(|(index, input)| Ok(input.as_integer(min_allotment(index), 65_535)?.max(1)));
+    let boost = aliased_param(params, "boost_period", "boost")?
+        .map_or(Ok(Duration::ZERO), |input| read_ticks(&input))?;
     let flag = |name, scenario_name| {
-        aliased_param(params, name, scenario_name)?.map_or(Ok(false), |input| input.as_flag()).map(Value::Flag)
+        aliased_param(params, name, scenario_name)?
+            .map_or(Ok(false), |input| input.as_flag())
+            .map(Value::Flag)
     };
     let values = vec![
         ("num_queues", Value::Integer(levels)),
@@ -100,7 +127,8 @@ fn per_level<'a>(input: &JsonInput<'a>, levels: i64) -> Result<Vec<JsonInput<'a>
 fn feedback(policy: QueuePolicy, params: &JsonInput) -> Result<QueuePolicy, Problem> {
     // `rule` only holds the textbook's description in prose.
     params.mark_read(&["rule"]);
-    let input = params.field("quantum", "a number of ticks, or words such as \"2^i at level i\"")?;
+    let input =
+        params.field("quantum", "a number of ticks, or words such as \"2^i at level i\"")?;
     let (quantum, mut growth) = match input.value().as_str() {
         None => (read_positive_ticks(&input)?, 1),
         Some(text) => parse_quantum(text).ok_or_else(|| {
@@ -127,7 +155,8 @@ fn with_growth(policy: QueuePolicy, quantum: Duration, growth: i64) -> QueuePoli
 /// Parses `q`, `b^i` or `q*b^i`, ignoring trailing text. Returns the first quantum and the growth factor per level.
 fn parse_quantum(text: &str) -> Option<(Duration, i64)> {
     let numbers = |text: &str| {
-        let numbers = text.split(|c: char| !c.is_ascii_digit() && c != '.').filter(|word| !word.is_empty());
+        let numbers =
+            text.split(|c: char| !c.is_ascii_digit() && c != '.').filter(|word| !word.is_empty());
         numbers.map(|word| word.parse::<f64>().ok()).collect::<Option<Vec<f64>>>()
     };
     let ticks = |number: f64| Duration::from_secs_f64(number).filter(|ticks| !ticks.is_zero());
@@ -144,10 +173,15 @@ fn parse_quantum(text: &str) -> Option<(Duration, i64)> {
 }
 
 fn lottery(policy: QueuePolicy, params: &JsonInput) -> Result<QueuePolicy, Problem> {
-    let draws =
-        params.list("random_draws")?.iter().map(|draw| draw.as_integer(0, DRAW_MAX)).collect::<Result<_, _>>()?;
+    let draws = params
+        .list("random_draws")?
+        .iter()
+        .map(|draw| draw.as_integer(0, DRAW_MAX))
+        .collect::<Result<_, _>>()?;
     let mut policy = policy.with("quantum", quantum(params)?);
-    policy.set("draws", Value::Integers(draws)).map_err(|message| params.problem_at("random_draws", message))?;
+    policy
+        .set("draws", Value::Integers(draws))
+        .map_err(|message| params.problem_at("random_draws", message))?;
     Ok(policy)
 }
 
@@ -162,10 +196,15 @@ pub(super) fn read_share(job: &JsonInput, policy: &QueuePolicy) -> Result<Option
 }
 
 /// Reads the I/O of every job.
-pub(super) fn read_io(params: &JsonInput, inputs: &[JsonInput], jobs: &mut [Job]) -> Result<(), Problem> {
+pub(super) fn read_io(
+    params: &JsonInput,
+    inputs: &[JsonInput],
+    jobs: &mut [Job],
+) -> Result<(), Problem> {
     params.mark_read(&["io_time"]);
     for (job, input) in jobs.iter_mut().zip(inputs) {
-        let every = input.optional("io_every")?.map_or(Ok(Duration::ZERO), |every| read_ticks(&every))?;
+        let every =
+            input.optional("io_every")?.map_or(Ok(Duration::ZERO), |every| read_ticks(&every))?;
         if !every.is_zero() {
             let length = read_ticks(&params.field("io_time", "a number of ticks from 0 up")?)?;
             job.io = Some(Io { every, length });
@@ -203,6 +242,10 @@ pub(super) fn lottery_answer(jobs: &[Job], order: &[usize], chart: &Chart) -> An
         finish[order[bar.task.index()]] = time_answer(bar.end);
     }
     let finish = finish.into_iter().enumerate();
-    let finish = finish.map(|(index, finish)| Answer::Record(vec![("id", id(index)), ("finish", finish)]));
-    Answer::Record(vec![("winner_sequence", Answer::List(winners)), ("finish", Answer::List(finish.collect()))])
+    let finish =
+        finish.map(|(index, finish)| Answer::Record(vec![("id", id(index)), ("finish", finish)]));
+    Answer::Record(vec![
+        ("winner_sequence", Answer::List(winners)),
+        ("finish", Answer::List(finish.collect())),
+    ])
 }

@@ -13,8 +13,7 @@ pub(super) struct Weight {
 
 /// Reads the weight of every job.
 pub(super) fn read_weights(inputs: &[JsonInput], jobs: &mut [Job]) -> Result<(), Problem> {
-    const EXPECTED: &str =
-        "a weight above 0, and all together whole numbers up to 1000000 when counted in some 10, 100 or 1000";
+    const EXPECTED: &str = "a weight above 0, and all together whole numbers up to 1000000 when counted in some 10, 100 or 1000";
     for (job, input) in jobs.iter_mut().zip(inputs) {
         job.weight.original = input.field("weight", "a number above 0")?.as_positive()?;
     }
@@ -22,11 +21,14 @@ pub(super) fn read_weights(inputs: &[JsonInput], jobs: &mut [Job]) -> Result<(),
     let to_integer = |weight: f64, scale: f64| {
         let scaled = weight * scale;
         let nearest = (scaled + 0.5).floor();
-        ((scaled - nearest).abs() < 1e-6 && (1.0..=1e6).contains(&nearest)).then_some(nearest as u32)
+        ((scaled - nearest).abs() < 1e-6 && (1.0..=1e6).contains(&nearest))
+            .then_some(nearest as u32)
     };
-    let fits = |scale: &f64| jobs.iter().all(|job| to_integer(job.weight.original, *scale).is_some());
+    let fits =
+        |scale: &f64| jobs.iter().all(|job| to_integer(job.weight.original, *scale).is_some());
     let Some(scale) = scales.find(fits) else {
-        let invalid_index = jobs.iter().position(|job| to_integer(job.weight.original, 1.0).is_none()).unwrap_or(0);
+        let invalid_index =
+            jobs.iter().position(|job| to_integer(job.weight.original, 1.0).is_none()).unwrap_or(0);
         return Err(inputs[invalid_index].field("weight", "a number above 0")?.mismatch(EXPECTED));
     };
     for job in jobs {

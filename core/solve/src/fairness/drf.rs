@@ -30,16 +30,18 @@ pub(crate) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let users = read(case)?;
     let weighted = case.optional("weights")?.is_some();
     let picks = users.fill(case, |user| user)?;
-    let tasks: Vec<i128> =
-        (0..users.demands.len()).map(|user| picks.iter().filter(|pick| **pick == user).count() as i128).collect();
+    let tasks: Vec<i128> = (0..users.demands.len())
+        .map(|user| picks.iter().filter(|pick| **pick == user).count() as i128)
+        .collect();
     let shares = tasks.iter().zip(&users.steps).map(|(tasks, step)| text(&(step * tasks)));
     let used = (0..users.capacity.len()).map(|resource| {
         let used = tasks.iter().zip(&users.demands).map(|(tasks, demand)| demand[resource] * tasks);
         used.fold(Fraction::zero(), |sum, used| sum + used)
     });
     // Weighted cases report usage as text. Unweighted cases report integers as numbers.
-    let used =
-        used.map(|used| if weighted || !used.is_integer() { text(&used) } else { Answer::Number(to_f64(&used)) });
+    let used = used.map(|used| {
+        if weighted || !used.is_integer() { text(&used) } else { Answer::Number(to_f64(&used)) }
+    });
     let mut fields = vec![
         ("tasks", Answer::List(tasks.iter().map(|tasks| Answer::Number(*tasks as f64)).collect())),
         ("dominant_shares", Answer::List(shares.collect())),
@@ -49,7 +51,10 @@ pub(crate) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     ];
     if !weighted {
         if users.demands.len() == 2 {
-            fields.push(("schedule_in_paper_B_first", order(&users.fill(case, |user| usize::MAX - user)?)));
+            fields.push((
+                "schedule_in_paper_B_first",
+                order(&users.fill(case, |user| usize::MAX - user)?),
+            ));
             fields.push(("fluid_ceei_tasks", fluid(users.equal_incomes())));
         }
         fields.push(("fluid_asset_fairness_tasks", fluid(users.equal_assets())));
@@ -79,7 +84,10 @@ fn read(case: &JsonInput) -> Result<Users, Problem> {
     let capacity = capacity.iter().map(read_fraction).collect::<Result<Vec<_>, _>>()?;
     let users = case.list("demands")?;
     if users.is_empty() || users.len() > USERS_MAX {
-        return Err(case.problem_at("demands", format!("expected 1 to {USERS_MAX} users, not {}", users.len())));
+        return Err(case.problem_at(
+            "demands",
+            format!("expected 1 to {USERS_MAX} users, not {}", users.len()),
+        ));
     }
     let mut demands = Vec::new();
     let mut steps = Vec::new();
@@ -88,10 +96,13 @@ fn read(case: &JsonInput) -> Result<Users, Problem> {
         if demand.len() != capacity.len() {
             let expected = capacity.len();
             let found = demand.len();
-            return Err(user.problem(format!("expected {expected} amounts, one of each resource, not {found}")));
+            return Err(user.problem(format!(
+                "expected {expected} amounts, one of each resource, not {found}"
+            )));
         }
         if demand.iter().all(Fraction::is_zero) {
-            return Err(user.problem("expected something above 0, or this user could have tasks without end"));
+            return Err(user
+                .problem("expected something above 0, or this user could have tasks without end"));
         }
         let shares = demand.iter().zip(&capacity).filter(|(_, capacity)| !capacity.is_zero());
         steps.push(shares.map(|(demand, capacity)| demand / capacity).max().unwrap_or_default());
@@ -107,7 +118,8 @@ impl Users {
         let overflow = || case.problem("the numbers of this case have too many digits together");
         let mut remaining = self.capacity.clone();
         let next = |user: usize, share: Fraction| Reverse((share, rank(user), user));
-        let mut waiting: BinaryHeap<_> = (0..self.demands.len()).map(|user| next(user, Fraction::zero())).collect();
+        let mut waiting: BinaryHeap<_> =
+            (0..self.demands.len()).map(|user| next(user, Fraction::zero())).collect();
         let mut picks = Vec::new();
         while let Some(Reverse((share, _, user))) = waiting.pop() {
             let demand = &self.demands[user];
@@ -115,13 +127,15 @@ impl Users {
                 continue;
             }
             if picks.len() == PICKS_MAX {
-                return Err(case.problem(format!("more than {PICKS_MAX} tasks fit: expected larger demands")));
+                return Err(case
+                    .problem(format!("more than {PICKS_MAX} tasks fit: expected larger demands")));
             }
             for (remaining, demand) in remaining.iter_mut().zip(demand) {
                 *remaining = remaining.checked_add(&-demand).ok_or_else(overflow)?;
             }
             picks.push(user);
-            let share = share.checked_add(&(self.steps[user] / self.weights[user])).ok_or_else(overflow)?;
+            let share =
+                share.checked_add(&(self.steps[user] / self.weights[user])).ok_or_else(overflow)?;
             waiting.push(next(user, share));
         }
         Ok(picks)
@@ -131,14 +145,21 @@ impl Users {
     fn equal_assets(&self) -> Option<Vec<Fraction>> {
         let assets = self.demands.iter().map(|demand| {
             let shares = demand.iter().zip(&self.capacity).filter(|(demand, _)| !demand.is_zero());
-            let mut shares = shares.map(|(demand, capacity)| (!capacity.is_zero()).then(|| demand / capacity));
+            let mut shares =
+                shares.map(|(demand, capacity)| (!capacity.is_zero()).then(|| demand / capacity));
             shares.try_fold(Fraction::zero(), |sum, share| sum.checked_add(&share?))
         });
-        let tasks: Vec<Fraction> = assets.map(|asset| Some(asset?.recip())).collect::<Option<_>>()?;
+        let tasks: Vec<Fraction> =
+            assets.map(|asset| Some(asset?.recip())).collect::<Option<_>>()?;
         let mut scale: Option<Fraction> = None;
         for (resource, capacity) in self.capacity.iter().enumerate() {
-            let needs = tasks.iter().zip(&self.demands).map(|(tasks, demand)| tasks.checked_mul(&demand[resource]));
-            let need = needs.into_iter().try_fold(Fraction::zero(), |sum, need| sum.checked_add(&need?))?;
+            let needs = tasks
+                .iter()
+                .zip(&self.demands)
+                .map(|(tasks, demand)| tasks.checked_mul(&demand[resource]));
+            let need = needs
+                .into_iter()
+                .try_fold(Fraction::zero(), |sum, need| sum.checked_add(&need?))?;
             if !need.is_zero() {
                 let max_scale = capacity.checked_div(&need)?;
                 scale = Some(scale.map_or(max_scale, |scale| scale.min(max_scale)));
@@ -152,14 +173,18 @@ impl Users {
     fn equal_incomes(&self) -> Option<Vec<Fraction>> {
         let [a, b] = &self.demands[..] else { return None };
         // Each resource constrains the task counts `x` and `y` by `a * x + b * y <= c`.
-        let lines: Vec<_> = (0..self.capacity.len()).map(|r| (a[r], b[r], self.capacity[r])).collect();
+        let lines: Vec<_> =
+            (0..self.capacity.len()).map(|r| (a[r], b[r], self.capacity[r])).collect();
         let mut best: Option<(Fraction, [Fraction; 2])> = None;
         let mut consider = |x: Fraction, y: Fraction| {
             let fits = |(a, b, c): &(Fraction, Fraction, Fraction)| {
                 let used = a.checked_mul(&x)?.checked_add(&b.checked_mul(&y)?)?;
                 Some(used <= *c)
             };
-            if x < Fraction::zero() || y < Fraction::zero() || !lines.iter().all(|line| fits(line) == Some(true)) {
+            if x < Fraction::zero()
+                || y < Fraction::zero()
+                || !lines.iter().all(|line| fits(line) == Some(true))
+            {
                 return;
             }
             if let Some(product) = x.checked_mul(&y)
@@ -178,8 +203,12 @@ impl Users {
                     let minor = |p: &Fraction, q: &Fraction, r: &Fraction, s: &Fraction| {
                         p.checked_mul(q)?.checked_add(&-r.checked_mul(s)?)
                     };
-                    let determinant = minor(a, e, b, d).filter(|determinant| !determinant.is_zero())?;
-                    Some((minor(c, e, b, f)?.checked_div(&determinant)?, minor(a, f, c, d)?.checked_div(&determinant)?))
+                    let determinant =
+                        minor(a, e, b, d).filter(|determinant| !determinant.is_zero())?;
+                    Some((
+                        minor(c, e, b, f)?.checked_div(&determinant)?,
+                        minor(a, f, c, d)?.checked_div(&determinant)?,
+                    ))
                 })();
                 if let Some((x, y)) = corner {
                     consider(x, y);

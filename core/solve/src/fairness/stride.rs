@@ -21,7 +21,9 @@ const PICKS_MAX: i64 = 100_000;
 /// Computes `strides`, `order` and `passes_after` from either `strides`, or `tickets` and `big` (default 10000). Makes `picks` decisions if that is set, and otherwise runs until all pass values are equal again.
 pub(crate) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let strides = read_strides(case)?;
-    let picks = case.optional("picks")?.map_or(Ok(None), |picks| picks.as_integer(1, PICKS_MAX).map(Some))?;
+    let picks = case
+        .optional("picks")?
+        .map_or(Ok(None), |picks| picks.as_integer(1, PICKS_MAX).map(Some))?;
     let policy = QueuePolicy::new("stride").expect("the table has it");
     let policy = policy.with("big", Value::Integer(BIG)).with("quantum", Value::Duration(QUANTUM));
     let mut queue = policy.build();
@@ -30,11 +32,13 @@ pub(crate) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     }
     let mut order = String::new();
     let mut passes = vec![0; strides.len()];
-    while picks
-        .map_or(order.is_empty() || passes.iter().any(|pass| *pass != passes[0]), |picks| order.len() < picks as usize)
-    {
+    while picks.map_or(order.is_empty() || passes.iter().any(|pass| *pass != passes[0]), |picks| {
+        order.len() < picks as usize
+    }) {
         if order.len() >= PICKS_MAX as usize {
-            let message = format!("the passes do not meet within {PICKS_MAX} picks: say how many picks to make");
+            let message = format!(
+                "the passes do not meet within {PICKS_MAX} picks: say how many picks to make"
+            );
             return Err(case.problem(message));
         }
         let Some(item) = queue.dequeue(Time::ZERO) else { break };
@@ -43,7 +47,9 @@ pub(crate) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
         passes[item.task.index()] = queue.key(Time::ZERO, &after_slice);
         queue.enqueue(Time::ZERO, after_slice, EnqueueReason::Expired);
     }
-    let numbers = |list: &[i64]| Answer::List(list.iter().map(|number| Answer::Number(*number as f64)).collect());
+    let numbers = |list: &[i64]| {
+        Answer::List(list.iter().map(|number| Answer::Number(*number as f64)).collect())
+    };
     Ok(Answer::Record(vec![
         ("strides", numbers(&strides)),
         ("order", Answer::Text(order)),
@@ -61,18 +67,23 @@ fn read_strides(case: &JsonInput) -> Result<Vec<i64>, Problem> {
     };
     if inputs.is_empty() || inputs.len() > CLIENTS_MAX {
         let path = if tickets.is_some() { "tickets" } else { "strides" };
-        return Err(case.problem_at(path, format!("expected 1 to {CLIENTS_MAX} entries, not {}", inputs.len())));
+        return Err(case.problem_at(
+            path,
+            format!("expected 1 to {CLIENTS_MAX} entries, not {}", inputs.len()),
+        ));
     }
     if tickets.is_none() {
         return inputs.iter().map(|stride| stride.as_integer(1, STRIDE_MAX)).collect();
     }
-    let big = case.optional("big")?.map_or(Ok(10_000), |big| big.as_integer(1, 1_000_000_000_000))?;
+    let big =
+        case.optional("big")?.map_or(Ok(10_000), |big| big.as_integer(1, 1_000_000_000_000))?;
     let stride = |tickets: &JsonInput| {
         let stride = big / tickets.as_integer(1, big)?;
         if stride <= STRIDE_MAX {
             Ok(stride)
         } else {
-            Err(tickets.problem(format!("its stride would be {stride}: expected at most {STRIDE_MAX}")))
+            Err(tickets
+                .problem(format!("its stride would be {stride}: expected at most {STRIDE_MAX}")))
         }
     };
     inputs.iter().map(stride).collect()

@@ -40,7 +40,10 @@ pub(crate) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let total = case.integer("total", 0, AMOUNT_MAX)?;
     let queues = case.list("queues")?;
     if queues.len() > USERS_MAX {
-        return Err(case.problem_at("queues", format!("expected at most {USERS_MAX} queues, not {}", queues.len())));
+        return Err(case.problem_at(
+            "queues",
+            format!("expected at most {USERS_MAX} queues, not {}", queues.len()),
+        ));
     }
     let queues = queues.iter().map(read).collect::<Result<Vec<_>, _>>()?;
     let fixed: i64 = queues.iter().filter_map(Queue::fixed).sum();
@@ -53,8 +56,9 @@ pub(crate) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
 
 fn read(queue: &JsonInput) -> Result<Queue, Problem> {
     let min = queue.optional("min")?.map_or(Ok(0), |min| min.as_integer(0, AMOUNT_MAX))?;
-    let max =
-        queue.optional("max")?.map_or(Ok(i64::from(i32::MAX).max(AMOUNT_MAX)), |max| max.as_integer(0, AMOUNT_MAX))?;
+    let max = queue
+        .optional("max")?
+        .map_or(Ok(i64::from(i32::MAX).max(AMOUNT_MAX)), |max| max.as_integer(0, AMOUNT_MAX))?;
     let weight = queue.field("weight", "a number from 0 up")?;
     match weight.as_number()? {
         number if (0.0..=1e9).contains(&number) => Ok(Queue { min, max, weight: number }),
@@ -65,7 +69,8 @@ fn read(queue: &JsonInput) -> Result<Queue, Problem> {
 fn ratio(queues: &[&Queue], total: i64) -> f64 {
     let max_total = queues.iter().map(|queue| queue.max).fold(0, i64::saturating_add);
     let total = total.min(max_total);
-    let used = |ratio: f64| queues.iter().map(|queue| queue.share(ratio)).fold(0, i64::saturating_add);
+    let used =
+        |ratio: f64| queues.iter().map(|queue| queue.share(ratio)).fold(0, i64::saturating_add);
     let mut right = 1.0;
     // Doubling eventually takes any queue with a non-zero weight to its maximum.
     while used(right) < total && right < f64::MAX {

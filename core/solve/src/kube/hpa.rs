@@ -21,8 +21,10 @@ pub(crate) fn hpa(case: &JsonInput) -> Result<Answer, Problem> {
     let desired = match metric.as_text()? {
         "cpu utilization" => {
             let target = case.integer("target_percent", 1, i64::from(u32::MAX))? as u32;
-            let pods = case.list("pods")?.iter().map(read_measured).collect::<Result<Vec<_>, _>>()?;
-            hpa::by_utilization(current, target, &pods, tolerance).map_err(|invalid| to_problem(case, &invalid))?
+            let pods =
+                case.list("pods")?.iter().map(read_measured).collect::<Result<Vec<_>, _>>()?;
+            hpa::by_utilization(current, target, &pods, tolerance)
+                .map_err(|invalid| to_problem(case, &invalid))?
         }
         "pods value" => {
             let value = |input: &JsonInput| {
@@ -36,9 +38,19 @@ pub(crate) fn hpa(case: &JsonInput) -> Result<Answer, Problem> {
             hpa::by_pod_value(current, target(case)?, &values, tolerance)
                 .map_err(|invalid| case.problem_at("values", invalid.message))?
         }
-        "object value" => hpa::by_value(current, count(case, "ready_replicas")?, sum(case)?, target(case)?, tolerance),
+        "object value" => hpa::by_value(
+            current,
+            count(case, "ready_replicas")?,
+            sum(case)?,
+            target(case)?,
+            tolerance,
+        ),
         "per-pod value" => hpa::by_value_per_pod(current, sum(case)?, target(case)?, tolerance),
-        _ => return Err(metric.mismatch(r#""cpu utilization", "pods value", "object value" or "per-pod value""#)),
+        _ => {
+            return Err(metric.mismatch(
+                r#""cpu utilization", "pods value", "object value" or "per-pod value""#,
+            ));
+        }
     };
     Ok(expect_record(Answer::Number(f64::from(desired))))
 }
@@ -64,7 +76,8 @@ fn read_measured(input: &JsonInput) -> Result<Measured, Problem> {
         ("ignored", State::Ignored),
     ];
     let request = input.integer("request", 0, AMOUNT_MAX)?;
-    let usage = input.optional("usage")?.map(|usage| usage.as_integer(0, AMOUNT_MAX)).transpose()?;
+    let usage =
+        input.optional("usage")?.map(|usage| usage.as_integer(0, AMOUNT_MAX)).transpose()?;
     let usage = match read::choice(&input.field("state", "a text")?, &states)? {
         State::Ready => Usage::Ready(usage),
         State::Unready => Usage::Unready,
@@ -83,8 +96,10 @@ fn target(case: &JsonInput) -> Result<u64, Problem> {
 
 fn sum(case: &JsonInput) -> Result<u64, Problem> {
     let values = case.list("values")?;
-    let values =
-        values.iter().map(|value| Ok(value.as_integer(0, AMOUNT_MAX)? as u64)).collect::<Result<Vec<_>, _>>()?;
+    let values = values
+        .iter()
+        .map(|value| Ok(value.as_integer(0, AMOUNT_MAX)? as u64))
+        .collect::<Result<Vec<_>, _>>()?;
     if values.is_empty() {
         Err(case.problem_at("values", "expected at least one value, not 0"))
     } else {
@@ -95,7 +110,9 @@ fn sum(case: &JsonInput) -> Result<u64, Problem> {
 fn tolerance(case: &JsonInput) -> Result<Tolerance, Problem> {
     let Some(input) = case.optional("tolerance")? else { return Ok(Tolerance::default()) };
     match input.as_number()? {
-        tolerance if (0.0..1.0).contains(&tolerance) => Ok(Tolerance { up: tolerance, down: tolerance }),
+        tolerance if (0.0..1.0).contains(&tolerance) => {
+            Ok(Tolerance { up: tolerance, down: tolerance })
+        }
         _ => Err(input.mismatch("a number from 0 up to 1")),
     }
 }

@@ -5,7 +5,8 @@ use crate::Problem;
 use crate::answer::Answer;
 use crate::json_input::JsonInput;
 use switchyard_algorithms::kube::{
-    Filter, Node, NodeAffinity, NodePolicy, Plugin, PodTemplate, Profile, SpreadConstraint, WhenUnsatisfiable,
+    Filter, Node, NodeAffinity, NodePolicy, Plugin, PodTemplate, Profile, SpreadConstraint,
+    WhenUnsatisfiable,
 };
 
 /// Computes each node's score or filter status from `pod_labels`, `pod_terms`, `existing` (pods with labels and terms), `nodes` (with labels) and `hard_pod_affinity_weight`.
@@ -14,17 +15,25 @@ pub(crate) fn interpod_affinity(case: &JsonInput) -> Result<Answer, Problem> {
     let is_score = match plugin.as_text()? {
         "InterPodAffinity score" => true,
         "InterPodAffinity filter" => false,
-        _ => return Err(plugin.mismatch(r#""InterPodAffinity score" or "InterPodAffinity filter""#)),
+        _ => {
+            return Err(plugin.mismatch(r#""InterPodAffinity score" or "InterPodAffinity filter""#));
+        }
     };
     let hard_weight = if is_score { case.integer("hard_pod_affinity_weight", 0, 100)? } else { 1 };
-    let mut harness =
-        SchedulerHarness::new(case, Profile { hard_pod_affinity_weight: hard_weight as i32, ..Profile::default() })?;
+    let mut harness = SchedulerHarness::new(
+        case,
+        Profile { hard_pod_affinity_weight: hard_weight as i32, ..Profile::default() },
+    )?;
     for (name, labels) in read::namespaces(case)? {
         harness.scheduler.set_namespace(name, Some(labels));
     }
     add_nodes(&mut harness, &case.field("nodes", "an object of nodes with their labels")?)?;
     for input in case.list("existing")? {
-        let terms = input.optional("terms")?.map(|terms| read::terms(&terms)).transpose()?.unwrap_or_default();
+        let terms = input
+            .optional("terms")?
+            .map(|terms| read::terms(&terms))
+            .transpose()?
+            .unwrap_or_default();
         harness.bind(&input, pod(read::namespace(&input)?, read::labels_of(&input)?, terms))?;
     }
     let labels = read::labels(&case.field("pod_labels", "an object of labels")?)?;
@@ -37,9 +46,15 @@ pub(crate) fn interpod_affinity(case: &JsonInput) -> Result<Answer, Problem> {
     })
 }
 
-fn pod(namespace: String, labels: switchyard_algorithms::kube::Labels, terms: read::Terms) -> PodTemplate {
-    let read::Terms { affinity, anti_affinity, preferred_affinity, preferred_anti_affinity } = terms;
-    let base = PodTemplate { affinity, anti_affinity, preferred_affinity, ..PodTemplate::default() };
+fn pod(
+    namespace: String,
+    labels: switchyard_algorithms::kube::Labels,
+    terms: read::Terms,
+) -> PodTemplate {
+    let read::Terms { affinity, anti_affinity, preferred_affinity, preferred_anti_affinity } =
+        terms;
+    let base =
+        PodTemplate { affinity, anti_affinity, preferred_affinity, ..PodTemplate::default() };
     PodTemplate { namespace, labels, preferred_anti_affinity, ..base }
 }
 
@@ -49,14 +64,21 @@ pub(crate) fn topology_spread(case: &JsonInput) -> Result<Answer, Problem> {
     let is_score = match plugin.as_text()? {
         "PodTopologySpread score" => true,
         "PodTopologySpread filter" => false,
-        _ => return Err(plugin.mismatch(r#""PodTopologySpread score" or "PodTopologySpread filter""#)),
+        _ => {
+            return Err(
+                plugin.mismatch(r#""PodTopologySpread score" or "PodTopologySpread filter""#)
+            );
+        }
     };
     let mut harness = SchedulerHarness::new(case, Profile::default())?;
     let nodes = if is_score { "candidate_nodes" } else { "nodes" };
     add_nodes(&mut harness, &case.field(nodes, "an object of nodes with their labels")?)?;
     let candidates = harness.all_nodes();
     if is_score {
-        add_nodes(&mut harness, &case.field("other_nodes", "an object of nodes with their labels")?)?;
+        add_nodes(
+            &mut harness,
+            &case.field("other_nodes", "an object of nodes with their labels")?,
+        )?;
     }
     for input in case.list("pods")? {
         let namespace = read::namespace(&input)?;
@@ -84,7 +106,10 @@ pub(crate) fn topology_spread(case: &JsonInput) -> Result<Answer, Problem> {
         namespace: read::namespace(case)?,
         labels: labels.map(|labels| read::labels(&labels)).transpose()?.unwrap_or_default(),
         node_affinity: NodeAffinity { required, ..NodeAffinity::default() },
-        spread: constraints.iter().map(|input| constraint(input, when_unsatisfiable)).collect::<Result<_, _>>()?,
+        spread: constraints
+            .iter()
+            .map(|input| constraint(input, when_unsatisfiable))
+            .collect::<Result<_, _>>()?,
         ..PodTemplate::default()
     })?;
     Ok(if is_score {
@@ -95,17 +120,28 @@ pub(crate) fn topology_spread(case: &JsonInput) -> Result<Answer, Problem> {
 }
 
 /// Reads a constraint: `max_skew`, `topology`, `selector`, `min_domains`, and node policies with the values used in manifests.
-fn constraint(input: &JsonInput, when_unsatisfiable: WhenUnsatisfiable) -> Result<SpreadConstraint, Problem> {
+fn constraint(
+    input: &JsonInput,
+    when_unsatisfiable: WhenUnsatisfiable,
+) -> Result<SpreadConstraint, Problem> {
     let policies = [("Honor", NodePolicy::Honor), ("Ignore", NodePolicy::Ignore)];
-    let policy =
-        |key, default| input.optional(key)?.map_or(Ok(default), |policy: JsonInput| read::choice(&policy, &policies));
-    let min_domains =
-        input.optional("min_domains")?.map(|domains| domains.as_integer(1, i64::from(u32::MAX))).transpose()?;
+    let policy = |key, default| {
+        input
+            .optional(key)?
+            .map_or(Ok(default), |policy: JsonInput| read::choice(&policy, &policies))
+    };
+    let min_domains = input
+        .optional("min_domains")?
+        .map(|domains| domains.as_integer(1, i64::from(u32::MAX)))
+        .transpose()?;
     Ok(SpreadConstraint {
         max_skew: input.integer("max_skew", 1, i64::from(u32::MAX))? as u32,
         topology_key: read::topology(input)?,
         when_unsatisfiable,
-        selector: input.optional("selector")?.map(|selector| read::selector(&selector)).transpose()?,
+        selector: input
+            .optional("selector")?
+            .map(|selector| read::selector(&selector))
+            .transpose()?,
         min_domains: min_domains.map(|domains| domains as u32),
         node_affinity_policy: policy("node_affinity_policy", NodePolicy::Honor)?,
         node_taints_policy: policy("node_taints_policy", NodePolicy::Ignore)?,
@@ -119,7 +155,8 @@ fn constraint(input: &JsonInput, when_unsatisfiable: WhenUnsatisfiable) -> Resul
 /// Adds the nodes from an object that maps node names to labels.
 fn add_nodes(harness: &mut SchedulerHarness, nodes: &JsonInput) -> Result<(), Problem> {
     for (name, labels) in nodes.fields()? {
-        harness.add_node(&labels, Node { name, labels: read::labels(&labels)?, ..Node::default() })?;
+        harness
+            .add_node(&labels, Node { name, labels: read::labels(&labels)?, ..Node::default() })?;
     }
     Ok(())
 }

@@ -3,8 +3,8 @@
 use crate::Problem;
 use crate::json_input::JsonInput;
 use switchyard_algorithms::kube::{
-    Container, Effect, Labels, NodeTerm, Operator, PodTerm, Quantities, Requirement, Selector, Taint, Toleration,
-    TolerationOperator, Weighted,
+    Container, Effect, Labels, NodeTerm, Operator, PodTerm, Quantities, Requirement, Selector,
+    Taint, Toleration, TolerationOperator, Weighted,
 };
 use switchyard_base::order::Gather as _;
 
@@ -12,7 +12,11 @@ use switchyard_base::order::Gather as _;
 const QUANTITY_MAX: i64 = 1 << 53;
 
 pub(super) fn labels(input: &JsonInput) -> Result<Labels, Problem> {
-    input.fields()?.into_iter().map(|(key, value)| Ok((key, value.as_text()?.to_owned()))).try_gather()
+    input
+        .fields()?
+        .into_iter()
+        .map(|(key, value)| Ok((key, value.as_text()?.to_owned())))
+        .try_gather()
 }
 
 /// Reads the field `labels`, which defaults to no labels.
@@ -33,7 +37,8 @@ fn requirement(input: &JsonInput) -> Result<Requirement, Problem> {
         _ => return Err(input.mismatch("[key, operator, values]")),
     };
     let operator = choice(operator, &Operator::ALL)?;
-    Requirement::new(key.as_text()?, operator, values).map_err(|invalid| input.problem(invalid.to_string()))
+    Requirement::new(key.as_text()?, operator, values)
+        .map_err(|invalid| input.problem(invalid.to_string()))
 }
 
 pub(super) fn texts(input: &JsonInput) -> Result<Vec<String>, Problem> {
@@ -117,19 +122,26 @@ pub(super) fn terms(input: &JsonInput) -> Result<Terms, Problem> {
     let mut terms = Terms::default();
     for input in input.items()? {
         let (is_anti, is_required) = kind(&input)?;
-        let selector = |key| input.optional(key)?.map(|input: JsonInput| selector(&input)).transpose();
+        let selector =
+            |key| input.optional(key)?.map(|input: JsonInput| selector(&input)).transpose();
         let term = PodTerm {
             selector: selector("match")?,
             topology_key: topology(&input)?,
-            namespaces: input.optional("namespaces")?.map_or_else(|| Ok(Vec::new()), |input| texts(&input))?,
+            namespaces: input
+                .optional("namespaces")?
+                .map_or_else(|| Ok(Vec::new()), |input| texts(&input))?,
             namespace_selector: selector("namespace_selector")?,
             ..PodTerm::default()
         };
         match (is_required || input.optional("weight")?.is_none(), is_anti) {
             (true, false) => terms.affinity.push(term),
             (true, true) => terms.anti_affinity.push(term),
-            (false, false) => terms.preferred_affinity.push(Weighted { weight: weight(&input)?, term }),
-            (false, true) => terms.preferred_anti_affinity.push(Weighted { weight: weight(&input)?, term }),
+            (false, false) => {
+                terms.preferred_affinity.push(Weighted { weight: weight(&input)?, term })
+            }
+            (false, true) => {
+                terms.preferred_anti_affinity.push(Weighted { weight: weight(&input)?, term })
+            }
         }
     }
     Ok(terms)
@@ -201,5 +213,7 @@ pub(super) fn namespaces(input: &JsonInput) -> Result<Vec<(String, Labels)>, Pro
 
 /// Reads a pod's namespace, or `default` if it has none.
 pub(super) fn namespace(input: &JsonInput) -> Result<String, Problem> {
-    input.optional("namespace")?.map_or_else(|| Ok("default".to_owned()), |name| Ok(name.as_text()?.to_owned()))
+    input
+        .optional("namespace")?
+        .map_or_else(|| Ok("default".to_owned()), |name| Ok(name.as_text()?.to_owned()))
 }

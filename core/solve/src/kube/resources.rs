@@ -4,7 +4,9 @@ use super::{SchedulerHarness, read, to_problem};
 use crate::Problem;
 use crate::answer::Answer;
 use crate::json_input::JsonInput;
-use switchyard_algorithms::kube::{BrokenLinear, Filter, Node, Plugin, PodTemplate, Profile, Strategy};
+use switchyard_algorithms::kube::{
+    BrokenLinear, Filter, Node, Plugin, PodTemplate, Profile, Strategy,
+};
 
 /// The largest CPU capacity or request. JSON numbers are exact up to this value.
 const CPU_MAX: i64 = 1 << 53;
@@ -21,11 +23,13 @@ pub(crate) fn noderesources(case: &JsonInput) -> Result<Answer, Problem> {
         "NodeResourcesFit/RequestedToCapacityRatio" => {
             let shape = case.field("shape", "a list")?;
             let curve = BrokenLinear::shape(&read::points(&shape)?);
-            Strategy::RequestedToCapacityRatio(curve.map_err(|invalid| shape.problem(invalid.to_string()))?)
+            Strategy::RequestedToCapacityRatio(
+                curve.map_err(|invalid| shape.problem(invalid.to_string()))?,
+            )
         }
-        "NodeResourcesFit/LeastAllocated" | "NodeResourcesBalancedAllocation" | "NodeResourcesFit filter" => {
-            Strategy::LeastAllocated
-        }
+        "NodeResourcesFit/LeastAllocated"
+        | "NodeResourcesBalancedAllocation"
+        | "NodeResourcesFit filter" => Strategy::LeastAllocated,
         _ => {
             return Err(plugin.mismatch(
                 "NodeResourcesFit/LeastAllocated, NodeResourcesFit/MostAllocated, \
@@ -33,11 +37,17 @@ pub(crate) fn noderesources(case: &JsonInput) -> Result<Answer, Problem> {
             ));
         }
     };
-    let profile = Profile { strategy, fit_resources: resources, balanced_resources: names, ..Profile::default() };
+    let profile = Profile {
+        strategy,
+        fit_resources: resources,
+        balanced_resources: names,
+        ..Profile::default()
+    };
     let mut harness = SchedulerHarness::new(case, profile)?;
     for input in case.list("nodes")? {
         let name = input.text("name")?.to_owned();
-        let allocatable = read::quantities(&input.field("allocatable", "an object of quantities")?)?;
+        let allocatable =
+            read::quantities(&input.field("allocatable", "an object of quantities")?)?;
         harness.add_node(&input, Node { name, allocatable, ..Node::default() })?;
     }
     for input in case.list("existing")? {
@@ -69,18 +79,30 @@ pub(crate) fn preemption(case: &JsonInput) -> Result<Answer, Problem> {
             // A pod without a start time counts as the most recently started.
             let start = input.optional("start_time")?;
             let start = start.map_or(Ok(i64::MAX), |start| start.as_integer(i64::MIN, i64::MAX))?;
-            let template = harness.scheduler.template(pod(&input)?).map_err(|invalid| to_problem(&input, &invalid))?;
-            let pod = harness.scheduler.bind(template, node, start).map_err(|invalid| to_problem(&input, &invalid))?;
+            let template = harness
+                .scheduler
+                .template(pod(&input)?)
+                .map_err(|invalid| to_problem(&input, &invalid))?;
+            let pod = harness
+                .scheduler
+                .bind(template, node, start)
+                .map_err(|invalid| to_problem(&input, &invalid))?;
             names.push((pod, name));
         }
     }
     let preemptor = harness.add_template(pod(&case.field("pod", "an object")?)?)?;
     let preemption = harness.scheduler.preempt(preemptor, &[]);
-    let name = |node| harness.scheduler.cluster().node(node).map(|node| Answer::Text(node.name.clone()));
-    let node = preemption.as_ref().and_then(|preemption| name(preemption.node)).unwrap_or(Answer::Null);
+    let name =
+        |node| harness.scheduler.cluster().node(node).map(|node| Answer::Text(node.name.clone()));
+    let node =
+        preemption.as_ref().and_then(|preemption| name(preemption.node)).unwrap_or(Answer::Null);
     let victims = preemption.into_iter().flat_map(|preemption| preemption.victims);
-    let name = |pod| names.iter().find(|(id, _)| *id == pod).map(|(_, name)| Answer::Text(name.clone()));
-    Ok(Answer::Record(vec![("node", node), ("victims", Answer::List(victims.filter_map(name).collect()))]))
+    let name =
+        |pod| names.iter().find(|(id, _)| *id == pod).map(|(_, name)| Answer::Text(name.clone()));
+    Ok(Answer::Record(vec![
+        ("node", node),
+        ("victims", Answer::List(victims.filter_map(name).collect())),
+    ]))
 }
 
 /// Reads a pod with a priority and a CPU request.
@@ -88,7 +110,9 @@ fn pod(input: &JsonInput) -> Result<PodTemplate, Problem> {
     let priority = input.integer("priority", i64::from(i32::MIN), i64::from(i32::MAX))? as i32;
     let cpu = input.integer("cpu", 0, CPU_MAX)?;
     let requests = [("cpu".to_owned(), cpu)].into();
-    let containers =
-        vec![switchyard_algorithms::kube::Container { requests, ..switchyard_algorithms::kube::Container::default() }];
+    let containers = vec![switchyard_algorithms::kube::Container {
+        requests,
+        ..switchyard_algorithms::kube::Container::default()
+    }];
     Ok(PodTemplate { priority, containers, ..PodTemplate::default() })
 }

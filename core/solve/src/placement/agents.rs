@@ -23,19 +23,25 @@ pub(in super::super) fn generalized_assignment(case: &JsonInput) -> Result<Answe
     let load = rows(case, "consumption", agents, jobs)?;
     let capacity = numbers(case, "capacity", AGENTS_MAX as usize)?;
     if capacity.len() != agents {
-        return Err(case.problem_at("capacity", format!("expected {agents} numbers, not {}", capacity.len())));
+        return Err(case
+            .problem_at("capacity", format!("expected {agents} numbers, not {}", capacity.len())));
     }
     let value_unit = AmountUnit::for_amounts(values.iter().flatten());
     let size_unit = AmountUnit::for_amounts(load.iter().flatten().chain(&capacity));
-    let values = values.iter().map(|row| value_unit.read_all(row)).collect::<Result<Vec<_>, Problem>>()?;
-    let load = load.iter().map(|row| size_unit.read_all(row)).collect::<Result<Vec<_>, Problem>>()?;
+    let values =
+        values.iter().map(|row| value_unit.read_all(row)).collect::<Result<Vec<_>, Problem>>()?;
+    let load =
+        load.iter().map(|row| size_unit.read_all(row)).collect::<Result<Vec<_>, Problem>>()?;
     let capacity = size_unit.read_all(&capacity)?;
     let max_value = values.iter().flatten().copied().max().unwrap_or(0);
     if u128::from(max_value) * (jobs as u128 + 1) > TOTAL_VALUE_MAX {
         return Err(case.problem_at("profit_or_cost", "these numbers are too large"));
     }
     let cost = |transform: &dyn Fn(u64) -> u64| -> Vec<Vec<i64>> {
-        values.iter().map(|row| row.iter().map(|&value| transform(value) as i64).collect()).collect()
+        values
+            .iter()
+            .map(|row| row.iter().map(|&value| transform(value) as i64).collect())
+            .collect()
     };
     // The two searches each get half of the budget.
     let budget = Budget(Budget::SECONDS.0 / 2);
@@ -44,7 +50,12 @@ pub(in super::super) fn generalized_assignment(case: &JsonInput) -> Result<Answe
         _ => Err(super::gave_up(case)),
     };
     let min_cost = best(&cost(&|value| value))?;
-    let max_profit = best(&cost(&|value| max_value - value))?.map(|value| (max_value * jobs as u64) as i64 - value);
-    let to_answer = |value: Option<i64>| value.map_or(Answer::Null, |value| value_unit.to_answer(value as f64));
-    Ok(Answer::Record(vec![("optimum_min", to_answer(min_cost)), ("optimum_max", to_answer(max_profit))]))
+    let max_profit = best(&cost(&|value| max_value - value))?
+        .map(|value| (max_value * jobs as u64) as i64 - value);
+    let to_answer =
+        |value: Option<i64>| value.map_or(Answer::Null, |value| value_unit.to_answer(value as f64));
+    Ok(Answer::Record(vec![
+        ("optimum_min", to_answer(min_cost)),
+        ("optimum_max", to_answer(max_profit)),
+    ]))
 }

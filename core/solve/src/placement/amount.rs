@@ -21,8 +21,12 @@ pub(super) enum AmountUnit {
 
 impl AmountUnit {
     /// Returns `One` if all `amounts` are integers, and otherwise `Millionth`.
-    pub(super) fn for_amounts<'a, 'b: 'a>(amounts: impl IntoIterator<Item = &'a JsonInput<'b>>) -> Self {
-        let decimal = |input: &JsonInput| input.value().as_f64().is_some_and(|number| number != number.trunc());
+    pub(super) fn for_amounts<'a, 'b: 'a>(
+        amounts: impl IntoIterator<Item = &'a JsonInput<'b>>,
+    ) -> Self {
+        let decimal = |input: &JsonInput| {
+            input.value().as_f64().is_some_and(|number| number != number.trunc())
+        };
         if amounts.into_iter().any(decimal) { Self::Millionth } else { Self::One }
     }
 

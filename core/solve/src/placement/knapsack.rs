@@ -12,7 +12,11 @@ pub(in super::super) fn knapsack(case: &JsonInput) -> Result<Answer, Problem> {
     let weights = super::numbers(case, "weights", super::ITEMS_MAX)?;
     let profits = super::numbers(case, "profits", super::ITEMS_MAX)?;
     if weights.len() != profits.len() {
-        let message = format!("expected as many as there are weights, {}, not {}", weights.len(), profits.len());
+        let message = format!(
+            "expected as many as there are weights, {}, not {}",
+            weights.len(),
+            profits.len()
+        );
         return Err(case.problem_at("profits", message));
     }
     let weight_unit = AmountUnit::for_amounts(weights.iter().chain([&capacity]));

@@ -5,7 +5,9 @@ use super::super::answer::Answer;
 use super::super::json_input::JsonInput;
 use super::{DIMENSION_MAX, list, rows};
 use serde_json::Value;
-use switchyard_algorithms::optimize::linear::{self, Illconditioned, Program, Relation, Row, Sense};
+use switchyard_algorithms::optimize::linear::{
+    self, Illconditioned, Program, Relation, Row, Sense,
+};
 
 /// Solves the linear program given by `sense` (`max` or `min`), `c`, `A_ub` and `b_ub`. The outputs are `optimum` (a number, `unbounded` or `infeasible`) and `x` (null if there is no optimum).
 ///
@@ -20,12 +22,19 @@ pub(in super::super) fn linear_program(case: &JsonInput) -> Result<Answer, Probl
     let objective = numbers(&list(case, "c", DIMENSION_MAX)?)?;
     let mut constraints = constraints(case, "A_ub", "b_ub", Relation::AtMost, objective.len())?;
     if case.optional("A_eq")?.is_some() {
-        constraints.extend(self::constraints(case, "A_eq", "b_eq", Relation::Equal, objective.len())?);
+        constraints.extend(self::constraints(
+            case,
+            "A_eq",
+            "b_eq",
+            Relation::Equal,
+            objective.len(),
+        )?);
     }
     let bounds = bounds(case, objective.len())?;
     let program = Program { sense, objective, rows: constraints, bounds };
-    let ill_conditioned =
-        |Illconditioned| case.problem("the numbers of this program are too unlike to be computed with");
+    let ill_conditioned = |Illconditioned| {
+        case.problem("the numbers of this program are too unlike to be computed with")
+    };
     let null = Answer::Verbatim(Value::Null);
     let (optimum, x) = match linear::solve(&program).map_err(ill_conditioned)? {
         linear::Answer::Optimal { value, x } => {
@@ -55,7 +64,9 @@ fn constraints(
 }
 
 fn bounds(case: &JsonInput, variables: usize) -> Result<Vec<(f64, f64)>, Problem> {
-    let Some(bounds) = case.optional("bounds")? else { return Ok(vec![(0.0, f64::INFINITY); variables]) };
+    let Some(bounds) = case.optional("bounds")? else {
+        return Ok(vec![(0.0, f64::INFINITY); variables]);
+    };
     if let Some(text) = bounds.value().as_str() {
         return match text.replace(' ', "").as_str() {
             "x>=0" => Ok(vec![(0.0, f64::INFINITY); variables]),
@@ -79,6 +90,8 @@ fn bounds(case: &JsonInput, variables: usize) -> Result<Vec<(f64, f64)>, Problem
 fn pair(input: &JsonInput) -> Result<(f64, f64), Problem> {
     let ends = input.items()?;
     let [low, high] = &ends[..] else { return Err(input.mismatch("[low, high]")) };
-    let end = |end: &JsonInput, unbounded: f64| if end.value().is_null() { Ok(unbounded) } else { end.as_number() };
+    let end = |end: &JsonInput, unbounded: f64| {
+        if end.value().is_null() { Ok(unbounded) } else { end.as_number() }
+    };
     Ok((end(low, f64::NEG_INFINITY)?, end(high, f64::INFINITY)?))
 }

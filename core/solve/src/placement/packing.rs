@@ -20,7 +20,8 @@ pub(in super::super) fn bin_packing_1d(case: &JsonInput) -> Result<Answer, Probl
     let unit = AmountUnit::for_amounts(inputs.iter().chain([&capacity]));
     let capacity = unit.read(&capacity)?;
     let items = unit.read_all(&inputs)?;
-    let found = bin_packing::search(capacity, &items, Budget::SECONDS).map_err(|item| too_large(&inputs[item]))?;
+    let found = bin_packing::search(capacity, &items, Budget::SECONDS)
+        .map_err(|item| too_large(&inputs[item]))?;
     let best = found.best.as_ref().ok_or_else(|| super::gave_up(case))?;
     let items: Vec<Vec<u64>> = items.into_iter().map(|item| vec![item]).collect();
     Ok(Answer::Record(vec![
@@ -54,12 +55,18 @@ pub(in super::super) fn vector_bin_packing(case: &JsonInput) -> Result<Answer, P
     let demands = inputs.iter().map(read_row).collect::<Result<Vec<_>, _>>()?;
     for (item, input) in demands.iter().zip(&inputs) {
         if item.len() != capacity.len() {
-            return Err(input.problem(format!("expected {} numbers, not {}", capacity.len(), item.len())));
+            return Err(input.problem(format!(
+                "expected {} numbers, not {}",
+                capacity.len(),
+                item.len()
+            )));
         }
     }
     // Each resource has its own unit: CPU may have decimals while memory does not.
     let unit = |resource: usize| {
-        AmountUnit::for_amounts(demands.iter().map(|item| &item[resource]).chain([&capacity[resource]]))
+        AmountUnit::for_amounts(
+            demands.iter().map(|item| &item[resource]).chain([&capacity[resource]]),
+        )
     };
     let units: Vec<AmountUnit> = (0..capacity.len()).map(unit).collect();
     let read = |amounts: &[JsonInput]| -> Result<Vec<u64>, Problem> {
@@ -67,7 +74,8 @@ pub(in super::super) fn vector_bin_packing(case: &JsonInput) -> Result<Answer, P
     };
     let capacity = read(&capacity)?;
     let items = demands.iter().map(|item| read(item)).collect::<Result<Vec<_>, _>>()?;
-    let found = vector_packing::search(&capacity, &items, Budget::SECONDS).map_err(|item| too_large(&inputs[item]))?;
+    let found = vector_packing::search(&capacity, &items, Budget::SECONDS)
+        .map_err(|item| too_large(&inputs[item]))?;
     let best = found.optimum().ok_or_else(|| super::gave_up(case))?;
     Ok(Answer::Record(vec![
         ("optimum", Answer::Number(best.value as f64)),
@@ -89,9 +97,15 @@ pub(in super::super) fn vector_bin_packing(case: &JsonInput) -> Result<Answer, P
 }
 
 /// Returns the number of bins that each heuristic needs.
-fn heuristics(items: &[Vec<u64>], capacity: &[u64], rules: &[(&'static str, Fit, Order)]) -> Answer {
+fn heuristics(
+    items: &[Vec<u64>],
+    capacity: &[u64],
+    rules: &[(&'static str, Fit, Order)],
+) -> Answer {
     let needed = |&(_, fit, order): &(_, Fit, Order)| {
-        integer(bins(&pack(items, capacity, fit, order).expect("items that are too large were found before")))
+        integer(bins(
+            &pack(items, capacity, fit, order).expect("items that are too large were found before"),
+        ))
     };
     Answer::Record(rules.iter().map(|rule| (rule.0, needed(rule))).collect())
 }
@@ -123,7 +137,10 @@ pub(in super::super) fn heterogeneous_min_cost(case: &JsonInput) -> Result<Answe
     let nodes = nodes.map(|(capacity, cost)| Ok(Node { capacity, cost: unit.read(cost)? }));
     let nodes = nodes.collect::<Result<Vec<_>, Problem>>()?;
     let pairs = case.list("anti_affinity_pairs")?;
-    let pairs = pairs.iter().map(|pair| read_anti_affinity(pair, items.len())).collect::<Result<Vec<_>, _>>()?;
+    let pairs = pairs
+        .iter()
+        .map(|pair| read_anti_affinity(pair, items.len()))
+        .collect::<Result<Vec<_>, _>>()?;
     let found = min_cost::search(&nodes, &items, &pairs, Budget::SECONDS);
     if !found.proved {
         return Err(super::gave_up(case));

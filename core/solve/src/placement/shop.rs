@@ -21,10 +21,12 @@ pub(in super::super) fn job_shop(case: &JsonInput) -> Result<Answer, Problem> {
     let jobs = jobs.iter().map(JsonInput::items).collect::<Result<Vec<_>, _>>()?;
     let operations: usize = jobs.iter().map(Vec::len).sum();
     if operations > OPERATIONS_MAX {
-        let message = format!("{operations} operations are too many: expected at most {OPERATIONS_MAX}");
+        let message =
+            format!("{operations} operations are too many: expected at most {OPERATIONS_MAX}");
         return Err(case.problem_at("jobs", message));
     }
-    let jobs = jobs.iter().map(|job| job.iter().map(|operation| parts(operation, machines)).collect());
+    let jobs =
+        jobs.iter().map(|job| job.iter().map(|operation| parts(operation, machines)).collect());
     let jobs = jobs.collect::<Result<Vec<Vec<_>>, Problem>>()?;
     let unit = AmountUnit::for_amounts(jobs.iter().flatten().map(|(_, time)| time));
     let mut total = 0_u128;
@@ -33,16 +35,25 @@ pub(in super::super) fn job_shop(case: &JsonInput) -> Result<Answer, Problem> {
         total += u128::from(time);
         Ok(Operation { machine: *machine, time })
     };
-    let jobs = jobs.iter().map(|job| job.iter().map(&mut read).collect()).collect::<Result<Vec<_>, Problem>>()?;
+    let jobs = jobs
+        .iter()
+        .map(|job| job.iter().map(&mut read).collect())
+        .collect::<Result<Vec<_>, Problem>>()?;
     if total > TOTAL_TIME_MAX {
         return Err(case.problem_at("jobs", "all these times together are too long"));
     }
     let found = solve(machines, &jobs, Budget::SECONDS);
     let best = found.best.as_ref().ok_or_else(|| super::gave_up(case))?;
-    Ok(Answer::Record(vec![("optimum", unit.to_answer(best.value as f64)), ("proved", Answer::Flag(found.proved))]))
+    Ok(Answer::Record(vec![
+        ("optimum", unit.to_answer(best.value as f64)),
+        ("proved", Answer::Flag(found.proved)),
+    ]))
 }
 
-fn parts<'a>(operation: &JsonInput<'a>, machines: usize) -> Result<(usize, JsonInput<'a>), Problem> {
+fn parts<'a>(
+    operation: &JsonInput<'a>,
+    machines: usize,
+) -> Result<(usize, JsonInput<'a>), Problem> {
     let parts = operation.items()?;
     let [machine, time] = &parts[..] else { return Err(operation.mismatch("[machine, time]")) };
     Ok((machine.as_integer(0, machines as i64 - 1)? as usize, time.clone()))

@@ -1,10 +1,16 @@
 //! The exercise `multi_paxos/vectors`: one Multi-Paxos server starts in the state `given` and handles the events in `when`.
 
 use super::paxos::proposal;
-use super::{Answer, JsonInput, ReadResult, Server, ServerNumbers, answer, command, entry, name_of, suffix};
+use super::{
+    Answer, JsonInput, ReadResult, Server, ServerNumbers, answer, command, entry, name_of, suffix,
+};
 use serde_json::{Value, json};
-use switchyard_consensus::multi_paxos::{Accepted, Message, MultiPaxos, Params, Report, Storage, Timer, Write};
-use switchyard_consensus::{Ballot, Checkpoint, Entries, Entry, Index, Protocol as _, Role, Stamp, Term};
+use switchyard_consensus::multi_paxos::{
+    Accepted, Message, MultiPaxos, Params, Report, Storage, Timer, Write,
+};
+use switchyard_consensus::{
+    Ballot, Checkpoint, Entries, Entry, Index, Protocol as _, Role, Stamp, Term,
+};
 
 const ROLES: [(&str, Role); 3] =
     [("follower", Role::Follower), ("candidate", Role::Candidate), ("leader", Role::Leader)];
@@ -22,16 +28,25 @@ struct Case {
 pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
     let initial = case.field("given", "an object")?;
     let compacted = Index(initial.count_or("compacted", 0)?);
-    let reader = Case { servers: ServerNumbers::from_voters(case)?, max_instance: compacted.0 + INSTANCES_MAX };
+    let reader = Case {
+        servers: ServerNumbers::from_voters(case)?,
+        max_instance: compacted.0 + INSTANCES_MAX,
+    };
     let servers = &reader.servers;
     let mut disk = Storage::default();
-    disk.write(Write::Promise(initial.field_or("promised", Ballot::NONE, |ballot| servers.as_ballot(ballot))?));
+    disk.write(Write::Promise(
+        initial.field_or("promised", Ballot::NONE, |ballot| servers.as_ballot(ballot))?,
+    ));
     disk.write(Write::Compact(Checkpoint { index: compacted, term: Term(0), state: () }));
     for (index, ballot, entry) in reader.accepted(&initial)? {
         disk.write(Write::Accept(ballot, index, Entries::one(entry)));
     }
-    let mut server =
-        Server::<MultiPaxos<_, _>>::new(servers.read_id_field(case, "self")?, servers, Params::default(), disk);
+    let mut server = Server::<MultiPaxos<_, _>>::new(
+        servers.read_id_field(case, "self")?,
+        servers,
+        Params::default(),
+        disk,
+    );
     for (index, value) in reader.instances(&initial, "chosen")? {
         server.replica.state.learn(index, entry(value.as_text()?));
     }
@@ -55,7 +70,8 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
     }
     let status = server.replica.status();
     let disk = &server.boot.storage;
-    let chosen = server.replica.state.instances_from(Index::ZERO).filter(|(_, instance)| instance.chosen);
+    let chosen =
+        server.replica.state.instances_from(Index::ZERO).filter(|(_, instance)| instance.chosen);
     Ok(answer(&json!({
         "role": name_of(&ROLES, &status.role),
         "promised": servers.ballot_json(disk.promised),
@@ -67,10 +83,17 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
 }
 
 impl Case {
-    fn instances<'a>(&self, input: &JsonInput<'a>, key: &str) -> ReadResult<Vec<(Index, JsonInput<'a>)>> {
+    fn instances<'a>(
+        &self,
+        input: &JsonInput<'a>,
+        key: &str,
+    ) -> ReadResult<Vec<(Index, JsonInput<'a>)>> {
         let instance = |(key, value): (String, JsonInput<'a>)| match key.parse() {
             Ok(index) if (1..=self.max_instance).contains(&index) => Ok((Index(index), value)),
-            _ => Err(value.problem(format!("expected an instance from 1 to {} as the key", self.max_instance))),
+            _ => Err(value.problem(format!(
+                "expected an instance from 1 to {} as the key",
+                self.max_instance
+            ))),
         };
         input.field_or(key, Vec::new(), JsonInput::fields)?.into_iter().map(instance).collect()
     }
@@ -84,7 +107,9 @@ impl Case {
 
     fn message(&self, event: &JsonInput) -> ReadResult<Message<String, ()>> {
         let ballot = self.servers.ballot(event, "ballot");
-        let instance = || event.integer("instance", 1, self.max_instance as i64).map(|index| Index(index as u64));
+        let instance = || {
+            event.integer("instance", 1, self.max_instance as i64).map(|index| Index(index as u64))
+        };
         Ok(match event.text("type")? {
             "Prepare" => Message::Prepare { ballot: ballot?, first: event.index("first")? },
             "Promise" => {
@@ -93,17 +118,29 @@ impl Case {
             }
             "Accept" => {
                 let entries = Entries::one(entry(event.text("value")?));
-                Message::Accept { ballot: ballot?, first: instance()?, entries, commit: Index::ZERO }
+                Message::Accept {
+                    ballot: ballot?,
+                    first: instance()?,
+                    entries,
+                    commit: Index::ZERO,
+                }
             }
-            "Accepted" => Message::Accepted { ballot: ballot?, first: instance()?, last: instance()? },
+            "Accepted" => {
+                Message::Accepted { ballot: ballot?, first: instance()?, last: instance()? }
+            }
             "Commit" => Message::Commit { ballot: ballot?, commit: event.index("commit")? },
             "Learn" => Message::Learn { first: event.index("first")? },
-            "Nack" => Message::Nack { ballot: ballot?, promised: self.servers.ballot(event, "promised")? },
+            "Nack" => {
+                Message::Nack { ballot: ballot?, promised: self.servers.ballot(event, "promised")? }
+            }
             _ => return event.unknown_event(),
         })
     }
 
-    fn proposals<'a>(&self, accepted: impl Iterator<Item = (Index, Ballot, &'a Entry<String>)>) -> Value {
+    fn proposals<'a>(
+        &self,
+        accepted: impl Iterator<Item = (Index, Ballot, &'a Entry<String>)>,
+    ) -> Value {
         let to_json = |ballot, entry| proposal(&self.servers, Some((ballot, command(entry))));
         accepted.map(|(index, ballot, entry)| (index.to_string(), to_json(ballot, entry))).collect()
     }
@@ -115,8 +152,9 @@ impl Case {
                 json!({"type": "Prepare", "ballot": ballot_json(ballot), "first": first})
             }
             Message::Promise { ballot, report } => {
-                let accepted =
-                    self.proposals(report.accepted.iter().map(|(index, ballot, entry)| (*index, *ballot, entry)));
+                let accepted = self.proposals(
+                    report.accepted.iter().map(|(index, ballot, entry)| (*index, *ballot, entry)),
+                );
                 json!({"type": "Promise", "ballot": ballot_json(ballot), "accepted": accepted})
             }
             Message::Accept { ballot, first, entries, .. } => {

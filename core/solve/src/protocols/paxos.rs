@@ -11,7 +11,8 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
     let servers = ServerNumbers::from_voters(case)?;
     let initial = case.field("given", "an object")?;
     let group = Group { id: servers.read_id_field(case, "self")?, all: servers.all() };
-    let promised = initial.field_or("promised", Ballot::NONE, |ballot| servers.as_ballot(ballot))?;
+    let promised =
+        initial.field_or("promised", Ballot::NONE, |ballot| servers.as_ballot(ballot))?;
     let mut disk = Acceptor { promised, accepted: accepted(&servers, &initial)? };
     let mut decree = Decree::new(group, None, disk.clone());
     decree.chosen = initial.field_or("chosen", None, |value| value.as_text().map(Some))?;
@@ -31,21 +32,27 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
         for step in steps {
             match step {
                 Step::Persist(acceptor) => disk = acceptor,
-                Step::Send(to, message) => {
-                    sends.extend(to.iter().map(|to| servers.with_receiver(to, message_json(&servers, &message))))
-                }
+                Step::Send(to, message) => sends.extend(
+                    to.iter().map(|to| servers.with_receiver(to, message_json(&servers, &message))),
+                ),
                 Step::Note(_) | Step::BackOff => {}
             }
         }
     }
     let promised = servers.ballot_json(disk.promised);
     let accepted = proposal(&servers, disk.accepted);
-    Ok(answer(&json!({"promised": promised, "accepted": accepted, "chosen": decree.chosen, "sends": sends})))
+    Ok(answer(
+        &json!({"promised": promised, "accepted": accepted, "chosen": decree.chosen, "sends": sends}),
+    ))
 }
 
-fn accepted<'a>(servers: &ServerNumbers, input: &JsonInput<'a>) -> ReadResult<Option<(Ballot, &'a str)>> {
-    input
-        .field_or("accepted", None, |accepted| Ok(Some((servers.ballot(accepted, "ballot")?, accepted.text("value")?))))
+fn accepted<'a>(
+    servers: &ServerNumbers,
+    input: &JsonInput<'a>,
+) -> ReadResult<Option<(Ballot, &'a str)>> {
+    input.field_or("accepted", None, |accepted| {
+        Ok(Some((servers.ballot(accepted, "ballot")?, accepted.text("value")?)))
+    })
 }
 
 fn message<'a>(servers: &ServerNumbers, event: &JsonInput<'a>) -> ReadResult<Synod<&'a str>> {
@@ -62,7 +69,10 @@ fn message<'a>(servers: &ServerNumbers, event: &JsonInput<'a>) -> ReadResult<Syn
 }
 
 pub(super) fn proposal(servers: &ServerNumbers, accepted: Option<(Ballot, &str)>) -> Value {
-    accepted.map_or(Value::Null, |(ballot, value)| json!({"ballot": servers.ballot_json(ballot), "value": value}))
+    accepted.map_or(
+        Value::Null,
+        |(ballot, value)| json!({"ballot": servers.ballot_json(ballot), "value": value}),
+    )
 }
 
 fn message_json(servers: &ServerNumbers, message: &Synod<&str>) -> Value {
@@ -72,7 +82,9 @@ fn message_json(servers: &ServerNumbers, message: &Synod<&str>) -> Value {
         Synod::Promise { ballot, accepted } => {
             json!({"type": "Promise", "ballot": ballot_json(ballot), "accepted": proposal(servers, accepted)})
         }
-        Synod::Accept { ballot, value } => json!({"type": "Accept", "ballot": ballot_json(ballot), "value": value}),
+        Synod::Accept { ballot, value } => {
+            json!({"type": "Accept", "ballot": ballot_json(ballot), "value": value})
+        }
         Synod::Accepted { ballot } => json!({"type": "Accepted", "ballot": ballot_json(ballot)}),
         Synod::Chosen { value } => json!({"type": "Chosen", "value": value}),
         Synod::Nack { ballot, promised } => {

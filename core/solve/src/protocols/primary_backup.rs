@@ -3,7 +3,8 @@
 //! Cases use clock readings, whereas a replica uses timers. `Host` therefore tracks the expiry timers and fires them as `now` advances. One millisecond of a case is one tick of a [`Duration`].
 
 use super::{
-    Answer, JsonInput, NUMBER_MAX, ReadResult, Server, ServerNumbers, answer, command, commands, entry, journal, suffix,
+    Answer, JsonInput, NUMBER_MAX, ReadResult, Server, ServerNumbers, answer, command, commands,
+    entry, journal, suffix,
 };
 use crate::answer::numbers;
 use serde_json::{Value, json};
@@ -18,9 +19,15 @@ const DRIFT_MAX: i64 = 999_999;
 
 pub(crate) fn lease(case: &JsonInput) -> ReadResult<Answer> {
     let lease = Duration(case.integer("leaseMs", 1, NUMBER_MAX)? as u64);
-    let hold = Params { lease, drift_ppm: case.integer("driftPpm", 0, DRIFT_MAX)? as u32, ..Params::default() }.hold();
+    let hold = Params {
+        lease,
+        drift_ppm: case.integer("driftPpm", 0, DRIFT_MAX)? as u32,
+        ..Params::default()
+    }
+    .hold();
     let real_duration = |span: Duration, clock| {
-        case.integer(clock, -DRIFT_MAX, NUMBER_MAX).map(|ppm| span.0 as f64 * 1e6 / (1e6 + ppm as f64))
+        case.integer(clock, -DRIFT_MAX, NUMBER_MAX)
+            .map(|ppm| span.0 as f64 * 1e6 / (1e6 + ppm as f64))
     };
     let overlap = real_duration(hold, "holderPpm")? - real_duration(lease, "servicePpm")?;
     Ok(numbers([("holdMs", hold.0 as f64), ("overlapMs", overlap.max(0.0))]))
@@ -51,8 +58,12 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
     let sends = server.sent_json(servers, |message| host.message_json(message));
     let mut output = json!({"view": host.view_json(view), "sends": sends, "responds": responses});
     let (role, lease) = if servers.number(id) == 0 {
-        let last_ping =
-            |id| Some((servers.number(id).to_string(), due.get(&Timer::Silent(id))? - server.boot.params.lease.0));
+        let last_ping = |id| {
+            Some((
+                servers.number(id).to_string(),
+                due.get(&Timer::Silent(id))? - server.boot.params.lease.0,
+            ))
+        };
         output["acked"] = json!(view.primary.is_some() && synced_view == view.number);
         output["lastPing"] = servers.all().iter().filter_map(last_ping).collect();
         ("service", Timer::Lease)
@@ -104,10 +115,21 @@ impl Host {
         } else {
             view.members().contains(id)
         };
-        let durable = Durable { view, synced_view: if is_complete { view.number } else { Term(0) }, start_count: 0 };
-        let server = Server::new(id, &servers, params, (durable, journal(initial.commands("log")?)));
-        let mut host =
-            Self { servers, server, now: 0, due: BTreeMap::new(), pings: BTreeMap::new(), pending_writes: Vec::new() };
+        let durable = Durable {
+            view,
+            synced_view: if is_complete { view.number } else { Term(0) },
+            start_count: 0,
+        };
+        let server =
+            Server::new(id, &servers, params, (durable, journal(initial.commands("log")?)));
+        let mut host = Self {
+            servers,
+            server,
+            now: 0,
+            due: BTreeMap::new(),
+            pings: BTreeMap::new(),
+            pending_writes: Vec::new(),
+        };
         let commit = Index(initial.count_or("commit", 0)?);
         let lease_until = initial.count_or("leaseUntil", 0)?;
         if !is_service {
@@ -119,10 +141,14 @@ impl Host {
         if view.primary == Some(id) {
             host.pending_writes.extend(commit.next().0..=replica.log.last().0);
         }
-        host.due.insert(if is_service { Timer::Lease } else { Timer::Hold(replica.lease.granted_ping) }, lease_until);
+        host.due.insert(
+            if is_service { Timer::Lease } else { Timer::Hold(replica.lease.granted_ping) },
+            lease_until,
+        );
         for (number, ping_time) in initial.field_or("lastPing", Vec::new(), JsonInput::fields)? {
             let replica_id = number.parse().ok().and_then(|number| host.servers.find(number));
-            let id = replica_id.ok_or_else(|| ping_time.problem("expected one of the servers as the key"))?;
+            let id = replica_id
+                .ok_or_else(|| ping_time.problem("expected one of the servers as the key"))?;
             replica.service.alive = replica.service.alive.with(id);
             host.due.insert(Timer::Silent(id), ping_time.as_count()? + params.lease.0);
         }
@@ -132,8 +158,11 @@ impl Host {
     /// Records the timers that the last step set at time `now`.
     fn record_timers(&mut self, now: u64) {
         for effect in &self.server.effects {
-            if let Effect::SetTimer { timer: timer @ (Timer::Hold(_) | Timer::Lease | Timer::Silent(_)), min, .. } =
-                *effect
+            if let Effect::SetTimer {
+                timer: timer @ (Timer::Hold(_) | Timer::Lease | Timer::Silent(_)),
+                min,
+                ..
+            } = *effect
             {
                 self.due.insert(timer, now + min.0);
             }
@@ -152,7 +181,9 @@ impl Host {
         if kind == "View" {
             let sent = event.count("sent")?;
             let running = self.due.get(&Timer::Hold(self.server.replica.lease.granted_ping));
-            if !self.pings.contains_key(&sent) && running <= Some(&(sent + self.server.boot.params.hold().0)) {
+            if !self.pings.contains_key(&sent)
+                && running <= Some(&(sent + self.server.boot.params.hold().0))
+            {
                 self.ping(sent);
             }
         }
@@ -170,7 +201,9 @@ impl Host {
                 self.pending_writes.clear();
                 self.server.restart();
             }
-            _ => self.server.receive(self.message(event)?, self.servers.read_id_field(event, "from")?),
+            _ => self
+                .server
+                .receive(self.message(event)?, self.servers.read_id_field(event, "from")?),
         }
         self.record_timers(self.now);
         Ok(())
@@ -180,7 +213,9 @@ impl Host {
         let mut responses = Vec::new();
         for effect in &self.server.effects {
             match effect {
-                Effect::Respond(Response::Proposed { index, .. }) => self.pending_writes.push(index.0),
+                Effect::Respond(Response::Proposed { index, .. }) => {
+                    self.pending_writes.push(index.0)
+                }
                 Effect::Respond(Response::ReadAt { index, .. }) => {
                     responses.push(json!({"type": "Value", "commit": index}))
                 }
@@ -191,7 +226,8 @@ impl Host {
         if self.server.boot.storage.0.view.primary != Some(self.server.boot.id) {
             self.pending_writes.clear();
         }
-        let done = self.server.applied_entries().filter(|(index, _)| self.pending_writes.contains(index));
+        let done =
+            self.server.applied_entries().filter(|(index, _)| self.pending_writes.contains(index));
         responses.extend(done.map(|(index, _)| json!({"type": "Done", "index": index})));
         responses
     }
@@ -207,12 +243,21 @@ impl Host {
             },
             "Sync" => {
                 let log = suffix(Index::ZERO, event.commands("log")?);
-                Message::Sync { view: view(&self.servers, event)?, log, commit: event.index("commit")? }
+                Message::Sync {
+                    view: view(&self.servers, event)?,
+                    log,
+                    commit: event.index("commit")?,
+                }
             }
             "Synced" => Message::Synced { view: number? },
             "Replicate" => {
                 let entries = Entries::one(entry(event.text("op")?));
-                Message::Replicate { view: number?, first: event.index("index")?, entries, commit: Index::ZERO }
+                Message::Replicate {
+                    view: number?,
+                    first: event.index("index")?,
+                    entries,
+                    commit: Index::ZERO,
+                }
             }
             "Replicated" => Message::Replicated { view: number?, index: event.index("index")? },
             "Stale" => Message::Stale { view: number? },
@@ -223,7 +268,10 @@ impl Host {
     fn view_json(&self, view: View) -> Value {
         let number = |id: ReplicaId| self.servers.number(id);
         let backups: Vec<_> = view.backups.iter().map(number).collect();
-        view.primary.map_or(Value::Null, |id| json!({"number": view.number, "primary": number(id), "backups": backups}))
+        view.primary.map_or(
+            Value::Null,
+            |id| json!({"number": view.number, "primary": number(id), "backups": backups}),
+        )
     }
 
     fn message_json(&self, message: &Message<String, ()>) -> Vec<Value> {
@@ -240,7 +288,9 @@ impl Host {
                 let replicate_json = |(index, op)| json!({"type": "Replicate", "view": view, "index": index, "op": op});
                 return (first.0..).zip(entries.iter().map(command)).map(replicate_json).collect();
             }
-            Message::Replicated { view, index } => json!({"type": "Replicated", "view": view, "index": index}),
+            Message::Replicated { view, index } => {
+                json!({"type": "Replicated", "view": view, "index": index})
+            }
             Message::Stale { view } => json!({"type": "Stale", "view": view}),
         }]
     }

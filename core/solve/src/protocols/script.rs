@@ -19,7 +19,11 @@ pub(super) struct Cluster<P: Protocol> {
 
 impl<P: Protocol<Command = String>> Cluster<P> {
     pub fn new(servers: &ServerNumbers, params: P::Params) -> Self {
-        let servers = servers.all().iter().map(|id| Server::new(id, servers, params, P::Storage::default())).collect();
+        let servers = servers
+            .all()
+            .iter()
+            .map(|id| Server::new(id, servers, params, P::Storage::default()))
+            .collect();
         Self { servers, messages: VecDeque::new(), committed: BTreeMap::new() }
     }
 
@@ -71,7 +75,11 @@ type Resign<P> = fn(&mut Server<P>, bool);
 pub(crate) fn solve(case: &JsonInput) -> ReadResult<Answer> {
     match case.text("protocol")? {
         "raft" => run::<Raft<_, ()>>(case, raft::Params::paper(), |server, _| server.restart()),
-        "multi_paxos" => run::<MultiPaxos<_, ()>>(case, multi_paxos::Params::default(), |server, _| server.restart()),
+        "multi_paxos" => {
+            run::<MultiPaxos<_, ()>>(case, multi_paxos::Params::default(), |server, _| {
+                server.restart()
+            })
+        }
         "zab" => run::<Zab<_, ()>>(case, zab::Params::default(), |server, _| server.restart()),
         "vr" => run::<Vr<_, ()>>(case, vr::Params::default(), |server, is_behind| {
             if is_behind {
@@ -82,14 +90,22 @@ pub(crate) fn solve(case: &JsonInput) -> ReadResult<Answer> {
     }
 }
 
-fn run<P: Protocol<Command = String>>(case: &JsonInput, params: P::Params, resign: Resign<P>) -> ReadResult<Answer> {
+fn run<P: Protocol<Command = String>>(
+    case: &JsonInput,
+    params: P::Params,
+    resign: Resign<P>,
+) -> ReadResult<Answer> {
     let servers = ServerNumbers((1..=case.integer("servers", 1, CONTROL_NODES)? as u64).collect());
     let mut cluster = Cluster::new(&servers, params);
     let mut elected = Vec::new();
     for step in case.events("steps")? {
         if step.optional("lead")?.is_some() {
             let id = servers.read_id_field(&step, "lead")?;
-            elected.push(cluster.lead(id, servers.read_replica_set(&step, "with")?.with(id), resign));
+            elected.push(cluster.lead(
+                id,
+                servers.read_replica_set(&step, "with")?.with(id),
+                resign,
+            ));
         } else {
             let command = step.text("propose")?;
             let id = servers.read_id_field(&step, "by")?;
@@ -97,5 +113,7 @@ fn run<P: Protocol<Command = String>>(case: &JsonInput, params: P::Params, resig
             cluster.deliver_among(servers.read_replica_set(&step, "reaches")?.with(id));
         }
     }
-    Ok(answer(&json!({"elected": elected, "committed": cluster.committed.values().collect::<Vec<_>>()})))
+    Ok(answer(
+        &json!({"elected": elected, "committed": cluster.committed.values().collect::<Vec<_>>()}),
+    ))
 }

@@ -1,9 +1,14 @@
 //! The exercise `vr/vectors`, on Viewstamped Replication. As in a simulation, requests pass the client table before they reach the replica.
 
-use super::{Answer, JsonInput, ReadResult, Server, ServerNumbers, answer, command, commands, entry, name_of, suffix};
+use super::{
+    Answer, JsonInput, ReadResult, Server, ServerNumbers, answer, command, commands, entry,
+    name_of, suffix,
+};
 use serde_json::{Value, json};
 use switchyard_consensus::vr::{Message, Mode, Numbers, Params, State, Storage, Timer, Vr};
-use switchyard_consensus::{Admission, Entries, Index, Payload, Protocol as _, Role, SessionId, Sessions, Stamp};
+use switchyard_consensus::{
+    Admission, Entries, Index, Payload, Protocol as _, Role, SessionId, Sessions, Stamp,
+};
 
 const MODES: [(&str, Mode); 3] =
     [("normal", Mode::Normal), ("view-change", Mode::ViewChange), ("recovering", Mode::Recovering)];
@@ -19,7 +24,8 @@ struct Clients {
 impl Clients {
     /// Returns the `Stamp` that identifies a request, and whether the request is newer than the client's last. Requests count from 0, serials from 1.
     fn stamp(&mut self, client: &str, request: u64) -> (Stamp, bool) {
-        let index = self.latest.iter().position(|(name, _)| name == client).unwrap_or(self.latest.len());
+        let index =
+            self.latest.iter().position(|(name, _)| name == client).unwrap_or(self.latest.len());
         if index == self.latest.len() {
             self.latest.push((client.to_owned(), 0));
         }
@@ -39,11 +45,16 @@ impl Clients {
 pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
     let servers = ServerNumbers::from_voters(case)?;
     let initial = case.field("given", "an object")?;
-    let mut server =
-        Server::<Vr<_, _>>::new(servers.read_id_field(case, "self")?, &servers, Params::default(), Storage::default());
+    let mut server = Server::<Vr<_, _>>::new(
+        servers.read_id_field(case, "self")?,
+        &servers,
+        Params::default(),
+        Storage::default(),
+    );
     let view = initial.count_or("view", 0)?;
     let commit = Index(initial.count_or("commit", 0)?);
-    let numbers = Numbers { starts: 1, view, last_normal_view: initial.count_or("lastNormalView", view)? };
+    let numbers =
+        Numbers { starts: 1, view, last_normal_view: initial.count_or("lastNormalView", view)? };
     server.replica.mode = initial.choice("status", &MODES)?;
     server.replica.numbers = numbers;
     server.boot.storage.0 = numbers;
@@ -107,7 +118,9 @@ fn step(
     for (_, entry) in server.applied_entries() {
         if let Payload::Command { stamp: stamp @ Stamp { serial: 1.., .. }, .. } = entry.payload {
             clients.executed.record(stamp, ());
-            responses.extend((server.replica.status().role == Role::Leader).then(|| clients.reply(stamp)));
+            responses.extend(
+                (server.replica.status().role == Role::Leader).then(|| clients.reply(stamp)),
+            );
         }
     }
     Ok(responses)
@@ -117,7 +130,9 @@ fn message(event: &JsonInput) -> ReadResult<Message<String, ()>> {
     let view = event.count("view");
     let op = event.index("opNumber");
     let nonce = event.count("nonce");
-    let state = |previous| Ok(State { log: suffix(previous, event.commands("log")?), commit: event.index("commit")? });
+    let state = |previous| {
+        Ok(State { log: suffix(previous, event.commands("log")?), commit: event.index("commit")? })
+    };
     Ok(match event.text("type")? {
         "Prepare" => {
             let entries = Entries::one(entry(event.text("op")?));
@@ -133,8 +148,12 @@ fn message(event: &JsonInput) -> ReadResult<Message<String, ()>> {
         },
         "StartView" => Message::StartView { view: view?, state: state(Index::ZERO)? },
         "GetState" => Message::GetState { view: view?, op: op? },
-        "NewState" => Message::NewState { view: view?, state: state(event.index("first")?.previous())? },
-        "Recovery" => Message::Recovery { view: event.count_or("view", 0)?, nonce: nonce? + NONCE_OFFSET },
+        "NewState" => {
+            Message::NewState { view: view?, state: state(event.index("first")?.previous())? }
+        }
+        "Recovery" => {
+            Message::Recovery { view: event.count_or("view", 0)?, nonce: nonce? + NONCE_OFFSET }
+        }
         "RecoveryResponse" => {
             let state = event.field_or("log", None, |_| state(Index::ZERO).map(Some))?;
             Message::RecoveryResponse { view: view?, nonce: nonce? + NONCE_OFFSET, state }
@@ -154,22 +173,31 @@ fn message_json(message: &Message<String, ()>) -> Value {
             let op = entries.first().map(command);
             json!({"type": "Prepare", "view": view, "op": op, "opNumber": first, "commit": commit})
         }
-        Message::PrepareOk { view, op } => json!({"type": "PrepareOk", "view": view, "opNumber": op}),
-        Message::Commit { view, commit } => json!({"type": "Commit", "view": view, "commit": commit}),
+        Message::PrepareOk { view, op } => {
+            json!({"type": "PrepareOk", "view": view, "opNumber": op})
+        }
+        Message::Commit { view, commit } => {
+            json!({"type": "Commit", "view": view, "commit": commit})
+        }
         Message::StartViewChange { view } => json!({"type": "StartViewChange", "view": view}),
-        Message::DoViewChange { view, last_normal_view, state } => {
-            with_state(Some(state), json!({"type": "DoViewChange", "view": view, "lastNormalView": last_normal_view}))
+        Message::DoViewChange { view, last_normal_view, state } => with_state(
+            Some(state),
+            json!({"type": "DoViewChange", "view": view, "lastNormalView": last_normal_view}),
+        ),
+        Message::StartView { view, state } => {
+            with_state(Some(state), json!({"type": "StartView", "view": view}))
         }
-        Message::StartView { view, state } => with_state(Some(state), json!({"type": "StartView", "view": view})),
         Message::GetState { view, op } => json!({"type": "GetState", "view": view, "opNumber": op}),
-        Message::NewState { view, state } => {
-            with_state(Some(state), json!({"type": "NewState", "view": view, "first": state.log.previous.next()}))
-        }
+        Message::NewState { view, state } => with_state(
+            Some(state),
+            json!({"type": "NewState", "view": view, "first": state.log.previous.next()}),
+        ),
         Message::Recovery { view, nonce } => {
             json!({"type": "Recovery", "view": view, "nonce": nonce.saturating_sub(NONCE_OFFSET)})
         }
-        Message::RecoveryResponse { view, nonce, state } => {
-            with_state(state.as_ref(), json!({"type": "RecoveryResponse", "view": view, "nonce": nonce - NONCE_OFFSET}))
-        }
+        Message::RecoveryResponse { view, nonce, state } => with_state(
+            state.as_ref(),
+            json!({"type": "RecoveryResponse", "view": view, "nonce": nonce - NONCE_OFFSET}),
+        ),
     }
 }

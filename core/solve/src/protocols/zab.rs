@@ -1,7 +1,10 @@
 //! The exercises `zab/vectors` and `zab/election`, on ZooKeeper's atomic broadcast. A transaction's command is its zxid, as JSON.
 
 use super::script::Cluster;
-use super::{Answer, JsonInput, ReadResult, Server, ServerNumbers, answer, command, entry, journal, name_of, suffix};
+use super::{
+    Answer, JsonInput, ReadResult, Server, ServerNumbers, answer, command, entry, journal, name_of,
+    suffix,
+};
 use serde_json::{Value, json};
 use switchyard_consensus::zab::{History, Message, Params, Phase, Storage, Timer, Zab, Zxid};
 use switchyard_consensus::{Entries, Entry, Index, Protocol as _, Role, Stamp, Term};
@@ -13,7 +16,8 @@ const PHASES: [(&str, Phase); 4] = [
     ("broadcast", Phase::Broadcast),
 ];
 /// Role names, each with whether the server is its own leader (`None` if it has no leader).
-const ROLES: [(&str, Option<bool>); 3] = [("looking", None), ("following", Some(false)), ("leading", Some(true))];
+const ROLES: [(&str, Option<bool>); 3] =
+    [("looking", None), ("following", Some(false)), ("leading", Some(true))];
 
 pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
     let servers = ServerNumbers::from_voters(case)?;
@@ -32,7 +36,12 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
         .map(|leads| if leads { Ok(id) } else { servers.read_id_field(&initial, "leader") });
     let phase = initial.choice("phase", &PHASES)?;
     let commit = Index(initial.count_or("commit", 0)?);
-    server.replica.assume_state(leader.transpose()?, phase, commit, servers.read_replica_set(&initial, "followers")?);
+    server.replica.assume_state(
+        leader.transpose()?,
+        phase,
+        commit,
+        servers.read_replica_set(&initial, "followers")?,
+    );
     // A case's `AckNewLeader` does not identify a history, so assume the one last sent to that follower.
     let mut offered = vec![Index::ZERO; servers.0.len()];
     for event in case.events("when")? {
@@ -43,7 +52,8 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
             }
             "LeaderTimeout" => server.fire(Timer::Failure),
             // Fire twice, because the first quorum check may still count followers heard from in earlier events.
-            "FollowersTimeout" => server.step(|replica, out| (0..2).for_each(|_| replica.on_timer(Timer::Quorum, out))),
+            "FollowersTimeout" => server
+                .step(|replica, out| (0..2).for_each(|_| replica.on_timer(Timer::Quorum, out))),
             "Restart" => server.restart(),
             _ => {
                 let from = servers.read_id_field(&event, "from");
@@ -73,14 +83,20 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
 
 pub(crate) fn election(case: &JsonInput) -> ReadResult<Answer> {
     let list = case.list("servers")?;
-    let numbers = list.iter().map(|server| server.field("id", "a server")).collect::<ReadResult<Vec<_>>>()?;
+    let numbers =
+        list.iter().map(|server| server.field("id", "a server")).collect::<ReadResult<Vec<_>>>()?;
     let servers = ServerNumbers::from_inputs(&numbers, &case.field("servers", "a list")?)?;
     let mut cluster = Cluster::<Zab<_, ()>>::new(&servers, Params::default());
     for input in &list {
         let id = servers.read_id_field(input, "id")?;
         let epoch = Term(input.count("currentEpoch")?);
         let last_zxid = input.field_or("lastZxid", Zxid::default(), zxid)?;
-        let disk = Storage { accepted_epoch: epoch, current_epoch: epoch, last_zxid, ..Storage::default() };
+        let disk = Storage {
+            accepted_epoch: epoch,
+            current_epoch: epoch,
+            last_zxid,
+            ..Storage::default()
+        };
         cluster.servers[id.index()] = Server::new(id, &servers, Params::default(), disk);
     }
     for timer in [Timer::Failure, Timer::Settle] {
@@ -109,8 +125,11 @@ fn zxids<'a>(entries: impl Iterator<Item = &'a Entry<String>>) -> Vec<Value> {
 }
 
 fn history(input: &JsonInput) -> ReadResult<History<String, ()>> {
-    let ids =
-        input.field_or("history", Vec::new(), JsonInput::items)?.iter().map(zxid).collect::<ReadResult<Vec<_>>>()?;
+    let ids = input
+        .field_or("history", Vec::new(), JsonInput::items)?
+        .iter()
+        .map(zxid)
+        .collect::<ReadResult<Vec<_>>>()?;
     let last = ids.last().copied().unwrap_or_default();
     Ok(History { log: suffix(Index::ZERO, ids.into_iter().map(transaction).collect()), last })
 }
@@ -119,7 +138,9 @@ fn message(event: &JsonInput, offered: Index) -> ReadResult<Message<String, ()>>
     let epoch = event.count("epoch").map(Term);
     let zxid = || zxid(&event.field("zxid", "an epoch and a counter")?);
     Ok(match event.text("type")? {
-        "FollowerInfo" => Message::FollowerInfo { accepted_epoch: Term(event.count("acceptedEpoch")?) },
+        "FollowerInfo" => {
+            Message::FollowerInfo { accepted_epoch: Term(event.count("acceptedEpoch")?) }
+        }
         "NewEpoch" => Message::NewEpoch { epoch: epoch? },
         "AckEpoch" => Message::AckEpoch {
             epoch: epoch?,
@@ -129,7 +150,9 @@ fn message(event: &JsonInput, offered: Index) -> ReadResult<Message<String, ()>>
         "NewLeader" => Message::NewLeader { epoch: epoch?, history: history(event)? },
         "AckNewLeader" => Message::AckNewLeader { epoch: epoch?, last: offered },
         "CommitLeader" => Message::CommitLeader { epoch: epoch?, commit: event.index("commit")? },
-        "Propose" => Message::Propose { zxid: zxid()?, entries: Entries::one(transaction(zxid()?)) },
+        "Propose" => {
+            Message::Propose { zxid: zxid()?, entries: Entries::one(transaction(zxid()?)) }
+        }
         "Ack" => Message::Ack { zxid: zxid()? },
         "Commit" => Message::Commit { zxid: zxid()? },
         _ => return event.unknown_event(),
@@ -137,10 +160,15 @@ fn message(event: &JsonInput, offered: Index) -> ReadResult<Message<String, ()>>
 }
 
 /// Converts `message` to the format of cases. `delivered` holds the entries that the step committed.
-fn message_json<'a>(message: &Message<String, ()>, delivered: impl Iterator<Item = &'a Entry<String>>) -> Vec<Value> {
+fn message_json<'a>(
+    message: &Message<String, ()>,
+    delivered: impl Iterator<Item = &'a Entry<String>>,
+) -> Vec<Value> {
     let history_json = |history: &History<String, ()>| zxids(history.log.entries.iter());
     vec![match message {
-        Message::FollowerInfo { accepted_epoch } => json!({"type": "FollowerInfo", "acceptedEpoch": accepted_epoch}),
+        Message::FollowerInfo { accepted_epoch } => {
+            json!({"type": "FollowerInfo", "acceptedEpoch": accepted_epoch})
+        }
         Message::NewEpoch { epoch } => json!({"type": "NewEpoch", "epoch": epoch}),
         Message::AckEpoch { epoch, current_epoch, history } => {
             json!({"type": "AckEpoch", "epoch": epoch, "currentEpoch": current_epoch, "history": history_json(history)})
@@ -149,11 +177,16 @@ fn message_json<'a>(message: &Message<String, ()>, delivered: impl Iterator<Item
             json!({"type": "NewLeader", "epoch": epoch, "history": history_json(history)})
         }
         Message::AckNewLeader { epoch, .. } => json!({"type": "AckNewLeader", "epoch": epoch}),
-        Message::CommitLeader { epoch, commit } => json!({"type": "CommitLeader", "epoch": epoch, "commit": commit}),
-        Message::Propose { zxid, .. } => json!({"type": "Propose", "epoch": zxid.epoch, "zxid": pair(*zxid)}),
+        Message::CommitLeader { epoch, commit } => {
+            json!({"type": "CommitLeader", "epoch": epoch, "commit": commit})
+        }
+        Message::Propose { zxid, .. } => {
+            json!({"type": "Propose", "epoch": zxid.epoch, "zxid": pair(*zxid)})
+        }
         Message::Ack { zxid } => json!({"type": "Ack", "epoch": zxid.epoch, "zxid": pair(*zxid)}),
         Message::Commit { zxid } => {
-            let commit_json = |committed| json!({"type": "Commit", "epoch": zxid.epoch, "zxid": committed});
+            let commit_json =
+                |committed| json!({"type": "Commit", "epoch": zxid.epoch, "zxid": committed});
             return zxids(delivered).into_iter().map(commit_json).collect();
         }
         // The case format has no election or heartbeat messages.

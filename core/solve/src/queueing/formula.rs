@@ -57,7 +57,11 @@ pub(super) fn bounded(arrival_rate: f64, service_rate: f64, capacity: i64) -> An
     }
     let blocking = if load <= 1.0 { libm::pow(load, capacity as f64) } else { 1.0 } / sum;
     let mean_jobs = weighted_sum / sum;
-    numbers([("P_block", blocking), ("L", mean_jobs), ("W", mean_jobs / (arrival_rate * (1.0 - blocking)))])
+    numbers([
+        ("P_block", blocking),
+        ("L", mean_jobs),
+        ("W", mean_jobs / (arrival_rate * (1.0 - blocking))),
+    ])
 }
 
 /// Returns the metrics of M/M/∞. The number of busy servers is Poisson with mean λ/μ.
@@ -66,7 +70,11 @@ pub(super) fn unlimited(arrival_rate: f64, service_rate: f64) -> Answer {
     numbers([("L", load), ("W", 1.0 / service_rate), ("P0", libm::exp(-load))])
 }
 
-pub(super) fn general(arrival_rate: f64, service: &ServiceDistribution, order: ServiceOrder) -> Result<Answer, String> {
+pub(super) fn general(
+    arrival_rate: f64,
+    service: &ServiceDistribution,
+    order: ServiceOrder,
+) -> Result<Answer, String> {
     let mean = service.mean();
     let load = arrival_rate * mean;
     let sharing_time = mean / (1.0 - load);
@@ -85,14 +93,18 @@ pub(super) fn general(arrival_rate: f64, service: &ServiceDistribution, order: S
             ])
         }
         // Processor sharing depends only on the mean, even if the variance is infinite.
-        ServiceOrder::Shared => numbers([("rho", load), ("W", sharing_time), ("mean_slowdown", 1.0 / (1.0 - load))]),
+        ServiceOrder::Shared => {
+            numbers([("rho", load), ("W", sharing_time), ("mean_slowdown", 1.0 / (1.0 - load))])
+        }
         ServiceOrder::ShortestRemaining => numbers([
             ("rho", load),
             ("W", shortest_remaining(arrival_rate, service)),
             ("W_fcfs_same_load", wait()? + mean),
             ("W_ps_same_load", sharing_time),
         ]),
-        ServiceOrder::ShortestJob => numbers([("rho", load), ("W", shortest_job(arrival_rate, service)?)]),
+        ServiceOrder::ShortestJob => {
+            numbers([("rho", load), ("W", shortest_job(arrival_rate, service)?)])
+        }
     })
 }
 
@@ -110,7 +122,8 @@ fn shortest_remaining(arrival_rate: f64, service: &ServiceDistribution) -> f64 {
         let work = service.second_moment_up_to(x) + x * x * service.survival(x);
         service.density(x) * arrival_rate * work / (2.0 * idle(x) * idle(x))
     });
-    let residence = service.integration_start() + service.integrate(|x| service.survival(x) / idle(x));
+    let residence =
+        service.integration_start() + service.integrate(|x| service.survival(x) / idle(x));
     wait + residence
 }
 
@@ -138,7 +151,8 @@ pub(super) fn by_class(classes: &[Class], preemptive: bool, load: f64) -> Result
     for (index, class) in classes.iter().enumerate() {
         let mean = class.service.mean();
         let cumulative_load = higher_load + class.arrival_rate * mean;
-        let residual_work: f64 = if preemptive { residual[..=index].iter().sum() } else { residual.iter().sum() };
+        let residual_work: f64 =
+            if preemptive { residual[..=index].iter().sum() } else { residual.iter().sum() };
         let service = if preemptive { mean / (1.0 - higher_load) } else { mean };
         let time = service + residual_work / ((1.0 - higher_load) * (1.0 - cumulative_load));
         times.push((time, time - mean));

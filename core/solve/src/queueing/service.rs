@@ -69,8 +69,9 @@ impl ServiceDistribution {
                 }
             }
             "erlang" => {
-                let phases_key =
-                    ["k", "shape", "phases", "stages"].into_iter().find(|key| input.value().get(key).is_some());
+                let phases_key = ["k", "shape", "phases", "stages"]
+                    .into_iter()
+                    .find(|key| input.value().get(key).is_some());
                 let phases = input.integer(phases_key.unwrap_or("k"), 1, PHASES_MAX)?;
                 Self::Erlang { phases, mean: input.positive("mean")? }
             }
@@ -91,9 +92,11 @@ impl ServiceDistribution {
             }
             "bounded_pareto" | "truncated_pareto" => read_bounded_pareto(input)?,
             _ => {
-                let kinds =
-                    "deterministic, exponential, uniform, hyperexponential, erlang, lognormal, pareto, bounded_pareto";
-                let message = format!("there is no service {}: expected one of {kinds}", quote_truncated(kind));
+                let kinds = "deterministic, exponential, uniform, hyperexponential, erlang, lognormal, pareto, bounded_pareto";
+                let message = format!(
+                    "there is no service {}: expected one of {kinds}",
+                    quote_truncated(kind)
+                );
                 return Err(input.problem_at("kind", message));
             }
         })
@@ -121,7 +124,9 @@ impl ServiceDistribution {
             Self::Deterministic { mean } => mean * mean,
             Self::Exponential { mean } => 2.0 * mean * mean,
             Self::Uniform { low, high } => (low * low + low * high + high * high) / 3.0,
-            Self::Hyperexponential { p, mean1, mean2 } => 2.0 * (p * mean1 * mean1 + (1.0 - p) * mean2 * mean2),
+            Self::Hyperexponential { p, mean1, mean2 } => {
+                2.0 * (p * mean1 * mean1 + (1.0 - p) * mean2 * mean2)
+            }
             Self::Erlang { phases, mean } => mean * mean * (1.0 + 1.0 / phases as f64),
             Self::Lognormal { mean, sigma } => mean * mean * libm::exp(sigma * sigma),
             Self::Pareto { shape, .. } if shape <= 2.0 => {
@@ -173,12 +178,15 @@ impl ServiceDistribution {
             Self::Deterministic { .. } => 0.0,
             Self::Exponential { mean } => libm::exp(-x / mean),
             Self::Uniform { low, high } => (high - x) / (high - low),
-            Self::Hyperexponential { p, mean1, mean2 } => p * libm::exp(-x / mean1) + (1.0 - p) * libm::exp(-x / mean2),
+            Self::Hyperexponential { p, mean1, mean2 } => {
+                p * libm::exp(-x / mean1) + (1.0 - p) * libm::exp(-x / mean2)
+            }
             Self::Erlang { phases, mean } => 1.0 - erlang_cdf(phases, x * phases as f64 / mean),
             Self::Lognormal { .. } => normal_cdf(-self.standardised(x, 0.0)),
             Self::Pareto { scale, shape } => libm::pow(scale / x, shape),
             Self::BoundedPareto { low, high, shape } => {
-                (libm::pow(low / x, shape) - libm::pow(low / high, shape)) / bounded_share(low, high, shape)
+                (libm::pow(low / x, shape) - libm::pow(low / high, shape))
+                    / bounded_share(low, high, shape)
             }
         }
     }
@@ -192,9 +200,13 @@ impl ServiceDistribution {
             Self::Hyperexponential { p, mean1, mean2 } => {
                 p * mean1 * erlang_cdf(2, x / mean1) + (1.0 - p) * mean2 * erlang_cdf(2, x / mean2)
             }
-            Self::Erlang { phases, mean } => mean * erlang_cdf(phases + 1, x * phases as f64 / mean),
+            Self::Erlang { phases, mean } => {
+                mean * erlang_cdf(phases + 1, x * phases as f64 / mean)
+            }
             Self::Lognormal { mean, .. } => mean * normal_cdf(self.standardised(x, 1.0)),
-            Self::Pareto { scale, shape } => self.mean() * (1.0 - libm::pow(scale / x, shape - 1.0)),
+            Self::Pareto { scale, shape } => {
+                self.mean() * (1.0 - libm::pow(scale / x, shape - 1.0))
+            }
             Self::BoundedPareto { low, high, shape } => bounded_moment(1.0, low, high, shape, x),
         }
     }
@@ -228,7 +240,9 @@ impl ServiceDistribution {
     /// Returns (ln x − μ) / σ − `order` · σ for a lognormal distribution, and 0 for any other.
     fn standardised(&self, x: f64, order: f64) -> f64 {
         match *self {
-            Self::Lognormal { mean, sigma } => (libm::log(x / mean) + sigma * sigma / 2.0) / sigma - order * sigma,
+            Self::Lognormal { mean, sigma } => {
+                (libm::log(x / mean) + sigma * sigma / 2.0) / sigma - order * sigma
+            }
             _ => 0.0,
         }
     }
@@ -271,7 +285,10 @@ impl ServiceDistribution {
     pub fn integration_start(&self) -> f64 {
         match self {
             Self::Uniform { low, .. } | Self::BoundedPareto { low, .. } => *low,
-            _ => self.min_size() + self.mean() * libm::exp(-FRAC_PI_2 * libm::sinh(SPAN) * self.width()),
+            _ => {
+                self.min_size()
+                    + self.mean() * libm::exp(-FRAC_PI_2 * libm::sinh(SPAN) * self.width())
+            }
         }
     }
 
@@ -306,7 +323,9 @@ fn read_bounded_pareto(input: &JsonInput) -> Result<ServiceDistribution, Problem
     let (key, high) = read_aliased(&["high", "max", "upper", "p", "H"])?;
     let (_, shape) = read_aliased(&["shape", "alpha"])?;
     match high {
-        bound if bound < low => Err(input.problem_at(key, format!("expected at least the smallest size, {low}"))),
+        bound if bound < low => {
+            Err(input.problem_at(key, format!("expected at least the smallest size, {low}")))
+        }
         bound if bound == low => Ok(ServiceDistribution::Deterministic { mean: low }),
         high => Ok(ServiceDistribution::BoundedPareto { low, high, shape }),
     }
@@ -328,7 +347,9 @@ fn bounded_moment(order: f64, low: f64, high: f64, shape: f64, x: f64) -> f64 {
 /// Reads `sigma`, or derives it from `scv`, the squared coefficient of variation.
 fn read_sigma(input: &JsonInput) -> Result<f64, Problem> {
     match input.optional("scv")? {
-        Some(scv) if input.optional("sigma")?.is_none() => Ok(libm::log1p(scv.as_positive()?).sqrt()),
+        Some(scv) if input.optional("sigma")?.is_none() => {
+            Ok(libm::log1p(scv.as_positive()?).sqrt())
+        }
         _ => input.positive("sigma"),
     }
 }

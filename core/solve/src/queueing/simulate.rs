@@ -27,14 +27,21 @@ const SERVERS_MAX: i64 = 1_000;
 /// The simulation step budget per job. Even processor sharing needs fewer.
 const STEPS_PER_JOB: u64 = 500;
 
-pub(super) fn measure(case: &JsonInput, station: &Station, run: &JsonInput) -> Result<Answer, Problem> {
+pub(super) fn measure(
+    case: &JsonInput,
+    station: &Station,
+    run: &JsonInput,
+) -> Result<Answer, Problem> {
     let samples = run.integer("samples", 10, SAMPLES_MAX)? as u64;
     let seed = read_seed(&run.field("seed", "a whole number from 0 up")?)?;
     let plan = Plan { samples, seed };
     match station {
         Station::Markov { arrival_rate, service_rate, servers, single } => {
             if *servers > SERVERS_MAX {
-                return Err(case.problem_at("params.servers", format!("expected at most {SERVERS_MAX} to simulate")));
+                return Err(case.problem_at(
+                    "params.servers",
+                    format!("expected at most {SERVERS_MAX} to simulate"),
+                ));
             }
             let service = ServiceDistribution::Exponential { mean: 1.0 / service_rate };
             let meter = plan.run(case, &[(*arrival_rate, &service)], *servers as u16, "fcfs")?;
@@ -46,12 +53,20 @@ pub(super) fn measure(case: &JsonInput, station: &Station, run: &JsonInput) -> R
                 ServiceOrder::FirstCome => fcfs_metrics(&simulate("fcfs")?),
                 ServiceOrder::Shared => {
                     let meter = simulate("processor_sharing")?;
-                    numbers([("rho", meter.load()), ("W", meter.time()), ("mean_slowdown", meter.slowdown())])
+                    numbers([
+                        ("rho", meter.load()),
+                        ("W", meter.time()),
+                        ("mean_slowdown", meter.slowdown()),
+                    ])
                 }
                 ServiceOrder::ShortestRemaining => {
                     let meter = simulate("srtf")?;
                     let same_load = simulate("fcfs")?.time();
-                    numbers([("rho", meter.load()), ("W", meter.time()), ("W_fcfs_same_load", same_load)])
+                    numbers([
+                        ("rho", meter.load()),
+                        ("W", meter.time()),
+                        ("W_fcfs_same_load", same_load),
+                    ])
                 }
                 ServiceOrder::ShortestJob => {
                     let meter = simulate("sjf")?;
@@ -60,15 +75,15 @@ pub(super) fn measure(case: &JsonInput, station: &Station, run: &JsonInput) -> R
             })
         }
         Station::Classes { classes, preemptive } => {
-            let sources: Vec<_> = classes.iter().map(|class| (class.arrival_rate, &class.service)).collect();
+            let sources: Vec<_> =
+                classes.iter().map(|class| (class.arrival_rate, &class.service)).collect();
             let policy = if *preemptive { "priority_preemptive" } else { "priority" };
             let meter = plan.run(case, &sources, 1, policy)?;
             let times = (0..classes.len() as u16).map(|class| meter.class_means(ClassId(class)));
             Ok(class_metrics(meter.load(), &times.collect::<Vec<_>>()))
         }
-        Station::Bounded { .. } | Station::Unlimited { .. } => {
-            Err(case.problem_at("simulate", "this model is solved by formula alone: leave simulate out"))
-        }
+        Station::Bounded { .. } | Station::Unlimited { .. } => Err(case
+            .problem_at("simulate", "this model is solved by formula alone: leave simulate out")),
     }
 }
 
@@ -102,15 +117,19 @@ impl Plan {
                 1 => source.limit = source.limit.map(|_| self.samples),
                 _ => {
                     source.limit = None;
-                    source.end = Duration::from_secs_f64(self.samples as f64 * scale / rate).map(|end| Time(end.0));
+                    source.end = Duration::from_secs_f64(self.samples as f64 * scale / rate)
+                        .map(|end| Time(end.0));
                 }
             }
             Ok(source)
         });
-        let workload =
-            workload.collect::<Result<Vec<_>, String>>().map_err(|message| case.problem_at("params", message))?;
-        let scenario = Scenario { seed: self.seed, ..scenarios::scenario(servers, queue(policy), workload) };
-        let mut world = World::new(&scenario).map_err(|problem| case.problem_at("params", problem.to_string()))?;
+        let workload = workload
+            .collect::<Result<Vec<_>, String>>()
+            .map_err(|message| case.problem_at("params", message))?;
+        let scenario =
+            Scenario { seed: self.seed, ..scenarios::scenario(servers, queue(policy), workload) };
+        let mut world = World::new(&scenario)
+            .map_err(|problem| case.problem_at("params", problem.to_string()))?;
         let mut meter = Meter { jobs: Vec::with_capacity(self.samples as usize), scale, servers };
         if world.run_some(Time::NEVER, self.samples.saturating_mul(STEPS_PER_JOB), &mut meter) {
             meter.without_warm_up(case)
@@ -126,22 +145,34 @@ impl Plan {
         service: &ServiceDistribution,
         scale: f64,
     ) -> Result<Source, String> {
-        let length =
-            |units: f64| Duration::from_secs_f64(units * scale).ok_or_else(|| "a service time is too long".to_owned());
+        let length = |units: f64| {
+            Duration::from_secs_f64(units * scale)
+                .ok_or_else(|| "a service time is too long".to_owned())
+        };
         let distribution = match *service {
             ServiceDistribution::Deterministic { mean } => Distribution::Fixed(length(mean)?),
-            ServiceDistribution::Exponential { mean } => Distribution::Exponential { mean: length(mean)? },
+            ServiceDistribution::Exponential { mean } => {
+                Distribution::Exponential { mean: length(mean)? }
+            }
             ServiceDistribution::Uniform { low, high } => {
                 Distribution::Uniform { low: length(low)?, high: length(high)? }
             }
             ServiceDistribution::Hyperexponential { p, mean1, mean2 } => {
                 Distribution::Hyperexponential { p, mean1: length(mean1)?, mean2: length(mean2)? }
             }
-            ServiceDistribution::Lognormal { mean, sigma } => Distribution::Lognormal { mean: length(mean)?, sigma },
-            ServiceDistribution::Pareto { scale, shape } => Distribution::Pareto { scale: length(scale)?, shape },
+            ServiceDistribution::Lognormal { mean, sigma } => {
+                Distribution::Lognormal { mean: length(mean)?, sigma }
+            }
+            ServiceDistribution::Pareto { scale, shape } => {
+                Distribution::Pareto { scale: length(scale)?, shape }
+            }
             ServiceDistribution::Erlang { phases, mean } => {
-                let phase = Sampler::new(&Distribution::Exponential { mean: length(mean / phases as f64)? })?;
-                return self.listed_source(class_index, rate, |rng| (0..phases).map(|_| phase.sample(rng)).sum());
+                let phase = Sampler::new(&Distribution::Exponential {
+                    mean: length(mean / phases as f64)?,
+                })?;
+                return self.listed_source(class_index, rate, |rng| {
+                    (0..phases).map(|_| phase.sample(rng)).sum()
+                });
             }
             // Sample by the inverse CDF: low (1 − u · share)^(−1/α).
             ServiceDistribution::BoundedPareto { low, high, shape } => {
@@ -176,7 +207,10 @@ impl Plan {
             now = arrivals.next(now, &mut rng);
             scenarios::task(now, work(&mut rng), Some(class_index as i32))
         });
-        Ok(Source { tasks: tasks.collect(), ..scenarios::source(&format!("class {}", class_index + 1)) })
+        Ok(Source {
+            tasks: tasks.collect(),
+            ..scenarios::source(&format!("class {}", class_index + 1))
+        })
     }
 }
 
@@ -231,7 +265,9 @@ impl Meter {
     fn without_warm_up(mut self, case: &JsonInput) -> Result<Self, Problem> {
         self.jobs.drain(..self.jobs.len() / 10);
         match self.jobs.len() {
-            0 | 1 => Err(case.problem_at("simulate.samples", "too few jobs arrived to measure anything")),
+            0 | 1 => {
+                Err(case.problem_at("simulate.samples", "too few jobs arrived to measure anything"))
+            }
             _ => Ok(self),
         }
     }
@@ -257,7 +293,8 @@ impl Meter {
     fn rate(&self) -> f64 {
         let first = self.jobs[0];
         let last = self.jobs[self.jobs.len() - 1];
-        (self.jobs.len() - 1) as f64 / last.arrival.since(first.arrival).as_secs_f64().max(1e-6) * self.scale
+        (self.jobs.len() - 1) as f64 / last.arrival.since(first.arrival).as_secs_f64().max(1e-6)
+            * self.scale
     }
 
     fn load(&self) -> f64 {
@@ -276,9 +313,13 @@ impl Meter {
     }
 
     fn percentile(&self, percent: u64) -> f64 {
-        let mut times: Vec<u64> = self.jobs.iter().map(|job| job.end.since(job.arrival).0).collect();
+        let mut times: Vec<u64> =
+            self.jobs.iter().map(|job| job.end.since(job.arrival).0).collect();
         times.sort_unstable();
-        Duration(times[switchyard_base::order::nearest_rank(times.len() as u64, percent) as usize - 1]).as_secs_f64()
+        Duration(
+            times[switchyard_base::order::nearest_rank(times.len() as u64, percent) as usize - 1],
+        )
+        .as_secs_f64()
             / self.scale
     }
 }

@@ -1,6 +1,8 @@
 //! The events that a case applies to its server.
 
-use super::{Message, RaftHarness, read_entries, read_index, read_replica, read_replicas, read_term};
+use super::{
+    Message, RaftHarness, read_entries, read_index, read_replica, read_replicas, read_term,
+};
 use crate::Problem;
 use crate::json_input::JsonInput;
 use switchyard_base::ids::ReplicaId;
@@ -41,14 +43,19 @@ impl RaftHarness {
             }
             "ReadIndex" => {
                 let id = RequestId(self.read_contexts.len() as u64);
-                self.read_contexts.push(event.optional("ctx")?.map(|ctx| ctx.value().clone()).unwrap_or_default());
+                self.read_contexts.push(
+                    event.optional("ctx")?.map(|ctx| ctx.value().clone()).unwrap_or_default(),
+                );
                 self.on_request(Request::Read(id));
             }
             "HeartbeatRoundAck" => {
                 let from = sender(event)?;
                 let round = self.rounds[from.index()];
                 let outcome = Appended::Accepted { match_index: self.peer(from).1 };
-                self.on_message(from, Message::AppendEntriesReply { term: self.current_term(), round, outcome });
+                self.on_message(
+                    from,
+                    Message::AppendEntriesReply { term: self.current_term(), round, outcome },
+                );
             }
             _ => {
                 let from = sender(event)?;
@@ -78,7 +85,8 @@ impl RaftHarness {
 
     fn message(&self, kind: &str, from: ReplicaId, event: &JsonInput) -> Result<Message, Problem> {
         let term_of = |key: &str| event.field(key, "a term").and_then(|input| read_term(&input));
-        let index_of = |key: &str| event.field(key, "an index").and_then(|input| read_index(&input));
+        let index_of =
+            |key: &str| event.field(key, "an index").and_then(|input| read_index(&input));
         let flag = |key: &str| event.optional(key)?.map(|flag| flag.as_flag()).transpose();
         let term = || term_of("term");
         Ok(match kind {
@@ -97,28 +105,42 @@ impl RaftHarness {
                 let granted = event.field("granted", "true or false")?.as_flag()?;
                 let pre_vote = flag("preVote")?.unwrap_or(false);
                 // An exercise may write a granted pre-vote with the voter's own term. The protocol names the next term.
-                let has_current_term = granted && pre_vote && term == self.server.view().current_term;
-                Message::RequestVoteReply { term: if has_current_term { term.next() } else { term }, granted, pre_vote }
+                let has_current_term =
+                    granted && pre_vote && term == self.server.view().current_term;
+                Message::RequestVoteReply {
+                    term: if has_current_term { term.next() } else { term },
+                    granted,
+                    pre_vote,
+                }
             }
             "AppendEntries" => Message::AppendEntries {
                 term: term()?,
                 prev_log_index: index_of("prevLogIndex")?,
                 prev_log_term: term_of("prevLogTerm")?,
-                entries: event.optional("entries")?.map_or(Ok(Entries::empty()), |input| read_entries(&input))?,
-                leader_commit: event.optional("leaderCommit")?.map_or(Ok(Index::ZERO), |input| read_index(&input))?,
+                entries: event
+                    .optional("entries")?
+                    .map_or(Ok(Entries::empty()), |input| read_entries(&input))?,
+                leader_commit: event
+                    .optional("leaderCommit")?
+                    .map_or(Ok(Index::ZERO), |input| read_index(&input))?,
                 round: 0,
             },
             "AppendEntriesReply" => {
                 // A leader ignores rejections from rounds before its last backtrack, so use the latest round.
                 let outcome = self.outcome(from, event)?;
-                let round = if matches!(outcome, Appended::Rejected { .. }) { self.rounds[from.index()] } else { 0 };
+                let round = if matches!(outcome, Appended::Rejected { .. }) {
+                    self.rounds[from.index()]
+                } else {
+                    0
+                };
                 Message::AppendEntriesReply { term: term()?, round, outcome }
             }
             "InstallSnapshot" => self.install_snapshot(term()?, event)?,
             "InstallSnapshotReply" => {
                 let snapshot = self.server.view().snapshot.map_or(Index::ZERO, |(index, _)| index);
-                let last_included_index =
-                    event.optional("lastIncludedIndex")?.map_or(Ok(snapshot), |input| read_index(&input))?;
+                let last_included_index = event
+                    .optional("lastIncludedIndex")?
+                    .map_or(Ok(snapshot), |input| read_index(&input))?;
                 let installed = flag("success")?.unwrap_or(true);
                 Message::InstallSnapshotReply {
                     term: term()?,
@@ -129,7 +151,10 @@ impl RaftHarness {
                 }
             }
             "TimeoutNow" => Message::TimeoutNow { term: term()? },
-            _ => return Err(event.problem_at("type", format!("there is no event {kind:?}: expected {EVENTS}"))),
+            _ => {
+                return Err(event
+                    .problem_at("type", format!("there is no event {kind:?}: expected {EVENTS}")));
+            }
         })
     }
 
@@ -138,10 +163,12 @@ impl RaftHarness {
         let (next, _) = self.peer(from);
         let sent = next.previous();
         if event.field("success", "true or false")?.as_flag()? {
-            let match_index = event.optional("matchIndex")?.map_or(Ok(sent), |input| read_index(&input))?;
+            let match_index =
+                event.optional("matchIndex")?.map_or(Ok(sent), |input| read_index(&input))?;
             return Ok(Appended::Accepted { match_index });
         }
-        let prev_log_index = event.optional("prevLogIndex")?.map_or(Ok(sent), |input| read_index(&input))?;
+        let prev_log_index =
+            event.optional("prevLogIndex")?.map_or(Ok(sent), |input| read_index(&input))?;
         Ok(Appended::Rejected { prev_log_index, hint: self.hint(event)? })
     }
 
@@ -150,19 +177,27 @@ impl RaftHarness {
         let mut fields = event.fields()?;
         fields.retain(|(_, input)| !input.value().is_null());
         let normalise = |name: &str| name.to_lowercase().replace('_', "");
-        let is_term = |name: &str| name.ends_with("term") && !matches!(name, "term" | "prevlogterm");
+        let is_term =
+            |name: &str| name.ends_with("term") && !matches!(name, "term" | "prevlogterm");
         // The first index that the follower lacks is one after the last that it may share.
-        let is_after = |name: &str| ["conflict", "next", "firstindex"].iter().any(|word| name.contains(word));
-        let is_last = |name: &str| ["hint", "match", "last", "loglength"].iter().any(|word| name.contains(word));
-        let find = |test: &dyn Fn(&str) -> bool| fields.iter().find(|(name, _)| test(&normalise(name)));
+        let is_after =
+            |name: &str| ["conflict", "next", "firstindex"].iter().any(|word| name.contains(word));
+        let is_last = |name: &str| {
+            ["hint", "match", "last", "loglength"].iter().any(|word| name.contains(word))
+        };
+        let find =
+            |test: &dyn Fn(&str) -> bool| fields.iter().find(|(name, _)| test(&normalise(name)));
         let explicit_hint = find(&|name| name.contains("hint") && !is_term(name));
-        let Some((name, hint)) =
-            explicit_hint.or_else(|| find(&|name| (is_after(name) || is_last(name)) && !is_term(name)))
+        let Some((name, hint)) = explicit_hint
+            .or_else(|| find(&|name| (is_after(name) || is_last(name)) && !is_term(name)))
         else {
             return Ok(None);
         };
         let (hint_index, hint_term) = if hint.value().is_object() {
-            (read_index(&hint.field("index", "an index")?)?, hint.optional("term")?.as_ref().map(read_term))
+            (
+                read_index(&hint.field("index", "an index")?)?,
+                hint.optional("term")?.as_ref().map(read_term),
+            )
         } else {
             (read_index(hint)?, find(&is_term).map(|(_, input)| read_term(input)))
         };
@@ -171,9 +206,14 @@ impl RaftHarness {
     }
 
     /// Reads an `InstallSnapshot` message. The snapshot is complete unless `offset` and `done` mark it as a chunk.
-    fn install_snapshot(&self, term_of_leader: Term, event: &JsonInput) -> Result<Message, Problem> {
+    fn install_snapshot(
+        &self,
+        term_of_leader: Term,
+        event: &JsonInput,
+    ) -> Result<Message, Problem> {
         let last_included_index = read_index(&event.field("lastIncludedIndex", "an index")?)?;
-        let optional = |key: &str| event.optional(key)?.map(|list| read_replicas(&list)).transpose();
+        let optional =
+            |key: &str| event.optional(key)?.map(|list| read_replicas(&list)).transpose();
         let membership = match optional("members")? {
             None => self.boot.membership,
             Some(voters) => {
@@ -181,7 +221,10 @@ impl RaftHarness {
                 Membership { voters, outgoing: ReplicaSet::EMPTY, learners }
             }
         };
-        let offset = event.optional("offset")?.map_or(Ok(0), |offset| offset.as_integer(0, super::NUMBER_MAX))? as u64;
+        let offset = event
+            .optional("offset")?
+            .map_or(Ok(0), |offset| offset.as_integer(0, super::NUMBER_MAX))?
+            as u64;
         let done = event.optional("done")?.map_or(Ok(true), |done| done.as_flag())?;
         Ok(Message::InstallSnapshot {
             term: term_of_leader,

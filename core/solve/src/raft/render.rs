@@ -26,7 +26,10 @@ pub(super) fn server(harness: &RaftHarness) -> Answer {
                 | Message::InstallSnapshotReply { .. }
         )
     };
-    let reply = harness.sent.iter().find(|(to, message)| harness.last_sender == Some(*to) && is_reply(message));
+    let reply = harness
+        .sent
+        .iter()
+        .find(|(to, message)| harness.last_sender == Some(*to) && is_reply(message));
     let read = |(request_id, index): &(usize, Index)| {
         Answer::Record(vec![
             ("ctx", Answer::Verbatim(harness.read_contexts[*request_id].clone())),
@@ -41,8 +44,15 @@ pub(super) fn server(harness: &RaftHarness) -> Answer {
         ("commit", number(view.commit_index.0)),
         ("leader", id(view.leader)),
         ("snapshot", log_position(index, term)),
-        ("reply", reply.map_or(Answer::Verbatim(Value::Null), |(_, reply)| Answer::Record(message(reply)))),
-        ("sends", Answer::List(harness.sent.iter().map(|(to, sent)| sent_message(*to, sent)).collect())),
+        (
+            "reply",
+            reply
+                .map_or(Answer::Verbatim(Value::Null), |(_, reply)| Answer::Record(message(reply))),
+        ),
+        (
+            "sends",
+            Answer::List(harness.sent.iter().map(|(to, sent)| sent_message(*to, sent)).collect()),
+        ),
         ("reads", Answer::List(harness.answered_reads.iter().map(read).collect())),
     ])
 }
@@ -68,9 +78,15 @@ fn message(message: &Message) -> Fields {
             ("leaderTransfer", flag(*campaign == Campaign::Transfer)),
         ],
         Message::RequestVoteReply { granted, pre_vote, .. } => {
-            vec![("type", text("RequestVoteReply")), ("granted", flag(*granted)), ("preVote", flag(*pre_vote))]
+            vec![
+                ("type", text("RequestVoteReply")),
+                ("granted", flag(*granted)),
+                ("preVote", flag(*pre_vote)),
+            ]
         }
-        Message::AppendEntries { prev_log_index, prev_log_term, entries, leader_commit, .. } => vec![
+        Message::AppendEntries {
+            prev_log_index, prev_log_term, entries, leader_commit, ..
+        } => vec![
             ("type", text("AppendEntries")),
             ("prevLogIndex", number(prev_log_index.0)),
             ("prevLogTerm", number(prev_log_term.0)),
@@ -78,7 +94,14 @@ fn message(message: &Message) -> Fields {
             ("leaderCommit", number(leader_commit.0)),
         ],
         Message::AppendEntriesReply { outcome, .. } => outcome_fields(*outcome),
-        Message::InstallSnapshot { last_included_index, last_included_term, membership, offset, state, .. } => vec![
+        Message::InstallSnapshot {
+            last_included_index,
+            last_included_term,
+            membership,
+            offset,
+            state,
+            ..
+        } => vec![
             ("type", text("InstallSnapshot")),
             ("lastIncludedIndex", number(last_included_index.0)),
             ("lastIncludedTerm", number(last_included_term.0)),
@@ -107,8 +130,14 @@ fn outcome_fields(outcome: Appended) -> Fields {
         }
         Appended::Stale => vec![kind, ("success", flag(false))],
         Appended::Rejected { prev_log_index, hint } => {
-            let hint = hint.map_or(Answer::Verbatim(Value::Null), |(index, term)| log_position(index, term));
-            vec![kind, ("success", flag(false)), ("prevLogIndex", number(prev_log_index.0)), ("rejectHint", hint)]
+            let hint = hint
+                .map_or(Answer::Verbatim(Value::Null), |(index, term)| log_position(index, term));
+            vec![
+                kind,
+                ("success", flag(false)),
+                ("prevLogIndex", number(prev_log_index.0)),
+                ("rejectHint", hint),
+            ]
         }
     }
 }

@@ -40,7 +40,10 @@ pub(crate) fn gang_admit(case: &JsonInput) -> SolveResult {
         }
     };
     let starts = gang::starts(case.read("slots", JsonInput::as_quantity)?, &gangs, admission);
-    let starts = names.iter().zip(starts).map(|(name, at)| ((*name).to_owned(), at.map_or(Answer::Null, time)));
+    let starts = names
+        .iter()
+        .zip(starts)
+        .map(|(name, at)| ((*name).to_owned(), at.map_or(Answer::Null, time)));
     record([("starts", Answer::Map(starts.collect()))])
 }
 
@@ -52,7 +55,8 @@ fn name_index(input: &JsonInput, names: &[&str], expected: &str) -> Result<usize
 /// Computes the `outcome` and the `preempted` workloads from `queues`, `running`, `incoming`, `reclaimWithinCohort` and `withinClusterQueue`.
 pub(crate) fn reclaim(case: &JsonInput) -> SolveResult {
     // Count in thousandths, so that fractions of a processor add up exactly.
-    let size = |input: &JsonInput| Ok::<_, Problem>((input.as_within(0.0, 1e9)? * 1e3).round() as u64);
+    let size =
+        |input: &JsonInput| Ok::<_, Problem>((input.as_within(0.0, 1e9)? * 1e3).round() as u64);
     let queues = case.field("queues", "an object")?.fields()?;
     let queue_names: Vec<_> = queues.iter().map(|(name, _)| name.as_str()).collect();
     let queue = |input: &JsonInput| name_index(input, &queue_names, "the name of a queue");
@@ -81,7 +85,9 @@ pub(crate) fn reclaim(case: &JsonInput) -> SolveResult {
     let reclaim = preempts("reclaimWithinCohort", 3)?;
     let within = preempts("withinClusterQueue", 2)?;
     let victims = Cohort { quotas: &quotas, running: &running, reclaim, within }.admit(&newcomer);
-    let outcome = victims.as_ref().map_or("waits", |victims| if victims.is_empty() { "admitted" } else { "preempts" });
+    let outcome = victims
+        .as_ref()
+        .map_or("waits", |victims| if victims.is_empty() { "admitted" } else { "preempts" });
     let mut preempted: Vec<_> = victims.into_iter().flatten().map(|index| names[index]).collect();
     preempted.order_by(Ord::cmp);
     record([("outcome", word(outcome)), ("preempted", list(preempted, word))])
@@ -95,7 +101,11 @@ pub(crate) fn late(case: &JsonInput) -> SolveResult {
         minimum_age: case.read_or("minimumAgeS", JsonInput::as_amount, 60.0)?,
         copies_max: case.read("copiesMax", JsonInput::as_quantity)?,
     };
-    let copied = case.read_or("copied", |field| field.items()?.iter().map(JsonInput::as_text).collect(), Vec::new())?;
+    let copied = case.read_or(
+        "copied",
+        |field| field.items()?.iter().map(JsonInput::as_text).collect(),
+        Vec::new(),
+    )?;
     let fields = case.field("running", "an object")?.fields_by_id()?;
     let mut tasks = Vec::new();
     for (name, input) in &fields {
@@ -105,9 +115,14 @@ pub(crate) fn late(case: &JsonInput) -> SolveResult {
         tasks.push(Running { age, progress, copied: copied.contains(&name.as_str()) });
     }
     let is_asker_slow = case.read_or("askerSlow", JsonInput::as_flag, false)?;
-    let copy = rule.copy(&tasks, case.read_or("copies", JsonInput::as_quantity, 0)?).filter(|_| !is_asker_slow);
-    let time_left = |task: &Running| if task.progress > 0.0 { super::number(task.left()) } else { Answer::Null };
-    let time_left = fields.iter().zip(&tasks).map(|((name, _), task)| (name.clone(), time_left(task)));
+    let copy = rule
+        .copy(&tasks, case.read_or("copies", JsonInput::as_quantity, 0)?)
+        .filter(|_| !is_asker_slow);
+    let time_left = |task: &Running| {
+        if task.progress > 0.0 { super::number(task.left()) } else { Answer::Null }
+    };
+    let time_left =
+        fields.iter().zip(&tasks).map(|((name, _), task)| (name.clone(), time_left(task)));
     record([
         ("leftS", Answer::Map(time_left.collect())),
         ("copy", copy.map_or(Answer::Null, |index| word(&fields[index].0))),

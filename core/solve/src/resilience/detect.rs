@@ -1,6 +1,9 @@
 //! Failure detectors.
 
-use super::{Answer, JsonInput, Problem, SolveResult, list, millis, number, read_mapped_policy, record, time, word};
+use super::{
+    Answer, JsonInput, Problem, SolveResult, list, millis, number, read_mapped_policy, record,
+    time, word,
+};
 use std::collections::BTreeMap;
 use switchyard_base::clock::{LONGEST, Time};
 use switchyard_policies::detect::gossip::Row;
@@ -25,7 +28,12 @@ pub(crate) fn script(case: &JsonInput) -> SolveResult {
     let names = "threshold:threshold max_sample_size:window min_std_deviation_ms:min_deviation \
         acceptable_heartbeat_pause_ms:pause first_heartbeat_estimate_ms:heartbeat";
     let mut monitor = Accrual::new(
-        read_mapped_policy::<Detection>("phi_accrual", Some(&case.field("config", "an object")?), names)?.values(),
+        read_mapped_policy::<Detection>(
+            "phi_accrual",
+            Some(&case.field("config", "an object")?),
+            names,
+        )?
+        .values(),
     );
     let mut clock = Time::ZERO;
     let mut values = Vec::new();
@@ -42,21 +50,30 @@ pub(crate) fn script(case: &JsonInput) -> SolveResult {
 }
 
 pub(crate) fn chen(case: &JsonInput) -> SolveResult {
-    let detector =
-        read_mapped_policy::<Detection>("chen", Some(case), "!intervalMs:heartbeat !marginMs:margin window:window")?
-            .build();
-    let Method::Heartbeats(mut monitor) = detector.method else { unreachable!("Chen's detector reads heartbeats") };
+    let detector = read_mapped_policy::<Detection>(
+        "chen",
+        Some(case),
+        "!intervalMs:heartbeat !marginMs:margin window:window",
+    )?
+    .build();
+    let Method::Heartbeats(mut monitor) = detector.method else {
+        unreachable!("Chen's detector reads heartbeats")
+    };
     let mut clock = Time::ZERO;
     let mut suspected = Vec::new();
     let mut suspected_from = f64::MAX;
     let deadlines = case.map_list("heartbeats", |heartbeat| {
         let row = heartbeat.as_row(2)?;
-        let sent = Time(row[0].as_integer(0, (LONGEST / detector.period.0) as i64)? as u64 * detector.period.0);
+        let sent = Time(
+            row[0].as_integer(0, (LONGEST / detector.period.0) as i64)? as u64 * detector.period.0,
+        );
         let now = row[1].advance_clock(&mut clock)?;
         if !monitor.on_heartbeat(sent, now) {
             return Ok(Answer::Null);
         }
-        suspected.extend((suspected_from < now.0 as f64).then(|| vec![millis(suspected_from), time(now)]));
+        suspected.extend(
+            (suspected_from < now.0 as f64).then(|| vec![millis(suspected_from), time(now)]),
+        );
         suspected_from = monitor.deadline().max(now.0 as f64);
         Ok(millis(monitor.deadline()))
     })?;
@@ -85,8 +102,10 @@ pub(crate) fn swim(case: &JsonInput) -> SolveResult {
     let self_name = case.text("self")?;
     let mut announcements = Vec::new();
     let mut members = BTreeMap::new();
-    let mut self_belief =
-        Belief { incarnation: case.read_or("incarnation", JsonInput::as_quantity, 0)?, ..Belief::default() };
+    let mut self_belief = Belief {
+        incarnation: case.read_or("incarnation", JsonInput::as_quantity, 0)?,
+        ..Belief::default()
+    };
     for (name, member) in case.field("members", "an object")?.fields()? {
         members.insert(name, member.as_row(2).and_then(|row| belief(&row[0], &row[1]))?);
     }
@@ -97,13 +116,22 @@ pub(crate) fn swim(case: &JsonInput) -> SolveResult {
         if subject != self_name {
             let current = members.entry(subject.to_owned()).or_insert(rumour);
             *current = if rumour.overrides(*current) { rumour } else { *current };
-        } else if let Some(answer) = self_belief.refutation(rumour).filter(|answer| answer.generation == 0) {
+        } else if let Some(answer) =
+            self_belief.refutation(rumour).filter(|answer| answer.generation == 0)
+        {
             self_belief = answer;
-            announcements.push(vec![word("alive"), word(self_name), number(self_belief.incarnation)]);
+            announcements.push(vec![
+                word("alive"),
+                word(self_name),
+                number(self_belief.incarnation),
+            ]);
         }
     }
     let member_entry = |(name, belief): (String, Belief)| {
-        (name, Answer::List(vec![word(STATUSES[belief.status as usize]), number(belief.incarnation)]))
+        (
+            name,
+            Answer::List(vec![word(STATUSES[belief.status as usize]), number(belief.incarnation)]),
+        )
     };
     record([
         ("members", Answer::Map(members.into_iter().map(member_entry).collect())),
@@ -114,7 +142,8 @@ pub(crate) fn swim(case: &JsonInput) -> SolveResult {
 
 pub(crate) fn gossip(case: &JsonInput) -> SolveResult {
     let fail_timeout = case.read("failMs", JsonInput::as_millis)?;
-    let forget_timeout = case.read_or("forgetMs", JsonInput::as_millis, fail_timeout + fail_timeout)?;
+    let forget_timeout =
+        case.read_or("forgetMs", JsonInput::as_millis, fail_timeout + fail_timeout)?;
     let mut clock = Time::ZERO;
     let mut table = BTreeMap::<String, Row>::new();
     let mut polls = Vec::new();
@@ -130,7 +159,11 @@ pub(crate) fn gossip(case: &JsonInput) -> SolveResult {
         }
         for (name, counter) in event[1].fields()? {
             let counter = counter.as_u64()?;
-            table.entry(name).or_insert(Row { counter, renewed_at: now }).merge(counter, now, forget_timeout);
+            table.entry(name).or_insert(Row { counter, renewed_at: now }).merge(
+                counter,
+                now,
+                forget_timeout,
+            );
         }
     }
     record([("alive", Answer::List(polls))])

@@ -5,13 +5,22 @@ use switchyard_policies::standby::markov::{Chain, YEAR_MINUTES};
 
 /// Computes retry amplification. Layers that retry immediately call until one call succeeds, like a single layer with the product of their attempts.
 pub(crate) fn amplification(case: &JsonInput) -> SolveResult {
-    let max_calls: f64 =
-        case.map_list("attempts", |layer| Ok(layer.as_integer(1, COUNT_MAX.into())? as f64))?.into_iter().product();
+    let max_calls: f64 = case
+        .map_list("attempts", |layer| Ok(layer.as_integer(1, COUNT_MAX.into())? as f64))?
+        .into_iter()
+        .product();
     let p_failure = case.read("failure", JsonInput::as_share)?;
     let p_all_fail = libm::pow(p_failure, max_calls);
     record([
         ("worst", number(max_calls)),
-        ("expected", number(if p_failure < 1.0 { (1.0 - p_all_fail) / (1.0 - p_failure) } else { max_calls })),
+        (
+            "expected",
+            number(if p_failure < 1.0 {
+                (1.0 - p_all_fail) / (1.0 - p_failure)
+            } else {
+                max_calls
+            }),
+        ),
         ("failure", number(p_all_fail)),
     ])
 }
@@ -19,13 +28,20 @@ pub(crate) fn amplification(case: &JsonInput) -> SolveResult {
 /// Solves a closed network by exact mean value analysis (Reiser and Lavenberg 1980).
 pub(crate) fn closed(case: &JsonInput) -> SolveResult {
     let stations = case.map_list("stations", |station| {
-        Ok((station.read("demand", JsonInput::as_amount)?, station.read_or("delay", JsonInput::as_flag, false)?))
+        Ok((
+            station.read("demand", JsonInput::as_amount)?,
+            station.read_or("delay", JsonInput::as_flag, false)?,
+        ))
     })?;
     let think = case.read_or("thinkTime", JsonInput::as_amount, 0.0)?;
     let mut queues = vec![0.0; stations.len()];
     let mut response = 0.0;
     let mut throughput = 0.0;
-    for clients in 1..=case.integer("clients", 1, 100 * i64::from(COUNT_MAX) / stations.len().max(100) as i64)? {
+    for clients in 1..=case.integer(
+        "clients",
+        1,
+        100 * i64::from(COUNT_MAX) / stations.len().max(100) as i64,
+    )? {
         for (queue, (demand, delay)) in queues.iter_mut().zip(&stations) {
             *queue = demand * if *delay { 1.0 } else { 1.0 + *queue };
         }
@@ -33,7 +49,11 @@ pub(crate) fn closed(case: &JsonInput) -> SolveResult {
         throughput = clients as f64 / (response + think);
         queues.iter_mut().for_each(|residence| *residence *= throughput);
     }
-    let bottleneck = stations.iter().filter(|(_, is_delay)| !is_delay).map(|(demand, _)| *demand).reduce(f64::max);
+    let bottleneck = stations
+        .iter()
+        .filter(|(_, is_delay)| !is_delay)
+        .map(|(demand, _)| *demand)
+        .reduce(f64::max);
     let cycle = stations.iter().map(|(demand, _)| *demand).sum::<f64>() + think;
     record([
         ("throughput", number(throughput)),
@@ -70,7 +90,8 @@ pub(crate) fn repair(case: &JsonInput) -> SolveResult {
 
 pub(crate) fn n_plus_m(case: &JsonInput) -> SolveResult {
     let cold = chain(case, ["failure_rate", "repair_rate"])?;
-    let spare_failure = if case.field("hot", "true or false")?.as_flag()? { cold.failure } else { 0.0 };
+    let spare_failure =
+        if case.field("hot", "true or false")?.as_flag()? { cold.failure } else { 0.0 };
     record([("mttf", number(Chain { spare_failure, ..cold }.mttf()))])
 }
 
@@ -89,5 +110,8 @@ pub(crate) fn k_of_n(case: &JsonInput) -> SolveResult {
         fails_while_down: true,
     };
     let down = chain.more_down_than(chain.spares);
-    record([("availability", number(1.0 - down)), ("downtime_minutes_per_year", number(down * YEAR_MINUTES))])
+    record([
+        ("availability", number(1.0 - down)),
+        ("downtime_minutes_per_year", number(down * YEAR_MINUTES)),
+    ])
 }

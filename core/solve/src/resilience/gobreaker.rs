@@ -18,13 +18,18 @@ pub(crate) fn solve(case: &JsonInput) -> SolveResult {
     let mut breaker = Breaker::new(read_policy(&case.field("config", "an object")?)?.values());
     let mut now = Time::ZERO;
     let mut states = Vec::new();
-    let key = if case.optional("calls")?.is_none() && case.optional("steps")?.is_some() { "steps" } else { "calls" };
+    let key = if case.optional("calls")?.is_none() && case.optional("steps")?.is_some() {
+        "steps"
+    } else {
+        "calls"
+    };
     let counts = case.map_list(key, |entry| {
         let mut row = if entry.value().is_array() { entry.as_row(1)? } else { vec![entry.clone()] };
         if row.len() > 1 && row[0].value().is_number() {
             now = now.max(Time::ZERO + seconds(&row.remove(0))?);
         }
-        let expected = || row[0].mismatch("a step such as \"fail x5\", \"succeed\" or \"advance 60 s\"");
+        let expected =
+            || row[0].mismatch("a step such as \"fail x5\", \"succeed\" or \"advance 60 s\"");
         step(&mut breaker, &mut now, row[0].as_text()?).ok_or_else(expected)?;
         states.push(["closed", "half-open", "open"][breaker.state as usize]);
         let counts = breaker.counts;
@@ -44,20 +49,33 @@ fn seconds(input: &JsonInput) -> Result<Duration, Problem> {
 }
 
 fn read_policy(config: &JsonInput) -> Result<Policy<Guard>, Problem> {
-    let mut policy =
-        super::read_mapped_policy::<Guard>("consecutive_breaker", Some(config), "max_requests_half_open:trials")?
-            .with("wait", Value::Duration(config.read_or("timeout", seconds, Duration::from_secs(60))?))
-            .with("interval", Value::Duration(config.read_or("interval", seconds, Duration::ZERO)?));
+    let mut policy = super::read_mapped_policy::<Guard>(
+        "consecutive_breaker",
+        Some(config),
+        "max_requests_half_open:trials",
+    )?
+    .with("wait", Value::Duration(config.read_or("timeout", seconds, Duration::from_secs(60))?))
+    .with("interval", Value::Duration(config.read_or("interval", seconds, Duration::ZERO)?));
     let Some(rule) = config.optional("ready_to_trip")? else { return Ok(policy) };
-    let invalid_rule = || rule.mismatch("\"consecutive failures > 5\" or \"requests >= 3 and failure ratio >= 0.6\"");
+    let invalid_rule = || {
+        rule.mismatch("\"consecutive failures > 5\" or \"requests >= 3 and failure ratio >= 0.6\"")
+    };
     let bounds: Vec<_> = rule.as_text()?.split('>').skip(1).collect();
-    for (index, bound) in
-        Some(&bounds).filter(|bounds| (1..=2).contains(&bounds.len())).ok_or_else(invalid_rule)?.iter().enumerate()
+    for (index, bound) in Some(&bounds)
+        .filter(|bounds| (1..=2).contains(&bounds.len()))
+        .ok_or_else(invalid_rule)?
+        .iter()
+        .enumerate()
     {
-        let value: f64 =
-            bound.split([' ', '=', ',', '&', ')']).find_map(|word| word.parse().ok()).ok_or_else(invalid_rule)?;
+        let value: f64 = bound
+            .split([' ', '=', ',', '&', ')'])
+            .find_map(|word| word.parse().ok())
+            .ok_or_else(invalid_rule)?;
         let result = match index {
-            0 => policy.set("failures", Value::Integer((value as i64).saturating_sub(bound.starts_with('=').into()))),
+            0 => policy.set(
+                "failures",
+                Value::Integer((value as i64).saturating_sub(bound.starts_with('=').into())),
+            ),
             _ => policy.set("ratio", Value::Real(value)),
         };
         result.map_err(|_| invalid_rule())?;
@@ -72,16 +90,21 @@ fn step(breaker: &mut Breaker, now: &mut Time, text: &str) -> Option<()> {
             let amount: f64 = amount.trim().parse().ok()?;
             // Round nanoseconds up, so that the timeout plus 1 ns exceeds the timeout.
             *now = *now
-                + Duration(
-                    if name == "ns" { (amount / 1e3).ceil() } else { (amount * unit(name)? * 1e6).round() } as u64
-                );
+                + Duration(if name == "ns" {
+                    (amount / 1e3).ceil()
+                } else {
+                    (amount * unit(name)? * 1e6).round()
+                } as u64);
         }
         breaker.advance(*now);
         return Some(());
     }
     let words = || text.split([' ', ',', '(', ')']);
-    let outcome =
-        |word| ["fail", "failure", "succeed", "success", "ok"].iter().position(|candidate| *candidate == word);
+    let outcome = |word| {
+        ["fail", "failure", "succeed", "success", "ok"]
+            .iter()
+            .position(|candidate| *candidate == word)
+    };
     let outcomes: Vec<_> = words().filter_map(outcome).map(|index| index >= 2).take(100).collect();
     let times = words().find_map(|word| word.strip_prefix('x')?.parse().ok()).unwrap_or(1);
     (times <= REPEATS_MAX && !outcomes.is_empty()).then_some(())?;

@@ -4,7 +4,9 @@ use super::{Answer, JsonInput, SolveResult, list, number, read_mapped_policy, re
 use std::collections::BTreeSet;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::order::Gather as _;
-use switchyard_policies::guard::{Call, Circuit, Ended, Gate, Guard, Permit, envoy_budget, gradient, grpc_budget};
+use switchyard_policies::guard::{
+    Call, Circuit, Ended, Gate, Guard, Permit, envoy_budget, gradient, grpc_budget,
+};
 
 /// The maximum number of requests and retries in one case.
 const CALLS_MAX: u32 = 10_000_000;
@@ -20,7 +22,8 @@ pub(super) fn try_send(gate: &mut dyn Gate, now: Time, retry: bool) -> bool {
 }
 
 pub(crate) fn budget(case: &JsonInput) -> SolveResult {
-    [finagle, grpc, envoy][case.field("rule", "a text")?.as_one_of(&["finagle", "grpc", "envoy"])?](case)
+    [finagle, grpc, envoy]
+        [case.field("rule", "a text")?.as_one_of(&["finagle", "grpc", "envoy"])?](case)
 }
 
 fn finagle(case: &JsonInput) -> SolveResult {
@@ -47,7 +50,12 @@ fn finagle(case: &JsonInput) -> SolveResult {
 
 fn grpc(case: &JsonInput) -> SolveResult {
     let mut gate = grpc_budget::Throttle::new(
-        read_mapped_policy::<Guard>("grpc_budget", Some(case), "maxTokens:tokens tokenRatio:ratio")?.values(),
+        read_mapped_policy::<Guard>(
+            "grpc_budget",
+            Some(case),
+            "maxTokens:tokens tokenRatio:ratio",
+        )?
+        .values(),
     );
     let now = Time::ZERO;
     let mut may_retry = Vec::new();
@@ -61,12 +69,20 @@ fn grpc(case: &JsonInput) -> SolveResult {
 }
 
 fn envoy(case: &JsonInput) -> SolveResult {
-    let policy =
-        read_mapped_policy::<Guard>("envoy_budget", Some(case), "budgetPercent:percent minRetryConcurrency:minimum")?;
+    let policy = read_mapped_policy::<Guard>(
+        "envoy_budget",
+        Some(case),
+        "budgetPercent:percent minRetryConcurrency:minimum",
+    )?;
     let mut gate = envoy_budget::Budget::new(policy.values());
-    let in_flight = case.read("active", JsonInput::as_quantity)? + case.read("pending", JsonInput::as_quantity)?;
-    let call =
-        Call { retry: true, in_flight, retrying: case.read("retrying", JsonInput::as_quantity)?, ..Call::default() };
+    let in_flight = case.read("active", JsonInput::as_quantity)?
+        + case.read("pending", JsonInput::as_quantity)?;
+    let call = Call {
+        retry: true,
+        in_flight,
+        retrying: case.read("retrying", JsonInput::as_quantity)?,
+        ..Call::default()
+    };
     record([
         ("limit", number(gate.retry_limit(in_flight))),
         ("mayRetry", Answer::Flag(gate.permit(&call) == Permit::Send)),
@@ -76,7 +92,9 @@ fn envoy(case: &JsonInput) -> SolveResult {
 pub(crate) fn breaker(case: &JsonInput) -> SolveResult {
     let names = "window:window windowSize:size minimumCalls:minimum failureRate:failure_percent slowRate:slow_percent \
         slowMs:slow waitOpenMs:wait permittedHalfOpen:trials";
-    let mut gate = read_mapped_policy::<Guard>("circuit_breaker", case.optional("config")?.as_ref(), names)?.build();
+    let mut gate =
+        read_mapped_policy::<Guard>("circuit_breaker", case.optional("config")?.as_ref(), names)?
+            .build();
     let mut clock = Time::ZERO;
     let calls = case.map_list("calls", |call| {
         let call = call.as_row(2)?;
@@ -87,7 +105,8 @@ pub(crate) fn breaker(case: &JsonInput) -> SolveResult {
         ))
     })?;
     // Events are (time, is_start, call index), so ends sort before starts at the same time.
-    let mut events: BTreeSet<_> = calls.iter().enumerate().map(|(index, call)| (call.0, true, index)).gather();
+    let mut events: BTreeSet<_> =
+        calls.iter().enumerate().map(|(index, call)| (call.0, true, index)).gather();
     let mut permitted = Vec::new();
     let mut changes = Vec::new();
     let mut state = Circuit::Closed;
@@ -123,7 +142,9 @@ pub(crate) fn concurrency(case: &JsonInput) -> SolveResult {
             Ok(gate.limit().unwrap_or(0))
         })
     } else {
-        let mut gate = gradient::Gradient::new(read_mapped_policy::<Guard>("gradient", Some(case), names)?.values());
+        let mut gate = gradient::Gradient::new(
+            read_mapped_policy::<Guard>("gradient", Some(case), names)?.values(),
+        );
         case.map_list("samples", |sample| Ok(gate.adapt(sample.as_amount()? * 1e3)))
     };
     record([("limits", list(limits?, number))])

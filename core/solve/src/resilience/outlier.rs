@@ -11,35 +11,46 @@ const EFFORT_MAX: u64 = 10_000_000;
 
 pub(crate) fn script(case: &JsonInput) -> SolveResult {
     let names = "consecutive5xx:errors intervalMs:interval baseEjectionMs:base maxEjectionMs:cap maxEjectionPercent:max_percent";
-    let policy = read_mapped_policy::<Heal>("consecutive_errors", case.optional("config")?.as_ref(), names)?;
+    let policy =
+        read_mapped_policy::<Heal>("consecutive_errors", case.optional("config")?.as_ref(), names)?;
     let hosts = case.integer("hosts", 1, 10_000)?;
     let until = case.read("untilMs", JsonInput::as_millis)?;
     let mut clock = Time::ZERO;
     if until.0 / policy.keyed_values().duration("interval").0 > EFFORT_MAX / hosts as u64 {
-        return Err(case.problem_at("untilMs", format!("expected at most {} sweeps", EFFORT_MAX / hosts as u64)));
+        return Err(case.problem_at(
+            "untilMs",
+            format!("expected at most {} sweeps", EFFORT_MAX / hosts as u64),
+        ));
     }
     let signals = case.map_list("answers", |answer| {
         let row = answer.as_row(3)?;
         let node = NodeId(row[1].as_integer(0, hosts - 1)? as u16);
         let ok = row[2].as_one_of(&["ok", "5xx"])? == 0;
-        Ok((row[0].advance_clock(&mut clock)?, Signal::Answer { node, ok, took: Duration::ZERO, canary: false }))
+        Ok((
+            row[0].advance_clock(&mut clock)?,
+            Signal::Answer { node, ok, took: Duration::ZERO, canary: false },
+        ))
     })?;
     let loads: Vec<_> = (0..hosts as u16).map(|node| (NodeId(node), 0)).collect();
-    let changes =
-        replay(&mut *policy.build(), &loads, &signals, Time::ZERO + until).into_iter().filter_map(|(at, remedy)| {
-            match remedy {
-                Remedy::Eject { node, .. } => Some(vec![time(at), number(node.0), word("eject")]),
-                Remedy::Return { node } => Some(vec![time(at), number(node.0), word("return")]),
-                _ => None,
-            }
+    let changes = replay(&mut *policy.build(), &loads, &signals, Time::ZERO + until)
+        .into_iter()
+        .filter_map(|(at, remedy)| match remedy {
+            Remedy::Eject { node, .. } => Some(vec![time(at), number(node.0), word("eject")]),
+            Remedy::Return { node } => Some(vec![time(at), number(node.0), word("return")]),
+            _ => None,
         });
     record([("changes", list(changes, Answer::List))])
 }
 
 pub(crate) fn success_rate(case: &JsonInput) -> SolveResult {
-    let deviations = case.read_or("stdevFactor", |factor| factor.as_within(0.0, 1e5), 1_900.0)? / 1e3;
-    let policy = read_mapped_policy::<Heal>("success_rate", Some(case), "requestVolume:volume minimumHosts:hosts")?
-        .with("deviations", Value::Real(deviations));
+    let deviations =
+        case.read_or("stdevFactor", |factor| factor.as_within(0.0, 1e5), 1_900.0)? / 1e3;
+    let policy = read_mapped_policy::<Heal>(
+        "success_rate",
+        Some(case),
+        "requestVolume:volume minimumHosts:hosts",
+    )?
+    .with("deviations", Value::Real(deviations));
     let counts = case.map_list("hosts", |host| {
         let row = host.as_row(2)?;
         let requests = row[0].as_integer(0, u32::MAX.into())?;

@@ -1,25 +1,40 @@
 //! Schedules of retries, hedged copies, and a deadline along a chain.
 
-use super::{Answer, JsonInput, Problem, SolveResult, list, millis, number, read_mapped_policy, record, time};
+use super::{
+    Answer, JsonInput, Problem, SolveResult, list, millis, number, read_mapped_policy, record, time,
+};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::policy::Value;
 use switchyard_policies::retry::{Retry, Turn};
-use switchyard_scenario::{Client, Distribution, Input, NodeSpec, Policies, Scenario, Source, Step, TaskSpec, VERSION};
+use switchyard_scenario::{
+    Client, Distribution, Input, NodeSpec, Policies, Scenario, Source, Step, TaskSpec, VERSION,
+};
 use switchyard_trace::trace::{EventKind, Trace};
 use switchyard_world::world::World;
 
 pub(crate) fn schedule(case: &JsonInput) -> SolveResult {
-    let kind = case.field("policy", "a text")?.as_one_of(&["fixed", "exponential", "full", "equal", "decorrelated"])?;
+    let kind = case.field("policy", "a text")?.as_one_of(&[
+        "fixed",
+        "exponential",
+        "full",
+        "equal",
+        "decorrelated",
+    ])?;
     let key = ["fixed", "exponential", "full_jitter", "equal_jitter", "decorrelated_jitter"][kind];
-    let mut policy =
-        read_mapped_policy::<Retry>(key, Some(case), "!attempts:attempts !baseMs:base capMs:cap factor:factor")?;
+    let mut policy = read_mapped_policy::<Retry>(
+        key,
+        Some(case),
+        "!attempts:attempts !baseMs:base capMs:cap factor:factor",
+    )?;
     if kind > 0 && case.optional("capMs")?.is_none() {
         policy = policy.with("cap", Value::Duration(Duration::LONGEST));
     }
     let schedule = policy.build();
     let deadline = case.read_or("deadlineMs", JsonInput::as_amount, f64::INFINITY)? * 1e3;
     let attempt_duration = |attempt: usize| match case.optional("tookMs")? {
-        Some(per_attempt) if per_attempt.value().is_array() => per_attempt.as_row(attempt + 1)?[attempt].as_amount(),
+        Some(per_attempt) if per_attempt.value().is_array() => {
+            per_attempt.as_row(attempt + 1)?[attempt].as_amount()
+        }
         common => common.map_or(Ok(0.0), |common| common.as_amount()),
     };
     let draws = case.read_or("draws", JsonInput::items, Vec::new())?;
@@ -29,9 +44,10 @@ pub(crate) fn schedule(case: &JsonInput) -> SolveResult {
         let retries = delays.len();
         let now = deadline.min(starts[retries] + attempt_duration(retries)? * 1e3);
         let draw = draws.get(retries).map_or(Ok(0.0), JsonInput::as_share)?;
-        let Some(delay) =
-            schedule.delay(Turn { retry: retries as u32 + 1, previous: delays.last().copied(), draw }, deadline - now)
-        else {
+        let Some(delay) = schedule.delay(
+            Turn { retry: retries as u32 + 1, previous: delays.last().copied(), draw },
+            deadline - now,
+        ) else {
             return record([
                 ("delaysMs", list(delays, millis)),
                 ("startsMs", list(starts, millis)),
@@ -75,15 +91,19 @@ pub(crate) fn hedge(case: &JsonInput) -> SolveResult {
         }
         match in_flight.pop_first() {
             Some((now, true, _)) => {
-                let delay = schedule.delay(Turn { retry: sent.len() as u32, previous: None, draw: 0.0 }, f64::MAX);
+                let delay = schedule
+                    .delay(Turn { retry: sent.len() as u32, previous: None, draw: 0.0 }, f64::MAX);
                 failed_at = delay.map(|delay| now + Duration(delay as u64));
             }
             first => break first,
         }
     };
     let losers = (0..sent.len()).filter(|copy| winner.is_none_or(|(_, _, index)| index != *copy));
-    let wasted: Duration =
-        losers.map(|copy| copies[copy].0.min(winner.map_or(Time::NEVER, |(end, ..)| end).since(sent[copy]))).sum();
+    let wasted: Duration = losers
+        .map(|copy| {
+            copies[copy].0.min(winner.map_or(Time::NEVER, |(end, ..)| end).since(sent[copy]))
+        })
+        .sum();
     record([
         ("sentMs", list(sent, time)),
         ("answeredMs", winner.map_or(Answer::Null, |(end, ..)| time(end))),
@@ -114,7 +134,14 @@ pub(crate) fn deadline(case: &JsonInput) -> SolveResult {
     }
     let clients = world.metrics().resilience.and_then(|view| view.clients).unwrap_or_default();
     record([
-        ("answeredMs", if clients.answered > 0 { millis((clients.latency.max * 1e6).round()) } else { Answer::Null }),
+        (
+            "answeredMs",
+            if clients.answered > 0 {
+                millis((clients.latency.max * 1e6).round())
+            } else {
+                Answer::Null
+            },
+        ),
         ("workedMs", millis(worked)),
         ("wastedMs", millis(worked * clients.wasted)),
         ("servers", number(servers)),
@@ -123,7 +150,10 @@ pub(crate) fn deadline(case: &JsonInput) -> SolveResult {
 
 /// Builds the chain's scenario. Each hop has one worker, which is paused until the hop's queueing time has passed.
 fn chain(case: &JsonInput) -> Result<Scenario, Problem> {
-    let client = Client { propagate: case.field("propagated", "true or false")?.as_flag()?, ..Client::default() };
+    let client = Client {
+        propagate: case.field("propagated", "true or false")?.as_flag()?,
+        ..Client::default()
+    };
     let policies = Policies { client: Some(client), ..Policies::default() };
     let mut scenario = Scenario { version: VERSION, policies, ..Scenario::default() };
     let hops = case.field("hops", "a list")?.as_row(1)?;
@@ -134,7 +164,8 @@ fn chain(case: &JsonInput) -> Result<Scenario, Problem> {
         let begins = now + hop[0].as_millis()?;
         let work = hop[1].as_millis()?;
         let calls = (index + 1 < hops.len()).then(|| format!("w{}", index + 2));
-        let source = Source { class: name.clone(), nodes: vec![name.clone()], calls, ..Source::default() };
+        let source =
+            Source { class: name.clone(), nodes: vec![name.clone()], calls, ..Source::default() };
         scenario.workload.push(match index {
             0 => Source {
                 tasks: vec![TaskSpec { work, ..TaskSpec::default() }],

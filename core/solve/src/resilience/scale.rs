@@ -39,7 +39,8 @@ pub(crate) fn hpa_over_time(case: &JsonInput) -> SolveResult {
     let min = case.read_or("min", JsonInput::as_quantity, 1)?;
     let max = case.integer("max", min.into(), COUNT_MAX.into())? as u32;
     let sync = case.read_or("syncS", JsonInput::as_seconds, Duration::from_secs(15))?;
-    let behaviors = [behavior(case, "up", Behavior::up())?, behavior(case, "down", Behavior::down())?];
+    let behaviors =
+        [behavior(case, "up", Behavior::up())?, behavior(case, "down", Behavior::down())?];
     let mut autoscaler = Autoscaler::starting(replicas, [min, max], behaviors);
     let mut now = Time::ZERO;
     let mut steps = Vec::new();
@@ -53,13 +54,16 @@ pub(crate) fn hpa_over_time(case: &JsonInput) -> SolveResult {
 
 fn behavior(case: &JsonInput, key: &str, mut behavior: Behavior) -> Result<Behavior, Problem> {
     let Some(input) = case.optional(key)? else { return Ok(behavior) };
-    behavior.stabilization = input.read_or("windowS", JsonInput::as_seconds, behavior.stabilization)?;
-    let select = input.read_or("select", |field| field.as_one_of(&["max", "min", "disabled"]), 0)?;
+    behavior.stabilization =
+        input.read_or("windowS", JsonInput::as_seconds, behavior.stabilization)?;
+    let select =
+        input.read_or("select", |field| field.as_one_of(&["max", "min", "disabled"]), 0)?;
     behavior.select = [Select::Max, Select::Min, Select::Disabled][select];
     if let Some(policies) = input.optional("policies")? {
         behavior.policies = input.map_list("policies", |policy| {
             let row = policy.as_row(3)?;
-            let kind = [PolicyKind::Pods, PolicyKind::Percent][row[0].as_one_of(&["pods", "percent"])?];
+            let kind =
+                [PolicyKind::Pods, PolicyKind::Percent][row[0].as_one_of(&["pods", "percent"])?];
             Ok(Policy { kind, value: row[1].as_quantity()?, period: row[2].as_seconds()? })
         })?;
         if behavior.policies.len() > 16 {
@@ -76,9 +80,14 @@ pub(crate) fn vpa(case: &JsonInput) -> SolveResult {
     let margin = case.read_or("marginFraction", JsonInput::as_amount, vertical::MARGIN)?;
     let containers = case.read_or("containers", JsonInput::as_positive_count, 1)?;
     let minimum = case.read_or("minimum", JsonInput::as_amount, 0.0)? / f64::from(containers);
-    let recommendation =
-        vertical::recommend([usage("p50")?, usage("p90")?, usage("p95")?], confidence, margin, minimum);
-    let [target, lower, upper] = [recommendation.target, recommendation.lower, recommendation.upper].map(Answer::Exact);
+    let recommendation = vertical::recommend(
+        [usage("p50")?, usage("p90")?, usage("p95")?],
+        confidence,
+        margin,
+        minimum,
+    );
+    let [target, lower, upper] =
+        [recommendation.target, recommendation.lower, recommendation.upper].map(Answer::Exact);
     record([("target", target), ("lowerBound", lower), ("upperBound", upper)])
 }
 
@@ -90,8 +99,8 @@ pub(crate) fn nodes_up(case: &JsonInput) -> SolveResult {
         Ok([milli("cpu")?, milli("memory")?, 0])
     };
     let names = ["least-waste", "most-pods", "least-nodes", "priority", "price"];
-    let expander =
-        [LeastWaste, MostPods, LeastNodes, Priority, Price][case.field("expander", "a text")?.as_one_of(&names)?];
+    let expander = [LeastWaste, MostPods, LeastNodes, Priority, Price]
+        [case.field("expander", "a text")?.as_one_of(&names)?];
     let pods = case.field("pods", "an object")?;
     let pod = size(&pods)?;
     let count = pods.integer("count", 0, LIST_MAX as i64)?;
@@ -102,15 +111,24 @@ pub(crate) fn nodes_up(case: &JsonInput) -> SolveResult {
     let mut offers = Vec::new();
     let mut nodes = Vec::new();
     for pool in &pools {
-        let mut packing = Packing::new(size(pool)?, pool.read_or("room", JsonInput::as_quantity, COUNT_MAX)? as usize);
+        let mut packing = Packing::new(
+            size(pool)?,
+            pool.read_or("room", JsonInput::as_quantity, COUNT_MAX)? as usize,
+        );
         packing.add(pod, count as u64);
         if packing.nodes() > 0 {
             nodes.push((pool.text("name")?.to_owned(), number(packing.nodes() as u32)));
         }
         let price = if expander == Price { pool.read("price", JsonInput::as_amount)? } else { 0.0 };
-        offers.push(Offer { packing, priority: pool.read_or("priority", JsonInput::as_priority, 0)?, price });
+        offers.push(Offer {
+            packing,
+            priority: pool.read_or("priority", JsonInput::as_priority, 0)?,
+            price,
+        });
     }
-    let pick = expander.pick(&offers, &mut Rng::stream(0, "expander")).map(|index| pools[index].text("name"));
+    let pick = expander
+        .pick(&offers, &mut Rng::stream(0, "expander"))
+        .map(|index| pools[index].text("name"));
     record([("nodes", Answer::Map(nodes)), ("pick", pick.transpose()?.map_or(Answer::Null, word))])
 }
 
@@ -120,9 +138,14 @@ pub(crate) fn nodes_down(case: &JsonInput) -> SolveResult {
     let rule = Rule {
         threshold: case.read_or("threshold", JsonInput::as_share, defaults.threshold)?,
         unneeded: case.read_or("unneededS", JsonInput::as_seconds, defaults.unneeded)?,
-        delay_after_add: case.read_or("delayAfterAddS", JsonInput::as_seconds, defaults.delay_after_add)?,
+        delay_after_add: case.read_or(
+            "delayAfterAddS",
+            JsonInput::as_seconds,
+            defaults.delay_after_add,
+        )?,
     };
-    let last_add = case.read_or("lastAddS", |field| Ok(Some(Time::ZERO + field.as_seconds()?)), None)?;
+    let last_add =
+        case.read_or("lastAddS", |field| Ok(Some(Time::ZERO + field.as_seconds()?)), None)?;
     // A node that is missing from a poll loses its unneeded time. `tracked` and `removed_names` are sorted by name.
     let mut clock = Time::ZERO;
     let mut tracked = Vec::<(String, Unneeded)>::new();
@@ -165,8 +188,9 @@ pub(crate) fn data_moved(case: &JsonInput) -> SolveResult {
     let share = match schemes[case.field("scheme", "a text")?.as_one_of(&schemes)?] {
         "modulo" => moved::modulo(from, to),
         "ranges_even" => moved::even_ranges(from, to),
-        "range_split" => moved::split_ranges(from, to)
-            .ok_or_else(|| case.problem_at("to", "each range is split at most once: expected at most twice `from`"))?,
+        "range_split" => moved::split_ranges(from, to).ok_or_else(|| {
+            case.problem_at("to", "each range is split at most once: expected at most twice `from`")
+        })?,
         "slots" => moved::slots(from, to, case.read("slots", JsonInput::as_positive_count)?),
         _ => moved::consistent(from, to),
     };

@@ -11,7 +11,9 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, RegionId, Resources, TaskId};
 use switchyard_base::policy::Family;
 use switchyard_base::rng::Rng;
-use switchyard_policies::balance::{Balance, BalancePolicy, Balancer, Context, Key, NodeState, Request};
+use switchyard_policies::balance::{
+    Balance, BalancePolicy, Balancer, Context, Key, NodeState, Request,
+};
 use switchyard_scenario::Scenario;
 use switchyard_solve::solve;
 use switchyard_trace::trace::Fingerprint;
@@ -37,7 +39,13 @@ impl Harness {
         let request = Request { task, work, key, region, demand, weight: 1, vertex: None };
         let now = Time::ZERO;
         let rng = &mut self.rng;
-        let mut cx = Context { now, rng, distance: &|_, _| Duration::ZERO, kilometres: &|_, _| None, why: None };
+        let mut cx = Context {
+            now,
+            rng,
+            distance: &|_, _| Duration::ZERO,
+            kilometres: &|_, _| None,
+            why: None,
+        };
         self.balancer.pick(&mut cx, &request, nodes).unwrap().index()
     }
 }
@@ -62,9 +70,14 @@ fn key_owners(policy: &str, nodes: &[NodeState]) -> Vec<usize> {
 }
 
 /// Returns the fractions of all keys that changed node: first the moves that `is_allowed` accepts, then the others.
-fn moves(before: &[usize], after: &[usize], is_allowed: impl Fn(usize, usize) -> bool) -> (f64, f64) {
+fn moves(
+    before: &[usize],
+    after: &[usize],
+    is_allowed: impl Fn(usize, usize) -> bool,
+) -> (f64, f64) {
     let share = |wanted: bool| {
-        let moved = before.iter().zip(after).filter(|(a, b)| a != b && is_allowed(**a, **b) == wanted);
+        let moved =
+            before.iter().zip(after).filter(|(a, b)| a != b && is_allowed(**a, **b) == wanted);
         moved.count() as f64 / f64::from(KEYS)
     };
     (share(true), share(false))
@@ -85,16 +98,25 @@ fn consistent_hashing_moves_only_the_keys_of_the_changed_node() {
             // Jump hash can only remove the last bucket.
             let removed = usize::from(if policy == "jump_hash" { n - 1 } else { n / 2 });
             let (forced, others) =
-                moves(&before, &key_owners(policy, &without(&all, removed)), |from, _| from == removed);
-            let (taken, shuffled) = moves(&before, &key_owners(policy, &grown), |_, to| to == usize::from(n));
+                moves(&before, &key_owners(policy, &without(&all, removed)), |from, _| {
+                    from == removed
+                });
+            let (taken, shuffled) =
+                moves(&before, &key_owners(policy, &grown), |_, to| to == usize::from(n));
             assert_eq!(others, 0.0, "{policy} {n}");
             assert_eq!(shuffled, 0.0, "{policy} {n}");
             // Ring points are random too: with 160 points, a node's share deviates by about 8 percent.
             let spread = if policy == "ketama" { 0.35 / f64::from(n) } else { 0.0 };
             let leave = 1.0 / f64::from(n);
             let join = 1.0 / f64::from(n + 1);
-            assert!(near(forced, leave, KEYS.into()) || (forced - leave).abs() < spread, "{policy} {n}: {forced}");
-            assert!(near(taken, join, KEYS.into()) || (taken - join).abs() < spread, "{policy} {n}: {taken}");
+            assert!(
+                near(forced, leave, KEYS.into()) || (forced - leave).abs() < spread,
+                "{policy} {n}: {forced}"
+            );
+            assert!(
+                near(taken, join, KEYS.into()) || (taken - join).abs() < spread,
+                "{policy} {n}: {taken}"
+            );
         }
     }
 }
@@ -103,18 +125,25 @@ fn consistent_hashing_moves_only_the_keys_of_the_changed_node() {
 fn ring_hash_and_maglev_move_few_extra_keys_but_modulo_moves_most() {
     let all = nodes(10);
     let extra = |policy: &str, removed: usize| {
-        moves(&key_owners(policy, &all), &key_owners(policy, &without(&all, removed)), |from, _| from == removed).1
+        moves(&key_owners(policy, &all), &key_owners(policy, &without(&all, removed)), |from, _| {
+            from == removed
+        })
+        .1
     };
     assert!((0.0001..0.005).contains(&extra("maglev", 5)), "{}", extra("maglev", 5));
     assert!((0.01..0.15).contains(&extra("ring_hash", 5)), "{}", extra("ring_hash", 5));
-    let (moved_share, _) =
-        moves(&key_owners("modulo_hash", &all), &key_owners("modulo_hash", &without(&all, 9)), |_, _| true);
+    let (moved_share, _) = moves(
+        &key_owners("modulo_hash", &all),
+        &key_owners("modulo_hash", &without(&all, 9)),
+        |_, _| true,
+    );
     assert!(near(moved_share, 0.9, KEYS.into()), "{moved_share}");
     // A node that is only marked down keeps its ring points, so no other key moves.
     let mut down = all.clone();
     down[5].up = false;
     down[5].eligible = false;
-    let (_, others) = moves(&key_owners("ring_hash", &all), &key_owners("ring_hash", &down), |from, _| from == 5);
+    let (_, others) =
+        moves(&key_owners("ring_hash", &all), &key_owners("ring_hash", &down), |from, _| from == 5);
     assert_eq!(others, 0.0);
 }
 
@@ -173,7 +202,9 @@ fn ring_imbalance_is_the_inverse_square_root_of_points_per_host() {
             .as_array()
             .unwrap()
             .iter()
-            .map(|point| (point[0].as_str().unwrap().parse().unwrap(), point[1].as_u64().unwrap() as usize))
+            .map(|point| {
+                (point[0].as_str().unwrap().parse().unwrap(), point[1].as_u64().unwrap() as usize)
+            })
             .collect();
         assert_eq!(ring.len(), 50 * points);
         let mut loads = [0.0; 50];
@@ -215,7 +246,10 @@ fn power_of_d_choices_meets_the_supermarket_model() {
         (0.9, 3, 2.027_86, 0.05),
     ] {
         let actual = mean_turnaround(lambda, choices);
-        assert!((actual / expected - 1.0).abs() < tolerance, "λ {lambda}, d {choices}: {actual}, expected {expected}");
+        assert!(
+            (actual / expected - 1.0).abs() < tolerance,
+            "λ {lambda}, d {choices}: {actual}, expected {expected}"
+        );
     }
 }
 

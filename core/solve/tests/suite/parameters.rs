@@ -16,23 +16,44 @@ fn answer(policy: &str, params: &Value, jobs: &[(u32, u32)]) -> Value {
 }
 
 fn note_paths(answer: &Value) -> Vec<&str> {
-    answer["notes"].as_array().into_iter().flatten().filter_map(|note| note["path"].as_str()).collect()
+    answer["notes"]
+        .as_array()
+        .into_iter()
+        .flatten()
+        .filter_map(|note| note["path"].as_str())
+        .collect()
 }
 
 #[test]
 fn context_switch_delays_every_policy() {
-    let plain =
-        ["fcfs", "sjf", "srtf", "priority", "priority_preemptive", "edf", "rm", "dm", "llf", "wspt", "lpt", "hrrn"];
-    let sliced = ["rr", "priority_rr", "feedback", "stride"].map(|policy| (policy, json!({"quantum": 5})));
+    let plain = [
+        "fcfs",
+        "sjf",
+        "srtf",
+        "priority",
+        "priority_preemptive",
+        "edf",
+        "rm",
+        "dm",
+        "llf",
+        "wspt",
+        "lpt",
+        "hrrn",
+    ];
+    let sliced =
+        ["rr", "priority_rr", "feedback", "stride"].map(|policy| (policy, json!({"quantum": 5})));
     let others = [
         ("cfs", json!({"sched_latency": 10, "min_granularity": 5})),
         ("mlfq", json!({"levels": 1, "quantum": 5, "allotment": 1})),
         ("lottery", json!({"quantum": 3, "random_draws": [0, 0]})),
     ];
-    for (policy, mut params) in plain.map(|policy| (policy, json!({}))).into_iter().chain(sliced).chain(others) {
+    for (policy, mut params) in
+        plain.map(|policy| (policy, json!({}))).into_iter().chain(sliced).chain(others)
+    {
         params["context_switch"] = json!(2);
         let answer = answer(policy, &params, &[(0, 3), (3, 3)]);
-        let end = if policy == "lottery" { &answer["finish"][1]["finish"] } else { &answer["makespan"] };
+        let end =
+            if policy == "lottery" { &answer["finish"][1]["finish"] } else { &answer["makespan"] };
         assert_eq!(end, &json!(8), "{policy}: {answer}");
         assert!(note_paths(&answer).is_empty(), "{policy}: {answer}");
     }
@@ -70,23 +91,29 @@ fn unread_parameter_gets_a_note() {
         assert_eq!(without.get("notes"), None);
     }
     let jobs = [1, 2].map(|id| json!({"id": id, "arrival": 0, "length": 2, "io_every": 1}));
-    let answers = answers(&json!({"kind": "cpu_sched/cases", "cases": [{"policy": "fcfs", "jobs": jobs}]}));
+    let answers =
+        answers(&json!({"kind": "cpu_sched/cases", "cases": [{"policy": "fcfs", "jobs": jobs}]}));
     assert_eq!(note_paths(&answers[0]), ["cases[0].jobs[0].io_every"]);
 }
 
 #[test]
 fn extra_top_level_field_is_noted_outside_the_answer() {
-    let case = json!({"weights": [1, 1], "rounds": 2, "source": "a book", "sequence_one_cycle": "ab"});
+    let case =
+        json!({"weights": [1, 1], "rounds": 2, "source": "a book", "sequence_one_cycle": "ab"});
     let document = json!({"kind": "balance/smooth_weighted_round_robin", "cases": [case]});
     let (answers, notes) = solve_with_notes(&document.to_string());
     assert_eq!(answers.text, "[{\"sequence_one_cycle\":\"ab\"}]\n");
-    assert_eq!(notes.iter().map(|note| note.path.as_str()).collect::<Vec<_>>(), ["cases[0].rounds"]);
+    assert_eq!(
+        notes.iter().map(|note| note.path.as_str()).collect::<Vec<_>>(),
+        ["cases[0].rounds"]
+    );
 }
 
 /// Questions from "408", China's graduate entrance examination in computer science.
 #[test]
 fn questions_of_the_408_exam_with_bursts_devices_and_levels() {
-    let solved = |case: Value| answers(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
+    let solved =
+        |case: Value| answers(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
     // 2016, question 24.
     let bursts = json!([{"io": 2, "device": "in"}, 3, {"io": 4, "device": "out"}]);
     let jobs = [1, 2, 3].map(|id| json!({"id": id, "arrival": 0, "bursts": bursts}));
@@ -94,7 +121,8 @@ fn questions_of_the_408_exam_with_bursts_devices_and_levels() {
     // 2019, question 27: the mean wait is 40 − 25.
     let levels = json!({"levels": 2, "quantum": 10, "allotment": 1, "sjf_levels": [2]});
     assert_eq!(answer("mlfq", &levels, &[(0, 30), (0, 20)])["avg"]["turnaround"], 40);
-    let back = json!({"levels": 3, "quantum": [1, 2, 4], "allotment": 1, "preempted_to_back": true});
+    let back =
+        json!({"levels": 3, "quantum": [1, 2, 4], "allotment": 1, "preempted_to_back": true});
     assert_eq!(answer("mlfq", &back, &[(0, 8), (1, 4), (5, 1)])["per_job"][1]["turnaround"], 7);
     let jobs = json!([{"id": 1, "arrival": 0, "bursts": [3, 2, 2]}, {"id": 2, "arrival": 1, "bursts": [2, 4, 1]}]);
     assert_eq!(solved(json!({"policy": "fcfs", "jobs": jobs}))["avg"]["wait"], 1, "I/O is no wait");

@@ -15,7 +15,10 @@ const PLACEMENT: &str = include_str!("../../../../tests/oracles/placement.json")
 const QUEUEING: &str = include_str!("../../../../tests/oracles/queueing.json");
 
 pub fn documents(text: &str) -> Vec<Value> {
-    serde_json::Deserializer::from_str(text).into_iter().map(|document| document.expect("a document")).collect()
+    serde_json::Deserializer::from_str(text)
+        .into_iter()
+        .map(|document| document.expect("a document"))
+        .collect()
 }
 
 pub fn answers(document: &Value) -> Vec<Value> {
@@ -29,19 +32,37 @@ pub fn cases(document: &Value) -> &Vec<Value> {
 }
 
 /// Checks that `actual` contains everything in `expected`, with numbers within `tolerance`. The error describes the first difference.
-fn compare(expected: &Value, actual: &Value, tolerance: &dyn Fn(f64) -> f64, path: &str) -> Result<(), String> {
+fn compare(
+    expected: &Value,
+    actual: &Value,
+    tolerance: &dyn Fn(f64) -> f64,
+    path: &str,
+) -> Result<(), String> {
     match (expected, actual) {
-        (Value::Object(expected), Value::Object(actual)) => expected.iter().try_for_each(|(key, value)| {
-            compare(value, actual.get(key).unwrap_or(&Value::Null), tolerance, &format!("{path}.{key}"))
-        }),
+        (Value::Object(expected), Value::Object(actual)) => {
+            expected.iter().try_for_each(|(key, value)| {
+                compare(
+                    value,
+                    actual.get(key).unwrap_or(&Value::Null),
+                    tolerance,
+                    &format!("{path}.{key}"),
+                )
+            })
+        }
         (Value::Array(expected), Value::Array(actual)) if expected.len() == actual.len() => {
             let mut pairs = expected.iter().zip(actual).enumerate();
-            pairs.try_for_each(|(index, (a, b))| compare(a, b, tolerance, &format!("{path}[{index}]")))
+            pairs.try_for_each(|(index, (a, b))| {
+                compare(a, b, tolerance, &format!("{path}[{index}]"))
+            })
         }
         (Value::Number(a), Value::Number(b)) => {
             let a = a.as_f64().unwrap_or(f64::NAN);
             let b = b.as_f64().unwrap_or(f64::NAN);
-            if (a - b).abs() <= tolerance(a) { Ok(()) } else { Err(format!("{path}: expected {a}, not {b}")) }
+            if (a - b).abs() <= tolerance(a) {
+                Ok(())
+            } else {
+                Err(format!("{path}: expected {a}, not {b}"))
+            }
         }
         (a, b) if a == b => Ok(()),
         (a, b) => Err(format!("{path}: expected {a}, not {b}")),
@@ -53,7 +74,10 @@ fn merge(trace: &Value) -> Value {
     let mut merged: Vec<Vec<Value>> = Vec::new();
     for entry in trace.as_array().expect("a trace is a list") {
         let entry = entry.as_array().expect("an entry is a list").clone();
-        match merged.last_mut().filter(|last| last[2..] == entry[2..] && last[1].as_f64() == entry[0].as_f64()) {
+        match merged
+            .last_mut()
+            .filter(|last| last[2..] == entry[2..] && last[1].as_f64() == entry[0].as_f64())
+        {
             Some(last) => last[1] = entry[1].clone(),
             None => merged.push(entry),
         }
@@ -75,7 +99,9 @@ fn assert_answers(text: &str, tolerance: &dyn Fn(f64) -> f64) {
             }
             if let Err(difference) = compare(&expected, &actual, tolerance, "") {
                 let kind = &document["kind"];
-                panic!("{difference}\nswitchyard solve <<< '{{\"kind\": {kind}, \"cases\": [{case}]}}'\n{actual}");
+                panic!(
+                    "{difference}\nswitchyard solve <<< '{{\"kind\": {kind}, \"cases\": [{case}]}}'\n{actual}"
+                );
             }
         }
     }
@@ -126,7 +152,8 @@ fn formulas_give_the_published_points() {
 fn simulation_matches_theory_up_to_a_load_of_0_8() {
     const SAMPLES: f64 = 50_000.0;
     let document = documents(QUEUEING).remove(0);
-    let selected = cases(&document).iter().filter(|case| case["expect"]["rho"].as_f64() <= Some(0.8));
+    let selected =
+        cases(&document).iter().filter(|case| case["expect"]["rho"].as_f64() <= Some(0.8));
     let selected: Vec<Value> = selected.cloned().collect();
     assert!(selected.len() >= 9);
     for case in selected {
@@ -139,7 +166,11 @@ fn simulation_matches_theory_up_to_a_load_of_0_8() {
             let relative_error = (actual / expected - 1.0).abs();
             // The tolerances are four standard deviations of a run of 200,000 jobs.
             let allowed = tolerance.as_f64().unwrap() * (200_000.0 / SAMPLES).sqrt();
-            assert!(relative_error <= allowed, "{}: {key} is {actual}, expected {expected}\n{run}", case["id"]);
+            assert!(
+                relative_error <= allowed,
+                "{}: {key} is {actual}, expected {expected}\n{run}",
+                case["id"]
+            );
         }
     }
 }
@@ -154,7 +185,12 @@ fn ties_at_the_end_of_a_slice_follow_the_case() {
         let case = json!({"policy": "rr", "params": params, "tie_break": tie_break, "jobs": jobs});
         let actual = answers(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
         let trace = actual["trace"].as_array().cloned().unwrap_or_default();
-        trace.iter().take(4).map(|entry| entry[2].as_str().unwrap().to_owned()).collect::<Vec<_>>().join(" ")
+        trace
+            .iter()
+            .take(4)
+            .map(|entry| entry[2].as_str().unwrap().to_owned())
+            .collect::<Vec<_>>()
+            .join(" ")
     };
     const ARRIVAL: &str = "P1 P2 P3 P1";
     const PREEMPTED: &str = "P1 P2 P1 P3";
@@ -163,7 +199,10 @@ fn ties_at_the_end_of_a_slice_follow_the_case() {
         ("arrival first", ARRIVAL),
         ("arrival_first", ARRIVAL),
         ("FIFO; a preempted job goes to the tail", ARRIVAL),
-        ("at the end of a slice a job arriving at that instant is queued BEFORE the preempted job", ARRIVAL),
+        (
+            "at the end of a slice a job arriving at that instant is queued BEFORE the preempted job",
+            ARRIVAL,
+        ),
         ("the preempted job is queued after a job arriving at that instant", ARRIVAL),
         ("preempted first", PREEMPTED),
         ("preempted_first", PREEMPTED),
@@ -182,7 +221,8 @@ fn several_servers_share_one_queue() {
         {"id": 2, "arrival": 1, "length": 3, "priority": 1}, {"id": 3, "arrival": 2, "length": 1, "priority": 1},
     ]);
     let finishes = |policy: &str| {
-        let case = json!({"policy": policy, "params": {"servers": 2}, "tie_break": "id", "jobs": jobs});
+        let case =
+            json!({"policy": policy, "params": {"servers": 2}, "tie_break": "id", "jobs": jobs});
         let actual = answers(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
         let rows = actual["per_job"].as_array().unwrap_or_else(|| panic!("{actual}")).clone();
         rows.iter().map(|job| job["finish"].as_i64().unwrap()).collect::<Vec<_>>()
@@ -214,25 +254,61 @@ fn invalid_input_is_reported_with_its_path() {
     };
     for (path, value, expected) in [
         ("/policy", Value::Null, "cases[0].policy: missing: expected a text"),
-        ("/policy", json!("edf"), "cases[0].jobs[0].deadline: missing: expected a number of ticks from 0 up"),
+        (
+            "/policy",
+            json!("edf"),
+            "cases[0].jobs[0].deadline: missing: expected a number of ticks from 0 up",
+        ),
         ("/policy", json!("wspt"), "cases[0].jobs[0].weight: missing: expected a number above 0"),
-        ("/policy", json!("rm"), "cases[0].jobs[0].period: missing: expected a number of ticks from 0 up"),
-        ("/policy", json!("best"), "cases[0].policy: there is no policy \"best\" here: expected one of fcfs, sjf,"),
+        (
+            "/policy",
+            json!("rm"),
+            "cases[0].jobs[0].period: missing: expected a number of ticks from 0 up",
+        ),
+        (
+            "/policy",
+            json!("best"),
+            "cases[0].policy: there is no policy \"best\" here: expected one of fcfs, sjf,",
+        ),
         ("/params", Value::Null, "cases[0].params.quantum: missing: expected a number above 0"),
         ("/params", json!([]), "cases[0].params: expected an object, not a list"),
-        ("/params/quantum", Value::Null, "cases[0].params.quantum: missing: expected a number above 0"),
+        (
+            "/params/quantum",
+            Value::Null,
+            "cases[0].params.quantum: missing: expected a number above 0",
+        ),
         ("/params/quantum", json!(0), "cases[0].params.quantum: expected a number above 0, not 0"),
-        ("/params/quantum", json!("NaN"), "cases[0].params.quantum: expected a number, not \"NaN\""),
-        ("/params/servers", json!(0), "cases[0].params.servers: expected a whole number from 1 to 1000, not 0"),
+        (
+            "/params/quantum",
+            json!("NaN"),
+            "cases[0].params.quantum: expected a number, not \"NaN\"",
+        ),
+        (
+            "/params/servers",
+            json!(0),
+            "cases[0].params.servers: expected a whole number from 1 to 1000, not 0",
+        ),
         ("/jobs", json!([]), "cases[0].jobs: expected 1 to 100000 jobs, not 0"),
         (
             "/jobs/0/length",
             json!(-3),
             "cases[0].jobs[0].length: expected a number of ticks from 0 to 9000000000, not -3",
         ),
-        ("/jobs/0/length", json!(0), "cases[0].jobs[0].length: expected a number of ticks from 0.000001 up, not 0"),
-        ("/jobs/1/length", Value::Null, "cases[0].jobs[1].length: missing: expected a number of ticks above 0"),
-        ("/jobs/1/arrival", json!(1e300), "cases[0].jobs[1].arrival: expected a number of ticks from 0 to 9000000000"),
+        (
+            "/jobs/0/length",
+            json!(0),
+            "cases[0].jobs[0].length: expected a number of ticks from 0.000001 up, not 0",
+        ),
+        (
+            "/jobs/1/length",
+            Value::Null,
+            "cases[0].jobs[1].length: missing: expected a number of ticks above 0",
+        ),
+        (
+            "/jobs/1/arrival",
+            json!(1e300),
+            "cases[0].jobs[1].arrival: expected a number of ticks from 0 to 9000000000",
+        ),
         ("/jobs/1/id", json!(1), "cases[0].jobs[1].id: another job has the id 1"),
         ("/jobs/0/length", json!(1e9), "cases[0].params.quantum: 1000000002 slices are too many"),
         (
@@ -252,7 +328,9 @@ fn error_of(valid: &Value, path: &str, value: Value) -> String {
     let (parent, key) = path.rsplit_once('/').expect("a path begins with a slash");
     match (value, case.pointer_mut(parent).expect("the case has it")) {
         (Value::Null, Value::Object(parent)) => drop(parent.remove(key)),
-        (value, parent) => *parent.pointer_mut(&format!("/{key}")).expect("the case has it") = value,
+        (value, parent) => {
+            *parent.pointer_mut(&format!("/{key}")).expect("the case has it") = value
+        }
     }
     let actual = answers(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
     let error = &actual["error"];
@@ -274,27 +352,87 @@ fn time_sharing_policies_report_invalid_parameters() {
     let quantum = "cases[0].params.quantum_per_level_high_to_low";
     let slices = "cases[0].params.allotment_slices_per_level_high_to_low";
     for (path, value, expected) in [
-        ("/params/levels", Value::Null, "cases[0].params.levels: missing: expected the number of levels".to_owned()),
-        ("/params/levels", json!(0), "cases[0].params.levels: expected a whole number from 1 to 64, not 0".to_owned()),
+        (
+            "/params/levels",
+            Value::Null,
+            "cases[0].params.levels: missing: expected the number of levels".to_owned(),
+        ),
+        (
+            "/params/levels",
+            json!(0),
+            "cases[0].params.levels: expected a whole number from 1 to 64, not 0".to_owned(),
+        ),
         ("/params/levels", json!(3), format!("{quantum}: expected 3 entries, one a level, not 2")),
-        ("/params/quantum_per_level_high_to_low", Value::Null, format!("{quantum}: missing: expected a list")),
-        ("/params/quantum_per_level_high_to_low", json!([]), format!("{quantum}: expected 2 entries")),
-        ("/params/quantum_per_level_high_to_low/1", json!(0), format!("{quantum}[1]: expected a number of ticks from")),
-        ("/params/quantum_per_level_high_to_low", json!("2"), format!("{quantum}: expected a number, not \"2\"")),
-        ("/params/quantum_per_level_high_to_low/0", json!(1e-6), format!("{quantum}: 9000004 slices are too many")),
-        ("/params/allotment_slices_per_level_high_to_low/0", json!(0), format!("{slices}[0]: expected a whole number")),
+        (
+            "/params/quantum_per_level_high_to_low",
+            Value::Null,
+            format!("{quantum}: missing: expected a list"),
+        ),
+        (
+            "/params/quantum_per_level_high_to_low",
+            json!([]),
+            format!("{quantum}: expected 2 entries"),
+        ),
+        (
+            "/params/quantum_per_level_high_to_low/1",
+            json!(0),
+            format!("{quantum}[1]: expected a number of ticks from"),
+        ),
+        (
+            "/params/quantum_per_level_high_to_low",
+            json!("2"),
+            format!("{quantum}: expected a number, not \"2\""),
+        ),
+        (
+            "/params/quantum_per_level_high_to_low/0",
+            json!(1e-6),
+            format!("{quantum}: 9000004 slices are too many"),
+        ),
+        (
+            "/params/allotment_slices_per_level_high_to_low/0",
+            json!(0),
+            format!("{slices}[0]: expected a whole number"),
+        ),
         (
             "/params/allotment_slices_per_level_high_to_low/1",
             json!(-1),
             format!("{slices}[1]: expected a whole number"),
         ),
-        ("/params/boost_period", json!(-1), "cases[0].params.boost_period: expected a number of ticks".to_owned()),
-        ("/params/boost_period", json!(1e-6), "cases[0].params.boost_period: 21000000 boosts are too many".to_owned()),
-        ("/params/io_time", Value::Null, "cases[0].params.io_time: missing: expected a number of ticks".to_owned()),
-        ("/params/io_time", json!(9e9), "cases[0].params.boost_period: 3600000000 boosts are too".to_owned()),
-        ("/params/io_resets_allotment", json!(1), "cases[0].params.io_resets_allotment: expected true or".to_owned()),
-        ("/jobs/0/io_every", json!("a"), "cases[0].jobs[0].io_every: expected a number, not \"a\"".to_owned()),
-        ("/jobs/0/io_every", json!(-2), "cases[0].jobs[0].io_every: expected a number of ticks from 0".to_owned()),
+        (
+            "/params/boost_period",
+            json!(-1),
+            "cases[0].params.boost_period: expected a number of ticks".to_owned(),
+        ),
+        (
+            "/params/boost_period",
+            json!(1e-6),
+            "cases[0].params.boost_period: 21000000 boosts are too many".to_owned(),
+        ),
+        (
+            "/params/io_time",
+            Value::Null,
+            "cases[0].params.io_time: missing: expected a number of ticks".to_owned(),
+        ),
+        (
+            "/params/io_time",
+            json!(9e9),
+            "cases[0].params.boost_period: 3600000000 boosts are too".to_owned(),
+        ),
+        (
+            "/params/io_resets_allotment",
+            json!(1),
+            "cases[0].params.io_resets_allotment: expected true or".to_owned(),
+        ),
+        (
+            "/jobs/0/io_every",
+            json!("a"),
+            "cases[0].jobs[0].io_every: expected a number, not \"a\"".to_owned(),
+        ),
+        (
+            "/jobs/0/io_every",
+            json!(-2),
+            "cases[0].jobs[0].io_every: expected a number of ticks from 0".to_owned(),
+        ),
     ] {
         let actual = error_of(&mlfq, path, value);
         assert!(actual.starts_with(&expected), "{actual}\n{expected}");
@@ -304,14 +442,46 @@ fn time_sharing_policies_report_invalid_parameters() {
         "jobs": [{"id": 0, "arrival": 0, "length": 5, "tickets": 3}],
     });
     for (path, value, expected) in [
-        ("/params/quantum", Value::Null, "cases[0].params.quantum: missing: expected a number of ticks above 0"),
-        ("/params/quantum", json!(0), "cases[0].params.quantum: expected a number of ticks from 0.000001 up, not 0"),
-        ("/params/random_draws", Value::Null, "cases[0].params.random_draws: missing: expected a list"),
-        ("/params/random_draws", json!([]), "cases[0].params.random_draws: 0 draws are too few: 3 quanta are run"),
-        ("/params/random_draws/1", json!(-2), "cases[0].params.random_draws[1]: expected a whole number from 0"),
-        ("/params/random_draws/1", json!(2.5), "cases[0].params.random_draws[1]: expected a whole number from 0"),
-        ("/jobs/0/tickets", json!(0), "cases[0].jobs[0].tickets: expected a whole number from 1 to 1000000, not 0"),
-        ("/jobs/0/tickets", Value::Null, "cases[0].jobs[0].tickets: missing: expected a whole number from 1"),
+        (
+            "/params/quantum",
+            Value::Null,
+            "cases[0].params.quantum: missing: expected a number of ticks above 0",
+        ),
+        (
+            "/params/quantum",
+            json!(0),
+            "cases[0].params.quantum: expected a number of ticks from 0.000001 up, not 0",
+        ),
+        (
+            "/params/random_draws",
+            Value::Null,
+            "cases[0].params.random_draws: missing: expected a list",
+        ),
+        (
+            "/params/random_draws",
+            json!([]),
+            "cases[0].params.random_draws: 0 draws are too few: 3 quanta are run",
+        ),
+        (
+            "/params/random_draws/1",
+            json!(-2),
+            "cases[0].params.random_draws[1]: expected a whole number from 0",
+        ),
+        (
+            "/params/random_draws/1",
+            json!(2.5),
+            "cases[0].params.random_draws[1]: expected a whole number from 0",
+        ),
+        (
+            "/jobs/0/tickets",
+            json!(0),
+            "cases[0].jobs[0].tickets: expected a whole number from 1 to 1000000, not 0",
+        ),
+        (
+            "/jobs/0/tickets",
+            Value::Null,
+            "cases[0].jobs[0].tickets: missing: expected a whole number from 1",
+        ),
     ] {
         let actual = error_of(&lottery, path, value);
         assert!(actual.starts_with(expected), "{actual}\n{expected}");
@@ -321,9 +491,15 @@ fn time_sharing_policies_report_invalid_parameters() {
         "jobs": [{"id": 0, "arrival": 0, "length": 5}],
     });
     for (value, expected) in [
-        (Value::Null, "cases[0].params.quantum: missing: expected a number of ticks, or words such as"),
+        (
+            Value::Null,
+            "cases[0].params.quantum: missing: expected a number of ticks, or words such as",
+        ),
         (json!("short"), "cases[0].params.quantum: expected a number of ticks, or words such as"),
-        (json!("0 at every level"), "cases[0].params.quantum: expected a number of ticks, or words such as"),
+        (
+            json!("0 at every level"),
+            "cases[0].params.quantum: expected a number of ticks, or words such as",
+        ),
         (json!("99^i"), "cases[0].params.quantum: expected a number of ticks, or words such as"),
         (json!([1]), "cases[0].params.quantum: expected a number, not a list"),
     ] {
@@ -334,19 +510,38 @@ fn time_sharing_policies_report_invalid_parameters() {
         "policy": "processor_sharing", "tie_break": "id", "params": {"servers": 1},
         "jobs": [{"id": 0, "arrival": 0, "length": 5}],
     });
-    assert!(error_of(&shared, "/jobs/0/length", json!(0)).starts_with("cases[0].jobs[0].length: expected"));
-    assert!(error_of(&shared, "/params/servers", json!(0)).starts_with("cases[0].params.servers: expected"));
-    let stride = |case: Value| answers(&json!({"kind": "fairness/stride", "cases": [case]})).remove(0);
+    assert!(
+        error_of(&shared, "/jobs/0/length", json!(0))
+            .starts_with("cases[0].jobs[0].length: expected")
+    );
+    assert!(
+        error_of(&shared, "/params/servers", json!(0))
+            .starts_with("cases[0].params.servers: expected")
+    );
+    let stride =
+        |case: Value| answers(&json!({"kind": "fairness/stride", "cases": [case]})).remove(0);
     for (case, expected) in [
         (json!({}), "cases[0].strides: missing: expected a list"),
         (json!({"strides": []}), "cases[0].strides: expected 1 to 26 entries, not 0"),
-        (json!({"strides": [1, 0]}), "cases[0].strides[1]: expected a whole number from 1 to 60000, not 0"),
-        (json!({"tickets": [0]}), "cases[0].tickets[0]: expected a whole number from 1 to 10000, not 0"),
-        (json!({"strides": [59999, 59998]}), "cases[0]: the passes do not meet within 100000 picks"),
+        (
+            json!({"strides": [1, 0]}),
+            "cases[0].strides[1]: expected a whole number from 1 to 60000, not 0",
+        ),
+        (
+            json!({"tickets": [0]}),
+            "cases[0].tickets[0]: expected a whole number from 1 to 10000, not 0",
+        ),
+        (
+            json!({"strides": [59999, 59998]}),
+            "cases[0]: the passes do not meet within 100000 picks",
+        ),
     ] {
         let actual = stride(case);
-        let error =
-            format!("{}: {}", actual["error"]["path"].as_str().unwrap(), actual["error"]["message"].as_str().unwrap());
+        let error = format!(
+            "{}: {}",
+            actual["error"]["path"].as_str().unwrap(),
+            actual["error"]["message"].as_str().unwrap()
+        );
         assert!(error.starts_with(expected), "{error}\n{expected}");
     }
 }
@@ -360,7 +555,10 @@ fn an_io_that_is_never_reached_changes_nothing() {
         });
         answers(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0)["per_job"][0]["finish"].clone()
     };
-    assert_eq!([json!(0), json!(4), json!(9), Value::Null].map(finish), [4, 4, 4, 4].map(|ticks| json!(ticks)));
+    assert_eq!(
+        [json!(0), json!(4), json!(9), Value::Null].map(finish),
+        [4, 4, 4, 4].map(|ticks| json!(ticks))
+    );
     assert_eq!([json!(3), json!(2), json!(1)].map(finish), [9, 9, 19].map(|ticks| json!(ticks)));
 }
 
@@ -376,8 +574,12 @@ fn processor_sharing_on_several_servers_is_exact_to_six_decimals() {
         ],
     });
     let actual = answers(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
-    let finishes: Vec<_> =
-        actual["per_job"].as_array().unwrap().iter().map(|job| job["finish"].as_f64().unwrap()).collect();
+    let finishes: Vec<_> = actual["per_job"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|job| job["finish"].as_f64().unwrap())
+        .collect();
     // Six jobs run at speed 1/3 until 0.5, then seven at 2/7. The five shortest have 5/6 left, and finish at 0.5 + 35/12.
     assert_eq!(finishes, [3.416667, 3.416667, 3.416667, 3.416667, 3.416667, 4.416667, 4.083333]);
     assert_eq!(&actual["makespan"], &json!(4.416667));

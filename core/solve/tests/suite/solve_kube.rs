@@ -25,7 +25,8 @@ fn assert_expected(kind: &str, case: &Value, expected: &Value) {
 #[test]
 fn published_vectors_are_met() {
     let documents =
-        serde_json::Deserializer::from_str(include_str!("../../../../tests/oracles/kube.json")).into_iter::<Value>();
+        serde_json::Deserializer::from_str(include_str!("../../../../tests/oracles/kube.json"))
+            .into_iter::<Value>();
     let mut checked = 0;
     for document in documents.map(|document| document.expect("a document")) {
         let kind = document["kind"].as_str().unwrap().strip_prefix("kube/").unwrap();
@@ -34,7 +35,10 @@ fn published_vectors_are_met() {
                 None => assert_expected(kind, case, &case["expect"]),
                 Some(nodes) => {
                     let actual = answer(kind, case);
-                    assert!(nodes.as_array().unwrap().contains(&actual["node"]), "{case}\n{actual}");
+                    assert!(
+                        nodes.as_array().unwrap().contains(&actual["node"]),
+                        "{case}\n{actual}"
+                    );
                     assert_eq!(actual["id"], case["id"]);
                 }
             }
@@ -45,10 +49,17 @@ fn published_vectors_are_met() {
 }
 
 /// Builds a `noderesources` case from each node's allocatable resources, the existing pods (node index and requests), and the new pod.
-fn resources(plugin: &str, nodes: &[Value], existing: &[(usize, Value)], pod: Value, weights: Value) -> Value {
+fn resources(
+    plugin: &str,
+    nodes: &[Value],
+    existing: &[(usize, Value)],
+    pod: Value,
+    weights: Value,
+) -> Value {
     let name = |index: usize| format!("n{index}");
     let node = |(index, allocatable): (usize, &Value)| json!({"name": name(index), "allocatable": allocatable});
-    let bound = |(index, requests): &(usize, Value)| json!({"node": name(*index), "requests": requests});
+    let bound =
+        |(index, requests): &(usize, Value)| json!({"node": name(*index), "requests": requests});
     json!({
         "plugin": plugin, "pod": pod, "resources": weights,
         "nodes": nodes.iter().enumerate().map(node).collect::<Vec<_>>(),
@@ -80,10 +91,24 @@ fn nodes_are_scored_by_how_full_they_would_be() {
     let small = [cpu_memory(250, 1_000 << 20), cpu_memory(250, 1_000 << 20)];
     let full = [(0, cpu_memory(3_000, 0)), (1, cpu_memory(3_000, 5_000))];
     for (plugin, nodes, existing, pod, weights, expected) in [
-        (least_allocated, &sizes[..], &[][..], cpu_memory(3_000, 5_000), equal_weights(), json!([37, 50])),
+        (
+            least_allocated,
+            &sizes[..],
+            &[][..],
+            cpu_memory(3_000, 5_000),
+            equal_weights(),
+            json!([37, 50]),
+        ),
         (most_allocated, &sizes, &[], cpu_memory(3_000, 5_000), equal_weights(), json!([62, 50])),
         (balanced, &sizes, &[], cpu_memory(3_000, 5_000), equal_weights(), json!([87, 100])),
-        (least_allocated, &large, &full, cpu_memory(3_000, 5_000), equal_weights(), json!([57, 45])),
+        (
+            least_allocated,
+            &large,
+            &full,
+            cpu_memory(3_000, 5_000),
+            equal_weights(),
+            json!([57, 45]),
+        ),
         (most_allocated, &large, &full, cpu_memory(3_000, 5_000), equal_weights(), json!([42, 55])),
         (balanced, &large, &full, cpu_memory(3_000, 5_000), equal_weights(), json!([82, 95])),
         (
@@ -94,8 +119,22 @@ fn nodes_are_scored_by_how_full_they_would_be() {
             equal_weights(),
             json!([50, 75]),
         ),
-        (least_allocated, &sizes, &[], cpu_memory(3_000, 5_000), json!([["memory", 2], ["cpu", 1]]), json!([41, 50])),
-        (most_allocated, &sizes, &[], cpu_memory(3_000, 5_000), json!([["memory", 2], ["cpu", 1]]), json!([58, 50])),
+        (
+            least_allocated,
+            &sizes,
+            &[],
+            cpu_memory(3_000, 5_000),
+            json!([["memory", 2], ["cpu", 1]]),
+            json!([41, 50]),
+        ),
+        (
+            most_allocated,
+            &sizes,
+            &[],
+            cpu_memory(3_000, 5_000),
+            json!([["memory", 2], ["cpu", 1]]),
+            json!([58, 50]),
+        ),
         // An extended resource counts when the pod asks for it and the node has it.
         (
             least_allocated,
@@ -140,7 +179,14 @@ fn nodes_are_scored_by_how_full_they_would_be() {
         ),
         (most_allocated, &small, &[], json!({}), equal_weights(), json!([0, 0])),
         (balanced, &small, &[], no_requests(), equal_weights(), json!([0, 0])),
-        (least_allocated, &[json!({}), cpu_memory(0, 0)], &full, json!({}), equal_weights(), json!([0, 0])),
+        (
+            least_allocated,
+            &[json!({}), cpu_memory(0, 0)],
+            &full,
+            json!({}),
+            equal_weights(),
+            json!([0, 0]),
+        ),
         (
             least_allocated,
             &[json!({}), cpu_memory(0, 10_000)],
@@ -149,7 +195,14 @@ fn nodes_are_scored_by_how_full_they_would_be() {
             equal_weights(),
             json!([0, 50]),
         ),
-        (most_allocated, &[cpu_memory(1_000, 1_000)], &[], cpu_memory(3_000, 500), equal_weights(), json!([75])),
+        (
+            most_allocated,
+            &[cpu_memory(1_000, 1_000)],
+            &[],
+            cpu_memory(3_000, 500),
+            equal_weights(),
+            json!([75]),
+        ),
         (least_allocated, &sizes, &[], cpu_memory(1, 1), json!([]), json!([0, 0])),
         (
             "NodeResourcesFit filter",
@@ -157,7 +210,12 @@ fn nodes_are_scored_by_how_full_they_would_be() {
             &[(2, cpu_memory(100, 0))],
             cpu_memory(500, 500),
             equal_weights(),
-            json!(["fits", "UnschedulableAndUnresolvable", "Unschedulable", "UnschedulableAndUnresolvable"]),
+            json!([
+                "fits",
+                "UnschedulableAndUnresolvable",
+                "Unschedulable",
+                "UnschedulableAndUnresolvable"
+            ]),
         ),
     ] {
         let case = resources(plugin, nodes, existing, pod, weights);
@@ -187,14 +245,22 @@ fn a_shape_scores_nodes_by_what_is_requested_of_their_capacity() {
             json!([38, 50]),
         ),
         (&nodes, &[], json!({"intel.com/foo": 2}), foo(), &fuller, json!([2, 5])),
-        (&nodes, &[(1, json!({"intel.com/foo": 2}))], json!({"intel.com/foo": 2}), foo(), &fuller, json!([2, 10])),
+        (
+            &nodes,
+            &[(1, json!({"intel.com/foo": 2}))],
+            json!({"intel.com/foo": 2}),
+            foo(),
+            &fuller,
+            json!([2, 10]),
+        ),
         (&nodes, &[], json!({"intel.com/foo": 4}), foo(), &fuller, json!([5, 10])),
         (&nodes, &[], extended(2, 2), both(), &fuller, json!([4, 3])),
         // Requests beyond the capacity use the last point of the shape. A score of 0 is left out of the mean.
         (&nodes, &[], json!({"intel.com/foo": 9}), foo(), &fuller, json!([10, 10])),
         (&sizes, &[], cpu_memory(9_000, 5_000), equal_weights(), &emptier, json!([50, 50])),
     ] {
-        let mut case = resources("NodeResourcesFit/RequestedToCapacityRatio", nodes, existing, pod, weights);
+        let mut case =
+            resources("NodeResourcesFit/RequestedToCapacityRatio", nodes, existing, pod, weights);
         case["shape"] = shape.clone();
         assert_expected("noderesources", &case, &by_node(expected));
     }
@@ -204,20 +270,28 @@ fn a_shape_scores_nodes_by_what_is_requested_of_their_capacity() {
 fn preferred_labels_count_with_their_weights() {
     let term = |weight: u32, wanted: Value| json!({"weight": weight, "match": wanted});
     let foo = || json!([["foo", "In", ["bar"]]]);
-    let nodes = json!({"n0": {"foo": "bar"}, "n1": {"cores": "8"}, "n2": {"foo": "bar", "az": "az1"}});
+    let nodes =
+        json!({"n0": {"foo": "bar"}, "n1": {"cores": "8"}, "n2": {"foo": "bar", "az": "az1"}});
     for (preferred, added, expected) in [
         (json!([term(2, foo())]), json!([]), json!([100, 0, 100])),
         (json!([]), json!([term(2, foo())]), json!([100, 0, 100])),
-        (json!([term(6, json!([["az", "Exists", []]]))]), json!([term(2, foo())]), json!([25, 0, 100])),
-        (json!([term(3, json!([["cores", "Gt", ["7"]]])), term(1, foo())]), json!([]), json!([33, 100, 33])),
+        (
+            json!([term(6, json!([["az", "Exists", []]]))]),
+            json!([term(2, foo())]),
+            json!([25, 0, 100]),
+        ),
+        (
+            json!([term(3, json!([["cores", "Gt", ["7"]]])), term(1, foo())]),
+            json!([]),
+            json!([33, 100, 33]),
+        ),
         (json!([term(3, json!([["cores", "Lt", ["7"]]]))]), json!([]), json!([0, 0, 0])),
         (json!([term(1, json!([["az", "NotIn", ["az1"]]]))]), json!([]), json!([100, 100, 0])),
         (json!([term(1, json!([["az", "DoesNotExist"]]))]), json!([]), json!([100, 100, 0])),
         // Neither a term of weight 0 nor an empty term scores.
         (json!([term(0, foo()), term(5, json!([]))]), json!([]), json!([0, 0, 0])),
     ] {
-        let case =
-            json!({"plugin": "NodeAffinity score", "preferred": preferred, "added_affinity": added, "nodes": nodes});
+        let case = json!({"plugin": "NodeAffinity score", "preferred": preferred, "added_affinity": added, "nodes": nodes});
         assert_expected("node_affinity", &case, &by_node(expected));
     }
     let case = json!({
@@ -238,7 +312,11 @@ fn taints_keep_away_what_does_not_tolerate_them() {
         (json!([]), hard(), unresolvable),
         (json!([]), json!([]), fits),
         (json!([{"key": "dedicated", "value": "user1", "effect": "NoSchedule"}]), hard(), fits),
-        (json!([{"key": "dedicated", "operator": "", "value": "user1", "effect": ""}]), hard(), fits),
+        (
+            json!([{"key": "dedicated", "operator": "", "value": "user1", "effect": ""}]),
+            hard(),
+            fits,
+        ),
         (
             json!([{"key": "dedicated", "operator": "Equal", "value": "user2", "effect": "NoSchedule"}]),
             hard(),
@@ -251,7 +329,11 @@ fn taints_keep_away_what_does_not_tolerate_them() {
         ),
         (json!([{"key": "dedicated", "operator": "Equal", "value": "user1"}]), hard(), fits),
         (json!([{"operator": "Exists"}]), hard(), fits),
-        (json!([{"key": "dedicated", "operator": "Exists"}]), json!([taint("x", "", "NoExecute")]), unresolvable),
+        (
+            json!([{"key": "dedicated", "operator": "Exists"}]),
+            json!([taint("x", "", "NoExecute")]),
+            unresolvable,
+        ),
         (json!([]), json!([taint("x", "", "PreferNoSchedule")]), fits),
     ] {
         let case = json!({"plugin": "TaintToleration filter", "tolerations": tolerations, "taints": taints});
@@ -262,10 +344,17 @@ fn taints_keep_away_what_does_not_tolerate_them() {
     let tolerates = |key: &str, effect: &str| json!({"key": key, "operator": "Equal", "value": "a", "effect": effect});
     for (tolerations, expected) in [
         (json!([]), json!([100, 50, 0, 100])),
-        (json!([tolerates("cpu", "PreferNoSchedule"), tolerates("disk", "")]), json!([100, 100, 100, 100])),
-        (json!([tolerates("cpu", "NoSchedule"), tolerates("disk", "NoSchedule")]), json!([100, 50, 0, 100])),
+        (
+            json!([tolerates("cpu", "PreferNoSchedule"), tolerates("disk", "")]),
+            json!([100, 100, 100, 100]),
+        ),
+        (
+            json!([tolerates("cpu", "NoSchedule"), tolerates("disk", "NoSchedule")]),
+            json!([100, 50, 0, 100]),
+        ),
     ] {
-        let case = json!({"plugin": "TaintToleration score", "tolerations": tolerations, "nodes": nodes});
+        let case =
+            json!({"plugin": "TaintToleration score", "tolerations": tolerations, "nodes": nodes});
         assert_expected("taints", &case, &by_node(expected));
     }
 }
@@ -275,7 +364,8 @@ fn interpod_affinity_scores_and_filters_nodes() {
     let term = |kind: &str, weight: Value, value: &str, topology: &str| json!({"kind": kind, "weight": weight, "match": [["security", "In", [value]]], "topology": topology});
     let security = |value: &str| json!({"security": value});
     let pod = |node: &str, labels: Value, terms: Value| json!({"node": node, "labels": labels, "terms": terms});
-    let regions = || json!({"n0": {"region": "China"}, "n1": {"region": "India"}, "n2": {"az": "az1"}});
+    let regions =
+        || json!({"n0": {"region": "China"}, "n1": {"region": "India"}, "n2": {"az": "az1"}});
     let five_nodes = || {
         json!({
             "n0": {"region": "China"}, "n1": {"region": "India"}, "n2": {"region": "China"},
@@ -300,7 +390,11 @@ fn interpod_affinity_scores_and_filters_nodes() {
             security("S1"),
             json!([]),
             json!([
-                pod("n0", security("S1"), json!([term("required_affinity", json!(null), "S1", "region")])),
+                pod(
+                    "n0",
+                    security("S1"),
+                    json!([term("required_affinity", json!(null), "S1", "region")])
+                ),
                 pod("n1", security("S2"), json!([term("affinity", json!(null), "S1", "region")])),
             ]),
             regions(),
@@ -310,7 +404,11 @@ fn interpod_affinity_scores_and_filters_nodes() {
         (
             security("S1"),
             json!([]),
-            json!([pod("n0", security("S1"), json!([term("required", json!(null), "S1", "region")]))]),
+            json!([pod(
+                "n0",
+                security("S1"),
+                json!([term("required", json!(null), "S1", "region")])
+            )]),
             regions(),
             0,
             json!([0, 0, 0]),
@@ -330,7 +428,10 @@ fn interpod_affinity_scores_and_filters_nodes() {
         // 8 for China, -5 for India, 0 elsewhere.
         (
             security("S1"),
-            json!([term("affinity", json!(8), "S1", "region"), term("anti", json!(5), "S2", "region")]),
+            json!([
+                term("affinity", json!(8), "S1", "region"),
+                term("anti", json!(5), "S2", "region")
+            ]),
             json!([pod("n0", security("S1"), json!([])), s2("n1")]),
             regions(),
             1,
@@ -364,14 +465,24 @@ fn interpod_affinity_scores_and_filters_nodes() {
             json!([fits, unresolvable, unresolvable]),
         ),
         // No existing pod matches, so a pod that matches its own term may use any node with a region.
-        (security("S1"), required("required_affinity", "S1"), json!([s2("n0")]), json!([fits, fits, unresolvable])),
+        (
+            security("S1"),
+            required("required_affinity", "S1"),
+            json!([s2("n0")]),
+            json!([fits, fits, unresolvable]),
+        ),
         (
             security("S2"),
             required("required_affinity", "S1"),
             json!([s2("n0")]),
             json!([unresolvable, unresolvable, unresolvable]),
         ),
-        (security("S1"), required("required_anti", "S2"), json!([s2("n1")]), json!([fits, unschedulable, fits])),
+        (
+            security("S1"),
+            required("required_anti", "S2"),
+            json!([s2("n1")]),
+            json!([fits, unschedulable, fits]),
+        ),
         (
             security("S1"),
             json!([]),
@@ -397,8 +508,7 @@ fn namespaces_limit_the_pods_that_a_term_matches() {
         (json!("team1"), json!({"namespace_selector": []}), 100),
         (json!("default"), json!({"namespace_selector": [["team", "Exists"]]}), 0),
     ] {
-        let mut full_term =
-            json!({"kind": "affinity", "weight": 5, "match": [["app", "Exists"]], "topology": "region"});
+        let mut full_term = json!({"kind": "affinity", "weight": 5, "match": [["app", "Exists"]], "topology": "region"});
         full_term.as_object_mut().unwrap().extend(term.as_object().unwrap().clone());
         let case = json!({
             "plugin": "InterPodAffinity score", "pod_labels": {"app": ""}, "pod_terms": [], "namespace": pod,
@@ -412,7 +522,8 @@ fn namespaces_limit_the_pods_that_a_term_matches() {
 
 /// Returns `count` pods with `labels` for each `(node, count)`.
 fn pods(counts: &[(&str, usize)], labels: &Value) -> Vec<Value> {
-    let pods_on_node = |(node, count): &(&str, usize)| vec![json!({"node": node, "labels": labels}); *count];
+    let pods_on_node =
+        |(node, count): &(&str, usize)| vec![json!({"node": node, "labels": labels}); *count];
     counts.iter().flat_map(pods_on_node).collect()
 }
 
@@ -422,10 +533,14 @@ const HOSTNAME: &str = "kubernetes.io/hostname";
 fn even_spreading_is_scored() {
     let foo = json!({"foo": ""});
     let constraint = |topology: &str, selector: &str| json!({"max_skew": 1, "topology": topology, "selector": [[selector, "Exists", []]]});
-    let hosts =
-        |names: &[&str]| -> Value { names.iter().map(|name| ((*name).to_owned(), json!({HOSTNAME: name}))).collect() };
+    let hosts = |names: &[&str]| -> Value {
+        names.iter().map(|name| ((*name).to_owned(), json!({HOSTNAME: name}))).collect()
+    };
     let zones = |names: &[(&str, &str)]| -> Value {
-        names.iter().map(|(name, zone)| ((*name).to_owned(), json!({HOSTNAME: name, "zone": zone}))).collect()
+        names
+            .iter()
+            .map(|(name, zone)| ((*name).to_owned(), json!({HOSTNAME: name, "zone": zone})))
+            .collect()
     };
     let zoned_nodes = [("a", "1"), ("b", "1"), ("x", "2"), ("y", "2")];
     let pod_on = |node: &str, labels: Value| json!({"node": node, "labels": labels});
@@ -509,7 +624,14 @@ fn even_spreading_is_scored() {
             json!({}),
             json!({"a": 100, "b": 100, "c": 100}),
         ),
-        (json!([]), pods(&[("a", 2)], &foo), nodes3(), json!({}), json!({}), json!({"a": 0, "b": 0, "c": 0})),
+        (
+            json!([]),
+            pods(&[("a", 2)], &foo),
+            nodes3(),
+            json!({}),
+            json!({}),
+            json!({"a": 0, "b": 0, "c": 0}),
+        ),
     ] {
         let mut case = json!({
             "plugin": "PodTopologySpread score", "constraints": constraints, "pods": pods,
@@ -550,7 +672,13 @@ fn uneven_spreading_is_refused() {
             json!([]),
             statuses(unschedulable, fits, fits, unschedulable),
         ),
-        (json!([constraint("zone", 1, json!(null))]), uneven(), nodes(), json!([]), statuses(fits, fits, fits, fits)),
+        (
+            json!([constraint("zone", 1, json!(null))]),
+            uneven(),
+            nodes(),
+            json!([]),
+            statuses(fits, fits, fits, fits),
+        ),
         (
             json!([constraint("zone", 1, json!(null)), constraint("node", 1, json!(null))]),
             uneven(),
@@ -628,7 +756,10 @@ fn preemption_costs_as_little_as_it_can() {
         // The lower sum of victim priorities wins.
         (
             500,
-            vec![node("n1", &[(MID, 300, 0), (MID, 200, 0)]), node("n2", &[(MID, 300, 0), (LOW, 200, 0)])],
+            vec![
+                node("n1", &[(MID, 300, 0), (MID, 200, 0)]),
+                node("n2", &[(MID, 300, 0), (LOW, 200, 0)]),
+            ],
             json!("n2"),
             json!(["n2.0", "n2.1"]),
         ),
@@ -640,12 +771,37 @@ fn preemption_costs_as_little_as_it_can() {
             json!(["n2.0"]),
         ),
         // Pods are spared where possible, by higher priority and then by earlier start.
-        (200, vec![node("n1", &[(LOW, 200, 0), (MID, 200, 5), (MID, 100, 3)])], json!("n1"), json!(["n1.0"])),
-        (300, vec![node("n1", &[(MID, 200, 5), (MID, 200, 3), (MID, 100, 4)])], json!("n1"), json!(["n1.2", "n1.0"])),
-        (200, vec![node("n1", &[(-5, 200, 0), (LOW, 200, 9), (MID, 100, 9)])], json!("n1"), json!(["n1.0"])),
+        (
+            200,
+            vec![node("n1", &[(LOW, 200, 0), (MID, 200, 5), (MID, 100, 3)])],
+            json!("n1"),
+            json!(["n1.0"]),
+        ),
+        (
+            300,
+            vec![node("n1", &[(MID, 200, 5), (MID, 200, 3), (MID, 100, 4)])],
+            json!("n1"),
+            json!(["n1.2", "n1.0"]),
+        ),
+        (
+            200,
+            vec![node("n1", &[(-5, 200, 0), (LOW, 200, 9), (MID, 100, 9)])],
+            json!("n1"),
+            json!(["n1.0"]),
+        ),
         // At equal cost, the node whose victim started later wins.
-        (500, vec![node("n1", &[(LOW, 500, 1)]), node("n2", &[(LOW, 500, 2)])], json!("n2"), json!(["n2.0"])),
-        (500, vec![node("n1", &[(LOW, 500, 2)]), node("n2", &[(LOW, 500, 2)])], json!("n1"), json!(["n1.0"])),
+        (
+            500,
+            vec![node("n1", &[(LOW, 500, 1)]), node("n2", &[(LOW, 500, 2)])],
+            json!("n2"),
+            json!(["n2.0"]),
+        ),
+        (
+            500,
+            vec![node("n1", &[(LOW, 500, 2)]), node("n2", &[(LOW, 500, 2)])],
+            json!("n1"),
+            json!(["n1.0"]),
+        ),
         // No eviction is needed; no pod may be evicted; evictions do not help.
         (500, vec![node("n1", &[(LOW, 500, 2)]), node("n2", &[])], json!("n2"), json!([])),
         (500, vec![node("n1", &[(1_000, 500, 2)])], json!(null), json!([])),
@@ -654,7 +810,11 @@ fn preemption_costs_as_little_as_it_can() {
     ] {
         let nodes: Value = nodes.into_iter().collect();
         let case = json!({"pod": {"priority": 1_000, "cpu": cpu}, "node_capacity_cpu": 500, "nodes": nodes});
-        assert_eq!(answer("preemption", &case), json!({"node": chosen, "victims": victims}), "{case}");
+        assert_eq!(
+            answer("preemption", &case),
+            json!({"node": chosen, "victims": victims}),
+            "{case}"
+        );
     }
 }
 
@@ -664,21 +824,47 @@ fn the_autoscaler_multiplies_pods_by_the_ratio() {
         let pod = |(usage, state): &(Value, &str)| json!({"request": 1_000, "usage": usage, "state": state});
         usages.iter().map(pod).collect()
     };
-    let ready = |values: &[u32]| usages(&values.iter().map(|value| (json!(value), "ready")).collect::<Vec<_>>());
+    let ready = |values: &[u32]| {
+        usages(&values.iter().map(|value| (json!(value), "ready")).collect::<Vec<_>>())
+    };
     let missing = || (json!(null), "ready");
     for (current, target, pods, expected) in [
         (3, 30, ready(&[300, 500, 700]), 5),
         (5, 50, ready(&[100, 300, 500, 250, 250]), 3),
         (4, 100, ready(&[4_000, 9_500, 3_000, 7_000]), 24),
-        (3, 30, usages(&[(json!(400), "ready"), (json!(500), "unready"), (json!(700), "unready")]), 3),
+        (
+            3,
+            30,
+            usages(&[(json!(400), "ready"), (json!(500), "unready"), (json!(700), "unready")]),
+            3,
+        ),
         (4, 100, usages(&[(json!(400), "ready"), (json!(95), "ready"), missing(), missing()]), 3),
         (3, 50, usages(&[(json!(100), "unready"), (json!(450), "ready"), missing()]), 3),
-        (4, 50, usages(&[(json!(100), "unready"), (json!(100), "ready"), (json!(100), "ready"), missing()]), 3),
-        (2, 30, usages(&[(json!(500), "ready"), (json!(700), "ready"), (json!(null), "failed")]), 4),
-        (5, 50, usages(&[(json!(100), "ready"), (json!(null), "pending"), (json!(null), "pending")]), 1),
+        (
+            4,
+            50,
+            usages(&[
+                (json!(100), "unready"),
+                (json!(100), "ready"),
+                (json!(100), "ready"),
+                missing(),
+            ]),
+            3,
+        ),
+        (
+            2,
+            30,
+            usages(&[(json!(500), "ready"), (json!(700), "ready"), (json!(null), "failed")]),
+            4,
+        ),
+        (
+            5,
+            50,
+            usages(&[(json!(100), "ready"), (json!(null), "pending"), (json!(null), "pending")]),
+            1,
+        ),
     ] {
-        let case =
-            json!({"metric": "cpu utilization", "current_replicas": current, "target_percent": target, "pods": pods});
+        let case = json!({"metric": "cpu utilization", "current_replicas": current, "target_percent": target, "pods": pods});
         assert_expected("hpa", &case, &json!(expected));
     }
     for (metric, current, values, target, ready, expected) in [
@@ -700,20 +886,52 @@ fn the_autoscaler_multiplies_pods_by_the_ratio() {
 #[test]
 fn invalid_input_is_reported_with_its_path() {
     let documents =
-        serde_json::Deserializer::from_str(include_str!("../../../../tests/oracles/kube.json")).into_iter::<Value>();
+        serde_json::Deserializer::from_str(include_str!("../../../../tests/oracles/kube.json"))
+            .into_iter::<Value>();
     let documents: Vec<Value> = documents.map(|document| document.expect("a document")).collect();
     let case = |kind: &str, plugin: &str| {
-        let of_kind = documents.iter().find(|document| document["kind"] == format!("kube/{kind}")).unwrap();
+        let of_kind =
+            documents.iter().find(|document| document["kind"] == format!("kube/{kind}")).unwrap();
         let mut cases = of_kind["cases"].as_array().unwrap().iter();
         let key = if kind == "hpa" { "metric" } else { "plugin" };
         cases.find(|case| case[key].as_str().unwrap().ends_with(plugin)).unwrap().clone()
     };
     for (kind, plugin, path, value, expected) in [
-        ("noderesources", "LeastAllocated", "/plugin", json!("x"), "plugin: expected NodeResourcesFit/LeastAllocated,"),
-        ("noderesources", "LeastAllocated", "/pod", json!(null), "pod: missing: expected an object of quantities"),
-        ("noderesources", "LeastAllocated", "/pod", json!({"cpu": -1}), "pod.cpu: expected a whole number from 0 to"),
-        ("noderesources", "LeastAllocated", "/pod", json!({"cpu": "100m"}), "pod.cpu: expected a whole number from 0"),
-        ("noderesources", "LeastAllocated", "/nodes/1/name", json!("node1"), "nodes[1].name: there is a node"),
+        (
+            "noderesources",
+            "LeastAllocated",
+            "/plugin",
+            json!("x"),
+            "plugin: expected NodeResourcesFit/LeastAllocated,",
+        ),
+        (
+            "noderesources",
+            "LeastAllocated",
+            "/pod",
+            json!(null),
+            "pod: missing: expected an object of quantities",
+        ),
+        (
+            "noderesources",
+            "LeastAllocated",
+            "/pod",
+            json!({"cpu": -1}),
+            "pod.cpu: expected a whole number from 0 to",
+        ),
+        (
+            "noderesources",
+            "LeastAllocated",
+            "/pod",
+            json!({"cpu": "100m"}),
+            "pod.cpu: expected a whole number from 0",
+        ),
+        (
+            "noderesources",
+            "LeastAllocated",
+            "/nodes/1/name",
+            json!("node1"),
+            "nodes[1].name: there is a node",
+        ),
         (
             "noderesources",
             "LeastAllocated",
@@ -742,7 +960,13 @@ fn invalid_input_is_reported_with_its_path() {
             json!([{"node": "z", "requests": {}}]),
             "existing[0].node: expected the name of a node",
         ),
-        ("noderesources", "CapacityRatio", "/shape", json!([]), "shape: points: expected at least one point"),
+        (
+            "noderesources",
+            "CapacityRatio",
+            "/shape",
+            json!([]),
+            "shape: points: expected at least one point",
+        ),
         (
             "noderesources",
             "CapacityRatio",
@@ -750,7 +974,13 @@ fn invalid_input_is_reported_with_its_path() {
             json!([[50, 1], [50, 2]]),
             "shape: points[1]: expected more than 50",
         ),
-        ("node_affinity", "score", "/preferred", json!(null), "preferred: missing: expected a list"),
+        (
+            "node_affinity",
+            "score",
+            "/preferred",
+            json!(null),
+            "preferred: missing: expected a list",
+        ),
         (
             "node_affinity",
             "score",
@@ -801,7 +1031,13 @@ fn invalid_input_is_reported_with_its_path() {
             json!(""),
             "pod_terms[0].topology: expected the name of a label",
         ),
-        ("interpod_affinity", "score", "/hard_pod_affinity_weight", json!(null), "hard_pod_affinity_weight: missing"),
+        (
+            "interpod_affinity",
+            "score",
+            "/hard_pod_affinity_weight",
+            json!(null),
+            "hard_pod_affinity_weight: missing",
+        ),
         (
             "topology_spread",
             "filter",
@@ -816,9 +1052,21 @@ fn invalid_input_is_reported_with_its_path() {
             json!({"max_skew": 1, "topology": "zone", "min_domains": 0}),
             "constraints[0].min_domains: expected a whole number from 1",
         ),
-        ("topology_spread", "filter", "/pods/0/node", json!(7), "pods[0].node: expected a text, not 7"),
+        (
+            "topology_spread",
+            "filter",
+            "/pods/0/node",
+            json!(7),
+            "pods[0].node: expected a text, not 7",
+        ),
         ("topology_spread", "score", "/other_nodes", json!(null), "other_nodes: missing"),
-        ("preemption", "candidate", "/node_capacity_cpu", json!(null), "node_capacity_cpu: missing"),
+        (
+            "preemption",
+            "candidate",
+            "/node_capacity_cpu",
+            json!(null),
+            "node_capacity_cpu: missing",
+        ),
         (
             "preemption",
             "candidate",
@@ -833,10 +1081,28 @@ fn invalid_input_is_reported_with_its_path() {
             json!(-5),
             "nodes.node1[0].cpu: expected a whole number from 0",
         ),
-        ("hpa", "utilization", "/metric", json!("qps"), r#"metric: expected "cpu utilization", "pods value""#),
-        ("hpa", "utilization", "/target_percent", json!(0), "target_percent: expected a whole number from 1"),
+        (
+            "hpa",
+            "utilization",
+            "/metric",
+            json!("qps"),
+            r#"metric: expected "cpu utilization", "pods value""#,
+        ),
+        (
+            "hpa",
+            "utilization",
+            "/target_percent",
+            json!(0),
+            "target_percent: expected a whole number from 1",
+        ),
         ("hpa", "utilization", "/pods", json!([]), "pods: expected at least one pod, not 0"),
-        ("hpa", "utilization", "/pods/0/state", json!("asleep"), "pods[0].state: expected one of ready, missing"),
+        (
+            "hpa",
+            "utilization",
+            "/pods/0/state",
+            json!("asleep"),
+            "pods[0].state: expected one of ready, missing",
+        ),
         ("hpa", "pods value", "/values", json!([null]), "values: no ready pod has metrics"),
         ("hpa", "object value", "/values", json!([]), "values: expected at least one value, not 0"),
         ("hpa", "object value", "/ready_replicas", json!(null), "ready_replicas: missing"),
@@ -844,7 +1110,11 @@ fn invalid_input_is_reported_with_its_path() {
         let mut case = case(kind, plugin);
         *case.pointer_mut(path).unwrap_or_else(|| panic!("{kind} has {path}")) = value;
         let error = &answer(kind, &case)["error"];
-        let actual = format!("{}: {}", error["path"].as_str().unwrap_or(""), error["message"].as_str().unwrap_or(""));
+        let actual = format!(
+            "{}: {}",
+            error["path"].as_str().unwrap_or(""),
+            error["message"].as_str().unwrap_or("")
+        );
         assert!(actual.starts_with(&format!("cases[0].{expected}")), "{actual}\n{expected}");
     }
 }

@@ -82,14 +82,23 @@ fn every_kind_has_the_fields_that_are_promised() {
 fn missing_or_mistyped_field_is_reported_with_its_path() {
     for (kind, valid) in valid_cases() {
         for key in valid.as_object().unwrap().keys() {
-            for invalid in [Value::Null, json!("word"), json!(-1), json!({"a": 1}), json!([[["deep"]]])] {
+            for invalid in
+                [Value::Null, json!("word"), json!(-1), json!({"a": 1}), json!([[["deep"]]])]
+            {
                 let mut case = valid.clone();
                 case[key] = invalid.clone();
                 let (actual, all_solved) = answers(kind, &[case, valid.clone()]);
                 let path = actual[0]["error"]["path"].as_str().unwrap_or_default();
-                assert!(path.starts_with(&format!("cases[0].{key}")), "{kind} {key} {invalid}: {}", actual[0]);
+                assert!(
+                    path.starts_with(&format!("cases[0].{key}")),
+                    "{kind} {key} {invalid}: {}",
+                    actual[0]
+                );
                 assert!(!all_solved, "{kind}: the other case is solved all the same");
-                assert!(actual[1].get("error").is_none(), "{kind}: the other case is solved all the same");
+                assert!(
+                    actual[1].get("error").is_none(),
+                    "{kind}: the other case is solved all the same"
+                );
             }
         }
     }
@@ -156,23 +165,63 @@ fn empty_decimal_and_huge_inputs_are_solved() {
     let large = 1_u64 << 53;
     for (kind, case, key, expected) in [
         ("job_shop", json!({"machines": 1, "jobs": []}), "optimum", json!(0)),
-        ("job_shop", json!({"machines": 2, "jobs": [[[0, 3], [0, 4], [1, 0]], [[0, 2.5]]]}), "optimum", json!(9.5)),
-        ("job_shop", json!({"machines": 1, "jobs": [[[0, large - 1]]]}), "optimum", json!((large - 1) as f64)),
+        (
+            "job_shop",
+            json!({"machines": 2, "jobs": [[[0, 3], [0, 4], [1, 0]], [[0, 2.5]]]}),
+            "optimum",
+            json!(9.5),
+        ),
+        (
+            "job_shop",
+            json!({"machines": 1, "jobs": [[[0, large - 1]]]}),
+            "optimum",
+            json!((large - 1) as f64),
+        ),
         ("bin_packing_1d", json!({"capacity": 0, "items": []}), "optimum", json!(0)),
         ("bin_packing_1d", json!({"capacity": 0, "items": [0, 0]}), "optimum", json!(1)),
-        ("bin_packing_1d", json!({"capacity": 1, "items": [0.4, 0.8, 0.1, 0.4, 0.2, 0.1]}), "optimum", json!(2)),
+        (
+            "bin_packing_1d",
+            json!({"capacity": 1, "items": [0.4, 0.8, 0.1, 0.4, 0.2, 0.1]}),
+            "optimum",
+            json!(2),
+        ),
         ("bin_packing_1d", json!({"capacity": large, "items": [large, 1, 0]}), "optimum", json!(2)),
-        ("vector_bin_packing_2d", json!({"capacity": [0, 4.5], "items": [[0, 2.25], [0, 2.25]]}), "optimum", json!(1)),
-        ("heterogeneous_min_cost", json!({"nodes": [], "items": [], "anti_affinity_pairs": []}), "min_cost", json!(0)),
+        (
+            "vector_bin_packing_2d",
+            json!({"capacity": [0, 4.5], "items": [[0, 2.25], [0, 2.25]]}),
+            "optimum",
+            json!(1),
+        ),
+        (
+            "heterogeneous_min_cost",
+            json!({"nodes": [], "items": [], "anti_affinity_pairs": []}),
+            "min_cost",
+            json!(0),
+        ),
         (
             "generalized_assignment",
             json!({"agents": 1, "jobs": 0, "profit_or_cost": [[]], "consumption": [[]], "capacity": [7]}),
             "optimum_max",
             json!(0),
         ),
-        ("knapsack", json!({"capacity": 0, "weights": [0, 1], "profits": [5, 6]}), "optimum", json!(5)),
-        ("knapsack", json!({"capacity": 2.5, "weights": [1.5, 1], "profits": [0.1, 0.2]}), "optimum", json!(0.3)),
-        ("linear_programs", json!({"sense": "max", "c": [], "A_ub": [], "b_ub": []}), "optimum", json!(0)),
+        (
+            "knapsack",
+            json!({"capacity": 0, "weights": [0, 1], "profits": [5, 6]}),
+            "optimum",
+            json!(5),
+        ),
+        (
+            "knapsack",
+            json!({"capacity": 2.5, "weights": [1.5, 1], "profits": [0.1, 0.2]}),
+            "optimum",
+            json!(0.3),
+        ),
+        (
+            "linear_programs",
+            json!({"sense": "max", "c": [], "A_ub": [], "b_ub": []}),
+            "optimum",
+            json!(0),
+        ),
         (
             "linear_programs",
             json!({"sense": "max", "c": [1, 1], "A_ub": [[1, 2]], "b_ub": [4], "bounds": [[null, 1], [0, 9]]}),

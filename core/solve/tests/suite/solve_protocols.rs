@@ -7,8 +7,10 @@ use switchyard_solve::solve;
 
 /// Returns every case as `(kind, case)`.
 fn cases() -> Vec<(Value, Value)> {
-    let documents = serde_json::Deserializer::from_str(include_str!("../../../../tests/oracles/protocols.json"))
-        .into_iter::<Value>();
+    let documents = serde_json::Deserializer::from_str(include_str!(
+        "../../../../tests/oracles/protocols.json"
+    ))
+    .into_iter::<Value>();
     let cases_of = |document: Value| {
         let cases = document["cases"].as_array().unwrap().clone();
         cases.into_iter().map(move |case| (document["kind"].clone(), case))
@@ -17,12 +19,16 @@ fn cases() -> Vec<(Value, Value)> {
 }
 
 fn answer(kind: &Value, case: &Value) -> Value {
-    serde_json::from_str::<Value>(&solve(&json!({"kind": kind, "cases": [case]}).to_string()).text).unwrap()[0].take()
+    serde_json::from_str::<Value>(&solve(&json!({"kind": kind, "cases": [case]}).to_string()).text)
+        .unwrap()[0]
+        .take()
 }
 
 fn holds(expected: &Value, actual: &Value) -> bool {
     match (expected, actual) {
-        (Value::Object(expected), Value::Object(_)) => expected.iter().all(|(key, value)| holds(value, &actual[key])),
+        (Value::Object(expected), Value::Object(_)) => {
+            expected.iter().all(|(key, value)| holds(value, &actual[key]))
+        }
         (Value::Array(expected), Value::Array(actual)) => {
             expected.len() == actual.len()
                 && expected.iter().zip(actual).all(|(expected, actual)| holds(expected, actual))
@@ -33,18 +39,26 @@ fn holds(expected: &Value, actual: &Value) -> bool {
 }
 
 fn check(ids: &str) {
-    for (kind, mut case) in cases().into_iter().filter(|(_, case)| ids.split(' ').any(|id| case["id"] == id)) {
+    for (kind, mut case) in
+        cases().into_iter().filter(|(_, case)| ids.split(' ').any(|id| case["id"] == id))
+    {
         let expectations = case["then"].take();
         let answer = answer(&kind, &case);
         assert!(answer["error"].is_null(), "{}: {answer}", case["id"]);
-        let is_sent = |wanted: &Value| answer["sends"].as_array().unwrap().iter().any(|sent| holds(wanted, sent));
+        let is_sent = |wanted: &Value| {
+            answer["sends"].as_array().unwrap().iter().any(|sent| holds(wanted, sent))
+        };
         for (key, expected) in expectations.as_object().unwrap() {
             let is_met = match (key.as_str(), expected) {
                 ("sends", Value::Array(wanted)) => wanted.iter().all(is_sent),
                 ("sendsNot", Value::Array(unwanted)) => !unwanted.iter().any(is_sent),
                 _ => holds(expected, &answer[key]),
             };
-            assert!(is_met, "{} ({}): {key} is not {expected} in {answer}", case["id"], case["source"]);
+            assert!(
+                is_met,
+                "{} ({}): {key} is not {expected} in {answer}",
+                case["id"], case["source"]
+            );
         }
     }
 }
@@ -122,13 +136,20 @@ rules! {
 #[cfg(not(target_arch = "wasm32"))]
 fn pointers(value: &Value, pointer: &str) -> Vec<String> {
     let children: Vec<_> = match value {
-        Value::Object(fields) => fields.iter().map(|(key, value)| (format!("{pointer}/{key}"), value)).collect(),
-        Value::Array(items) => {
-            items.iter().enumerate().map(|(key, value)| (format!("{pointer}/{key}"), value)).collect()
+        Value::Object(fields) => {
+            fields.iter().map(|(key, value)| (format!("{pointer}/{key}"), value)).collect()
         }
+        Value::Array(items) => items
+            .iter()
+            .enumerate()
+            .map(|(key, value)| (format!("{pointer}/{key}"), value))
+            .collect(),
         _ => Vec::new(),
     };
-    children.into_iter().flat_map(|(pointer, value)| pointers(value, &pointer).into_iter().chain([pointer])).collect()
+    children
+        .into_iter()
+        .flat_map(|(pointer, value)| pointers(value, &pointer).into_iter().chain([pointer]))
+        .collect()
 }
 
 #[cfg(not(target_arch = "wasm32"))]
@@ -138,12 +159,22 @@ fn a_case_with_any_value_replaced_gets_an_answer_or_an_error() {
     for (kind, mut case) in cases() {
         case["then"].take();
         for pointer in pointers(&case, "") {
-            for replacement in [json!(null), json!(0), json!(1), json!(3), json!(1_000_000_000), json!("x"), json!([])]
-            {
+            for replacement in [
+                json!(null),
+                json!(0),
+                json!(1),
+                json!(3),
+                json!(1_000_000_000),
+                json!("x"),
+                json!([]),
+            ] {
                 let mut changed = case.clone();
                 *changed.pointer_mut(&pointer).unwrap() = replacement.clone();
-                if !std::panic::catch_unwind(|| answer(&kind, &changed).is_object()).unwrap_or(false) {
-                    panics.push(format!("{} {pointer} {replacement}", case["id"].as_str().unwrap()));
+                if !std::panic::catch_unwind(|| answer(&kind, &changed).is_object())
+                    .unwrap_or(false)
+                {
+                    panics
+                        .push(format!("{} {pointer} {replacement}", case["id"].as_str().unwrap()));
                 }
             }
         }

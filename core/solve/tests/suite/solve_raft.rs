@@ -8,8 +8,9 @@ use switchyard_solve::solve;
 
 fn document(kind: &str) -> Value {
     let text = include_str!("../../../../tests/oracles/raft.json");
-    let mut documents =
-        serde_json::Deserializer::from_str(text).into_iter::<Value>().map(|document| document.expect("a document"));
+    let mut documents = serde_json::Deserializer::from_str(text)
+        .into_iter::<Value>()
+        .map(|document| document.expect("a document"));
     documents.find(|document| document["kind"] == kind).expect("the file has this kind")
 }
 
@@ -34,9 +35,9 @@ fn holds(expected: &Value, actual: &Value) -> bool {
         }
     };
     match (expected, actual) {
-        (Value::Object(expected), Value::Object(actual)) => {
-            expected.iter().all(|(key, value)| holds(value, actual.get(key).unwrap_or(&Value::Null)))
-        }
+        (Value::Object(expected), Value::Object(actual)) => expected
+            .iter()
+            .all(|(key, value)| holds(value, actual.get(key).unwrap_or(&Value::Null))),
         (Value::String(text), Value::Number(number)) => {
             number.as_u64().and_then(|number| compared(text, number)) == Some(true)
         }
@@ -45,7 +46,9 @@ fn holds(expected: &Value, actual: &Value) -> bool {
 }
 
 fn claim_holds(key: &str, expected: &Value, answer: &Value) -> bool {
-    let sends = |wanted: &Value| answer["sends"].as_array().expect("a list").iter().any(|sent| holds(wanted, sent));
+    let sends = |wanted: &Value| {
+        answer["sends"].as_array().expect("a list").iter().any(|sent| holds(wanted, sent))
+    };
     match (key, expected) {
         ("role", Value::Array(roles)) => roles.contains(&answer["role"]),
         ("sends", Value::Array(wanted)) => wanted.iter().all(sends),
@@ -88,10 +91,22 @@ fn invalid_input_is_reported_with_its_path() {
         (json!({"voters": null}), "voters", "missing: expected a list"),
         (json!({"self": 99}), "self", "expected a whole number from 0 to 15, not 99"),
         (json!({"given": {"role": "king", "term": 1}}), "given.role", "expected \"follower\""),
-        (json!({"given": {"role": "follower", "term": 1, "commit": 3}}), "given.commit", "the log ends at 0"),
-        (json!({"given": {"role": "leader", "term": 1, "match": {"x": 1}}}), "given.match", "\"x\" is not a server"),
+        (
+            json!({"given": {"role": "follower", "term": 1, "commit": 3}}),
+            "given.commit",
+            "the log ends at 0",
+        ),
+        (
+            json!({"given": {"role": "leader", "term": 1, "match": {"x": 1}}}),
+            "given.match",
+            "\"x\" is not a server",
+        ),
         (json!({"when": [{"type": "Earthquake", "from": 2}]}), "when[0].type", "there is no event"),
-        (json!({"when": [{"type": "AppendEntries", "from": 2, "term": 1}]}), "when[0].prevLogIndex", "missing"),
+        (
+            json!({"when": [{"type": "AppendEntries", "from": 2, "term": 1}]}),
+            "when[0].prevLogIndex",
+            "missing",
+        ),
         (json!({"options": {"preVote": 1}}), "options.preVote", "expected true or false"),
     ] {
         let mut case = json!({"self": 1, "voters": [1, 2, 3], "given": initial, "when": []});
@@ -122,9 +137,13 @@ fn leader(extra_state: &str, events: &str) -> Value {
 /// discarded the next log entry that it needs to send".
 #[test]
 fn a_refusal_that_hints_below_the_snapshot_leads_to_the_snapshot() {
-    for matched in
-        ["", r#", "match": {"1": 0}"#, r#", "match": {"1": 2}"#, r#", "match": {"1": 5}"#, r#", "match": {"1": 7}"#]
-    {
+    for matched in [
+        "",
+        r#", "match": {"1": 0}"#,
+        r#", "match": {"1": 2}"#,
+        r#", "match": {"1": 5}"#,
+        r#", "match": {"1": 7}"#,
+    ] {
         let refusal = r#"{"type": "AppendEntriesReply", "from": 1, "term": 4, "success": false,
             "rejectHint": {"index": 2, "term": 1}}"#;
         let answer = leader(matched, refusal);
@@ -134,8 +153,9 @@ fn a_refusal_that_hints_below_the_snapshot_leads_to_the_snapshot() {
 
 #[test]
 fn a_hint_counts_under_any_of_its_names_and_after_an_earlier_refusal() {
-    let refusal =
-        |hint: &str| format!(r#"{{"type": "AppendEntriesReply", "from": 1, "term": 4, "success": false{hint}}}"#);
+    let refusal = |hint: &str| {
+        format!(r#"{{"type": "AppendEntriesReply", "from": 1, "term": 4, "success": false{hint}}}"#)
+    };
     let hints = [
         r#", "rejectHint": 2"#,
         r#", "hint": {"index": 2}"#,
@@ -144,7 +164,9 @@ fn a_hint_counts_under_any_of_its_names_and_after_an_earlier_refusal() {
         r#", "matchIndex": 2"#,
         r#", "last_log_index": 4"#,
     ];
-    for events in hints.iter().flat_map(|hint| [refusal(hint), format!("{}, {}", refusal(""), refusal(hint))]) {
+    for events in
+        hints.iter().flat_map(|hint| [refusal(hint), format!("{}, {}", refusal(""), refusal(hint))])
+    {
         assert_eq!(leader("", &events)["sends"][0]["type"], "InstallSnapshot", "{events}");
     }
     assert_eq!(leader("", &refusal(r#", "hint": 6"#))["sends"][0]["prevLogIndex"], 6);
@@ -158,5 +180,8 @@ fn a_transfer_is_given_up_after_an_election_timeout() {
     let transfer = r#"{"type": "TransferLeader", "to": 1}"#;
     let request = r#"{"type": "ClientRequest"}"#;
     assert_eq!(length(&format!("{transfer}, {request}")), Some(2));
-    assert_eq!(length(&format!(r#"{transfer}, {{"type": "ElectionTimeout"}}, {request}"#)), Some(3));
+    assert_eq!(
+        length(&format!(r#"{transfer}, {{"type": "ElectionTimeout"}}, {request}"#)),
+        Some(3)
+    );
 }

@@ -35,7 +35,8 @@ fn with(jobs: &Value, key: &str, value: i64) -> Value {
 }
 
 fn schedule(policy: &str, params: &Value, jobs: &Value) -> Value {
-    let case = json!({"policy": policy, "params": params, "tie_break": "arrival first", "jobs": jobs});
+    let case =
+        json!({"policy": policy, "params": params, "tie_break": "arrival first", "jobs": jobs});
     let answers = solve(&json!({"kind": "cpu_sched/cases", "cases": [case]}).to_string());
     assert!(answers.all_solved, "{}", answers.text);
     let mut answers: Value = serde_json::from_str(&answers.text).expect("answers are JSON");
@@ -274,11 +275,15 @@ fn weights_of_3121_and_1024_are_slices_of_36_and_12_ms() {
         {"id": "A", "arrival": 0, "length": 1_000, "weight": 3121},
         {"id": "B", "arrival": 0, "length": 1_000, "weight": 1024},
     ]);
-    let trace = schedule("cfs", &json!({"sched_latency": 48, "min_granularity": 6}), &jobs)["trace"].take();
+    let trace =
+        schedule("cfs", &json!({"sched_latency": 48, "min_granularity": 6}), &jobs)["trace"].take();
     let slices = trace.as_array().unwrap()[..4].iter();
-    let slices: Vec<_> = slices.map(|entry| entry[1].as_f64().unwrap() - entry[0].as_f64().unwrap()).collect();
+    let slices: Vec<_> =
+        slices.map(|entry| entry[1].as_f64().unwrap() - entry[0].as_f64().unwrap()).collect();
     assert!(
-        slices.chunks(2).all(|pair| (pair[0] - 36.14).abs() < 0.01 && (pair[1] - 11.86).abs() < 0.01),
+        slices
+            .chunks(2)
+            .all(|pair| (pair[0] - 36.14).abs() < 0.01 && (pair[1] - 11.86).abs() < 0.01),
         "{slices:?}"
     );
 }
@@ -312,12 +317,14 @@ workload:
         world.run(Time(1_000_000_000), &mut trace);
         let quanta = 10_000.0_f64;
         for (task, tickets) in (0..).zip([1.0, 4.0, 15.0]) {
-            let is_start =
-                |event: &&Event| matches!(event.kind, EventKind::TaskStarted { task: TaskId(id), .. } if id == task);
+            let is_start = |event: &&Event| matches!(event.kind, EventKind::TaskStarted { task: TaskId(id), .. } if id == task);
             let won = trace.iter().filter(is_start).count() as f64;
             let share = tickets / 20.0_f64;
             let spread = (quanta * share * (1.0 - share)).sqrt();
-            assert!((won - quanta * share).abs() < 4.0 * spread, "seed {seed}: {won} quanta for {tickets} tickets");
+            assert!(
+                (won - quanta * share).abs() < 4.0 * spread,
+                "seed {seed}: {won} quanta for {tickets} tickets"
+            );
             win_counts.push(won);
         }
     }

@@ -25,7 +25,10 @@ fn answer(kind: &str, case: &Value) -> Value {
 fn schedule(policy: &str, params: Value, jobs: &[Job]) -> Value {
     let job = |(id, job): (usize, &Job)| json!({"id": id, "arrival": job.arrival, "length": job.length, "deadline": job.deadline, "weight": job.weight});
     let jobs: Vec<_> = jobs.iter().enumerate().map(job).collect();
-    answer("cpu_sched/cases", &json!({"policy": policy, "params": params, "tie_break": "id", "jobs": jobs}))
+    answer(
+        "cpu_sched/cases",
+        &json!({"policy": policy, "params": params, "tie_break": "id", "jobs": jobs}),
+    )
 }
 
 fn column(answer: &Value, key: &str) -> Vec<i64> {
@@ -52,7 +55,12 @@ fn jobs(max_count: usize) -> impl Strategy<Value = Vec<Job>> {
 }
 
 /// Returns the minimum cost over all ways to give each tick to an arrived job. `cost` prices one completion, and `join` (sum or maximum) combines the prices, starting from `identity`.
-fn best(jobs: &[Job], cost: &dyn Fn(&Job, i64) -> i64, join: fn(i64, i64) -> i64, identity: i64) -> i64 {
+fn best(
+    jobs: &[Job],
+    cost: &dyn Fn(&Job, i64) -> i64,
+    join: fn(i64, i64) -> i64,
+    identity: i64,
+) -> i64 {
     struct Search<'a> {
         jobs: &'a [Job],
         cost: &'a dyn Fn(&Job, i64) -> i64,
@@ -68,14 +76,19 @@ fn best(jobs: &[Job], cost: &dyn Fn(&Job, i64) -> i64, join: fn(i64, i64) -> i64
             if let Some(cached) = self.memo.get(&(now, remaining.clone())) {
                 return *cached;
             }
-            let ready: Vec<_> =
-                (0..remaining.len()).filter(|job| remaining[*job] > 0 && self.jobs[*job].arrival <= now).collect();
+            let ready: Vec<_> = (0..remaining.len())
+                .filter(|job| remaining[*job] > 0 && self.jobs[*job].arrival <= now)
+                .collect();
             let after = |search: &mut Self, job: usize| {
                 let mut remaining = remaining.clone();
                 remaining[job] -= 1;
                 let done = remaining[job] == 0;
                 let rest = search.min_cost_from(now + 1, remaining);
-                if done { (search.join)(rest, (search.cost)(&search.jobs[job], now + 1)) } else { rest }
+                if done {
+                    (search.join)(rest, (search.cost)(&search.jobs[job], now + 1))
+                } else {
+                    rest
+                }
             };
             let found = if ready.is_empty() {
                 self.min_cost_from(now + 1, remaining.clone())
@@ -102,7 +115,8 @@ fn utilisation(tasks: &[(i64, i64)]) -> f64 {
 
 /// Returns the number of jobs that are due by `horizon` and miss their deadline.
 fn missed(policy: &str, tasks: &[(i64, i64)], horizon: i64) -> usize {
-    let task_json: Vec<_> = tasks.iter().map(|(period, wcet)| json!({"period": period, "wcet": wcet})).collect();
+    let task_json: Vec<_> =
+        tasks.iter().map(|(period, wcet)| json!({"period": period, "wcet": wcet})).collect();
     let case = json!({"policy": policy, "params": {"horizon": horizon}, "tie_break": "id", "tasks": task_json});
     let actual = answer("cpu_sched/cases", &case);
     actual["jobs"].as_array().unwrap().iter().filter(|job| job["missed"] == json!(true)).count()
@@ -128,7 +142,9 @@ fn run_batch(queue: &str, jobs: &[(u64, u64, u64, u64)], as_estimated: bool) -> 
     let task = |(arrival, length, cpu, factor): &(u64, u64, u64, u64)| {
         let estimate = length * factor;
         let work = if as_estimated { estimate } else { *length };
-        format!("      - {{arrival: {arrival}s, work: {work}s, cpu: {cpu}, estimate: {estimate}s}}\n")
+        format!(
+            "      - {{arrival: {arrival}s, work: {work}s, cpu: {cpu}, estimate: {estimate}s}}\n"
+        )
     };
     let tasks: String = jobs.iter().map(task).collect();
     let text = format!(
@@ -165,13 +181,18 @@ fn users() -> impl Strategy<Value = (Vec<u32>, Vec<Vec<u32>>)> {
 /// Returns each user's number of tasks and each resource's usage under dominant resource fairness.
 fn shared(capacity: &[u32], demands: &[Vec<u32>]) -> (Vec<f64>, Vec<f64>) {
     let actual = answer("fairness/drf", &json!({"capacity": capacity, "demands": demands}));
-    let numbers = |key: &str| actual[key].as_array().unwrap().iter().map(|n| n.as_f64().unwrap()).collect();
+    let numbers =
+        |key: &str| actual[key].as_array().unwrap().iter().map(|n| n.as_f64().unwrap()).collect();
     (numbers("tasks"), numbers("used"))
 }
 
 /// Returns how many tasks of size `demand` fit into `amounts`.
 fn enough_for(amounts: &[f64], demand: &[u32]) -> f64 {
-    amounts.iter().zip(demand).map(|(amount, demand)| amount / f64::from(*demand)).fold(f64::INFINITY, f64::min)
+    amounts
+        .iter()
+        .zip(demand)
+        .map(|(amount, demand)| amount / f64::from(*demand))
+        .fold(f64::INFINITY, f64::min)
 }
 
 proptest! {
@@ -373,8 +394,12 @@ fn grahams_bound_is_tight() {
         let lengths: Vec<_> = pairs.chain([m; 3]).collect();
         let job = |length: &i64| Job { arrival: 0, length: *length, deadline: 99, weight: 1 };
         let jobs: Vec<_> = lengths.iter().map(job).collect();
-        assert_eq!(schedule("lpt", json!({"servers": m}), &jobs)["makespan"].as_i64(), Some(4 * m - 1));
-        let reference = answer("cpu_sched/parallel_makespan", &json!({"machines": m, "lengths": lengths}));
+        assert_eq!(
+            schedule("lpt", json!({"servers": m}), &jobs)["makespan"].as_i64(),
+            Some(4 * m - 1)
+        );
+        let reference =
+            answer("cpu_sched/parallel_makespan", &json!({"machines": m, "lengths": lengths}));
         assert_eq!(reference["optimal"].as_i64(), Some(3 * m));
     }
 }

@@ -1,7 +1,8 @@
 //! Formats the answers of `switchyard cluster` as sentences and tables.
 
 use switchyard::cluster::{
-    Explanation, Fits, Group, Move, Overview, Repack, Sentence, SetbackKind, WhatIf, amount, fill, listed, span,
+    Explanation, Fits, Group, Move, Overview, Repack, Sentence, SetbackKind, WhatIf, amount, fill,
+    listed, span,
 };
 
 pub fn overview(overview: &Overview) -> String {
@@ -16,7 +17,10 @@ pub fn overview(overview: &Overview) -> String {
             share,
         ]
     });
-    let pending = overview.pending.iter().map(|group| vec![group.pod.clone(), (1 + group.alike.len()).to_string()]);
+    let pending = overview
+        .pending
+        .iter()
+        .map(|group| vec![group.pod.clone(), (1 + group.alike.len()).to_string()]);
     fill("{0} {0|node|nodes} with {1} {1|pod|pods}; {2} pending\n", &counts)
         + &table(&["resource", "requested", "allocatable", "share"], usage.collect())
         + &groups(&["zone", "nodes"], &overview.zones)
@@ -35,23 +39,38 @@ pub fn all_explanations(explanations: &[Explanation]) -> String {
 
 pub fn explanation(explanation: &Explanation) -> String {
     let rows = explanation.rows.iter().enumerate().map(|(filter_index, row)| {
-        let node_groups = explanation.zones.iter().flat_map(|zone| zone.bars.iter().map(move |group| (zone, group)));
-        let ruled_out = node_groups.filter(|(_, group)| group.passed == filter_index).map(|(zone, group)| {
-            let nodes = match &group.nodes[..] {
-                [node] => node.clone(),
-                many if zone.name.is_empty() => format!("{} nodes", many.len()),
-                many => format!("{} in {}", many.len(), zone.name),
-            };
-            if group.found.is_empty() { nodes } else { format!("{nodes} ({})", group.found) }
-        });
+        let node_groups = explanation
+            .zones
+            .iter()
+            .flat_map(|zone| zone.bars.iter().map(move |group| (zone, group)));
+        let ruled_out =
+            node_groups.filter(|(_, group)| group.passed == filter_index).map(|(zone, group)| {
+                let nodes = match &group.nodes[..] {
+                    [node] => node.clone(),
+                    many if zone.name.is_empty() => format!("{} nodes", many.len()),
+                    many => format!("{} in {}", many.len(), zone.name),
+                };
+                if group.found.is_empty() { nodes } else { format!("{nodes} ({})", group.found) }
+            });
         let detail = row.detail.as_ref().map(|detail| format!(", {detail}")).unwrap_or_default();
-        vec![format!("{}{detail}", row.title), row.left.to_string(), ruled_out.collect::<Vec<_>>().join(", ")]
+        vec![
+            format!("{}{detail}", row.title),
+            row.left.to_string(),
+            ruled_out.collect::<Vec<_>>().join(", "),
+        ]
     });
     let remedies = explanation.remedies.iter().map(|remedy| {
-        vec![remedy.change.to_string(), remedy.node.clone().unwrap_or("new".into()), remedy.effect.to_string()]
+        vec![
+            remedy.change.to_string(),
+            remedy.node.clone().unwrap_or("new".into()),
+            remedy.effect.to_string(),
+        ]
     });
-    format!("{}\n{}\n", format!("{}  {}", explanation.pod, joined(&explanation.about)).trim_end(), explanation.cause)
-        + &table(&["filter", &format!("left of {}", explanation.nodes), "ruled out"], rows.collect())
+    format!(
+        "{}\n{}\n",
+        format!("{}  {}", explanation.pod, joined(&explanation.about)).trim_end(),
+        explanation.cause
+    ) + &table(&["filter", &format!("left of {}", explanation.nodes), "ruled out"], rows.collect())
         + &table(&["each alone would help", "node", "effect"], remedies.collect())
         + &explanation
             .message
@@ -70,28 +89,45 @@ pub fn what_if(result: &WhatIf) -> String {
         format!("\n{kind}: {}\n  {}\n", listed(&setback.pods), setback.cause)
     });
     format!("{}\n{}", joined(&result.summary), setbacks.collect::<String>())
-        + &table(&["outages"], result.outages.iter().map(|outage| vec![outage.to_string()]).collect())
+        + &table(
+            &["outages"],
+            result.outages.iter().map(|outage| vec![outage.to_string()]).collect(),
+        )
         + &moves(result.moves.iter())
 }
 
 pub fn fits(fits: &Fits) -> String {
-    format!("{}\n{}\n", format!("{}  {}", fits.pod, fits.requests.join(", ")).trim_end(), fits.summary)
-        + &fits.limit.as_ref().map(|limit| format!("The next one: {limit}\n")).unwrap_or_default()
+    format!(
+        "{}\n{}\n",
+        format!("{}  {}", fits.pod, fits.requests.join(", ")).trim_end(),
+        fits.summary
+    ) + &fits.limit.as_ref().map(|limit| format!("The next one: {limit}\n")).unwrap_or_default()
         + &table(
             &["stranded", "nodes"],
-            fits.stranded.iter().map(|stranded| vec![stranded.summary.to_string(), listed(&stranded.nodes)]).collect(),
+            fits.stranded
+                .iter()
+                .map(|stranded| vec![stranded.summary.to_string(), listed(&stranded.nodes)])
+                .collect(),
         )
         + &groups(&["node", "room for"], &fits.nodes)
 }
 
 pub fn repack(repack: &Repack) -> String {
     let kept_node_rows = repack.kept.iter().map(|kept_node| {
-        vec![kept_node.node.clone(), kept_node.pod.clone().unwrap_or_default(), kept_node.cause.to_string()]
+        vec![
+            kept_node.node.clone(),
+            kept_node.pod.clone().unwrap_or_default(),
+            kept_node.cause.to_string(),
+        ]
     });
     format!("{}\n", repack.summary)
         + &table(
             &["freed", "moves"],
-            repack.freed.iter().map(|freed| vec![freed.node.clone(), freed.moves.len().to_string()]).collect(),
+            repack
+                .freed
+                .iter()
+                .map(|freed| vec![freed.node.clone(), freed.moves.len().to_string()])
+                .collect(),
         )
         + &moves(repack.freed.iter().flat_map(|freed| &freed.moves))
         + &table(&["kept", "by", "cause"], kept_node_rows.collect())
@@ -99,7 +135,10 @@ pub fn repack(repack: &Repack) -> String {
 
 fn moves<'a>(moves: impl Iterator<Item = &'a Move>) -> String {
     let row = |pod_move: &Move| {
-        let (from, down) = pod_move.from.clone().map_or(("-".into(), "-".into()), |from| (from, span(pod_move.down)));
+        let (from, down) = pod_move
+            .from
+            .clone()
+            .map_or(("-".into(), "-".into()), |from| (from, span(pod_move.down)));
         vec![
             pod_move.pod.clone(),
             from,
@@ -113,7 +152,10 @@ fn moves<'a>(moves: impl Iterator<Item = &'a Move>) -> String {
 }
 
 fn groups(header: &[&str], groups: &[Group]) -> String {
-    table(header, groups.iter().map(|group| vec![group.name.clone(), group.count.to_string()]).collect())
+    table(
+        header,
+        groups.iter().map(|group| vec![group.name.clone(), group.count.to_string()]).collect(),
+    )
 }
 
 fn joined(sentences: &[Sentence]) -> String {

@@ -24,7 +24,10 @@ pub struct CodeGrader<'a> {
 
 impl<'a> CodeGrader<'a> {
     pub fn new(assignment: &'a Assignment, page_url: &'a str) -> Result<Self> {
-        ensure!(assignment.file().choices.is_empty(), "a prediction gives no code, so there is nothing to grade");
+        ensure!(
+            assignment.file().choices.is_empty(),
+            "a prediction gives no code, so there is nothing to grade"
+        );
         Ok(Self { assignment, page_url })
     }
 
@@ -32,7 +35,8 @@ impl<'a> CodeGrader<'a> {
         let RunLink { link, additions, .. } = run_link;
         let exercise = self.assignment.exercise_in(&link.scenario).or_else(|| {
             // A run of an earlier version of the exercise is accepted too.
-            exercise::of_scenario(&link.scenario).filter(|earlier| earlier.key == self.assignment.exercise().key)
+            exercise::of_scenario(&link.scenario)
+                .filter(|earlier| earlier.key == self.assignment.exercise().key)
         });
         let exercise = exercise
             .filter(|_| additions == self.assignment.additions())
@@ -47,11 +51,17 @@ impl<'a> CodeGrader<'a> {
         let mut replay_link = RunLink::to(RunConfig::new(link.scenario.clone(), additions.clone()));
         replay_link.link.tree = Tree::single_branch(link.inputs().to_vec());
         let url = format!("{}#{}", self.page_url, replay_link.encode());
-        Ok(TestResult { run_link: Some(url), ..TestResult::failed("the run does not reach every goal".to_owned()) })
+        Ok(TestResult {
+            run_link: Some(url),
+            ..TestResult::failed("the run does not reach every goal".to_owned())
+        })
     }
 
     fn verify(&self, code: &str) -> Result<()> {
-        self.assignment.verify(code).map(drop).map_err(|error| explain(error, self.assignment.name()))
+        self.assignment
+            .verify(code)
+            .map(drop)
+            .map_err(|error| explain(error, self.assignment.name()))
     }
 }
 
@@ -66,11 +76,17 @@ impl Grader for CodeGrader<'_> {
 
     fn grade(&self, attempt: &Attempt) -> Result<GradedWork> {
         let text = text(attempt.file)?;
-        let Some((address, link)) = extract_codes(&text).is_empty().then(|| link_in(&text)).flatten() else {
+        let Some((address, link)) =
+            extract_codes(&text).is_empty().then(|| link_in(&text)).flatten()
+        else {
             return best_code(&text, attempt, |code| self.verify(code));
         };
-        let result = self.grade_run(&link?).unwrap_or_else(|error| TestResult::failed(error.to_string()));
-        Ok(GradedWork { duplicate_key: address.to_owned(), ..GradedWork::from_results(vec![result]) })
+        let result =
+            self.grade_run(&link?).unwrap_or_else(|error| TestResult::failed(error.to_string()));
+        Ok(GradedWork {
+            duplicate_key: address.to_owned(),
+            ..GradedWork::from_results(vec![result])
+        })
     }
 }
 
@@ -103,8 +119,14 @@ impl Grader for PuzzleGrader {
 }
 
 /// Returns the result of the first valid completion code in `text`, or else the failure of the last code. If none is valid and one is damaged, returns an error instead of a score, because that code may have been right.
-fn best_code(text: &str, attempt: &Attempt, verify: impl Fn(&str) -> Result<()>) -> Result<GradedWork> {
-    let mut work = GradedWork::from_results(vec![TestResult::failed("the text holds no completion code".to_owned())]);
+fn best_code(
+    text: &str,
+    attempt: &Attempt,
+    verify: impl Fn(&str) -> Result<()>,
+) -> Result<GradedWork> {
+    let mut work = GradedWork::from_results(vec![TestResult::failed(
+        "the text holds no completion code".to_owned(),
+    )]);
     let (intact, damaged): (Vec<_>, Vec<_>) =
         extract_codes(text).into_iter().partition(|code| exercise::is_intact(code));
     let mut unclear_id = None;
@@ -112,7 +134,9 @@ fn best_code(text: &str, attempt: &Attempt, verify: impl Fn(&str) -> Result<()>)
         let code_student_id = exercise::student_in(&code).unwrap_or_default();
         let result = match verify(&code).map(|()| (attempt.ownership)(&code_student_id)) {
             Ok(Ownership::Accepted) => solved(),
-            Ok(Ownership::Classmate) => TestResult::failed(format!("the code was given to {code_student_id}")),
+            Ok(Ownership::Classmate) => {
+                TestResult::failed(format!("the code was given to {code_student_id}"))
+            }
             Ok(Ownership::Unclear) => {
                 unclear_id = Some(code_student_id);
                 continue;
@@ -125,7 +149,9 @@ fn best_code(text: &str, attempt: &Attempt, verify: impl Fn(&str) -> Result<()>)
         }
     }
     if let Some(id) = unclear_id {
-        bail!("the code was given to {id}, who may be a classmate: give every student the right id");
+        bail!(
+            "the code was given to {id}, who may be a classmate: give every student the right id"
+        );
     }
     ensure!(damaged.is_empty(), Refused::Changed);
     Ok(work)

@@ -26,12 +26,15 @@ impl TokenSink for TextExtractor {
                     return TokenSinkResult::RawData(RawKind::Rawtext);
                 }
             }
-            Token::TagToken(tag) if LINE_BREAK_TAGS.contains(&&*tag.name) && !text.ends_with('\n') => text.push('\n'),
+            Token::TagToken(tag)
+                if LINE_BREAK_TAGS.contains(&&*tag.name) && !text.ends_with('\n') =>
+            {
+                text.push('\n')
+            }
             Token::TagToken(tag) => {
-                let links = tag
-                    .attrs
-                    .iter()
-                    .filter(|attribute| &*attribute.name.local == "href" && attribute.value.contains('#'));
+                let links = tag.attrs.iter().filter(|attribute| {
+                    &*attribute.name.local == "href" && attribute.value.contains('#')
+                });
                 text.extend(links.map(|link| format!("\n{}\n", link.value)));
             }
             Token::CharacterTokens(part) if !self.is_skipped.get() => text.push_str(&part),

@@ -24,10 +24,12 @@ fn suite(report: &Report, graded: &GradedSubmission) -> String {
     let tests = report.test_names.len();
     let failures = failures(graded);
     let errors = tests - graded.results().len();
-    let mut xml =
-        format!("  <testsuite name=\"{name}\" tests=\"{tests}\" failures=\"{failures}\" errors=\"{errors}\">\n");
+    let mut xml = format!(
+        "  <testsuite name=\"{name}\" tests=\"{tests}\" failures=\"{failures}\" errors=\"{errors}\">\n"
+    );
     if let Some(seed) = report.seed {
-        xml += &format!("    <properties><property name=\"seed\" value=\"{seed}\"/></properties>\n");
+        xml +=
+            &format!("    <properties><property name=\"seed\" value=\"{seed}\"/></properties>\n");
     }
     for (index, test) in report.test_names.iter().enumerate() {
         let result = match graded.work.as_ref().map(|work| &work.results[index]) {
@@ -43,7 +45,10 @@ fn suite(report: &Report, graded: &GradedSubmission) -> String {
             }
             Err(reason) => format!("<error message=\"not read: {}\"/>", escaped(reason)),
         };
-        xml += &format!("    <testcase classname=\"{name}\" name=\"{}\">{result}</testcase>\n", escaped(test));
+        xml += &format!(
+            "    <testcase classname=\"{name}\" name=\"{}\">{result}</testcase>\n",
+            escaped(test)
+        );
     }
     xml + "  </testsuite>\n"
 }

@@ -36,10 +36,19 @@ impl Grader for ProgramGrader {
     fn grade(&self, &Attempt { file, all_files, .. }: &Attempt) -> Result<GradedWork> {
         file.bytes.as_ref().map_err(|error| anyhow!("{error}"))?;
         let path = Path::new(&file.path);
-        let unpacked = (!path.is_file()).then(|| unpack(path.parent().unwrap_or(path), all_files)).transpose()?;
-        let program = unpacked.as_ref().map_or_else(|| path.to_owned(), |folder| folder.path().join(file.name()));
-        let test::Grade { is_passed, message: sentence } = test::grade(&program, self.challenge, self.seed.into())?;
-        Ok(GradedWork::from_results(vec![TestResult { passed: is_passed, message: sentence, run_link: None }]))
+        let unpacked = (!path.is_file())
+            .then(|| unpack(path.parent().unwrap_or(path), all_files))
+            .transpose()?;
+        let program = unpacked
+            .as_ref()
+            .map_or_else(|| path.to_owned(), |folder| folder.path().join(file.name()));
+        let test::Grade { is_passed, message: sentence } =
+            test::grade(&program, self.challenge, self.seed.into())?;
+        Ok(GradedWork::from_results(vec![TestResult {
+            passed: is_passed,
+            message: sentence,
+            run_link: None,
+        }]))
     }
 }
 
@@ -47,7 +56,9 @@ impl Grader for ProgramGrader {
 fn unpack(folder: &Path, files: &[File]) -> Result<TempDir> {
     let unpacked = tempfile::tempdir()?;
     for file in files {
-        if let (Ok(relative_path), Ok(bytes)) = (Path::new(&file.path).strip_prefix(folder), &file.bytes) {
+        if let (Ok(relative_path), Ok(bytes)) =
+            (Path::new(&file.path).strip_prefix(folder), &file.bytes)
+        {
             let copy = unpacked.path().join(relative_path);
             fs::create_dir_all(copy.parent().unwrap_or(unpacked.path()))?;
             fs::write(&copy, bytes)?;

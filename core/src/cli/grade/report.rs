@@ -24,7 +24,9 @@ impl TestResult {
 
     /// Returns the message, followed by the link to the run, if any, on a separate line.
     pub fn details(&self) -> String {
-        self.run_link.as_ref().map_or_else(|| self.message.clone(), |run| format!("{}\n{run}", self.message))
+        self.run_link
+            .as_ref()
+            .map_or_else(|| self.message.clone(), |run| format!("{}\n{run}", self.message))
     }
 }
 
@@ -93,8 +95,10 @@ impl Report {
 
     /// Returns, for each submission, the 1-based number of its group of identical submissions, or `None` if it is unique.
     fn duplicate_groups(&self) -> Vec<Option<usize>> {
-        let contents =
-            self.submissions.iter().map(|graded| graded.work.as_ref().map_or("", |work| &work.duplicate_key));
+        let contents = self
+            .submissions
+            .iter()
+            .map(|graded| graded.work.as_ref().map_or("", |work| &work.duplicate_key));
         identical_groups(&contents.collect::<Vec<_>>())
     }
 
@@ -103,29 +107,47 @@ impl Report {
         let groups = self.duplicate_groups();
         let numbers = (1..=self.test_names.len()).map(|number| format!("test {number}"));
         let identical = groups.iter().any(Option::is_some).then(|| "identical".to_owned());
-        let header = ["submission", "score"].map(str::to_owned).into_iter().chain(numbers).chain(identical).collect();
+        let header = ["submission", "score"]
+            .map(str::to_owned)
+            .into_iter()
+            .chain(numbers)
+            .chain(identical)
+            .collect();
         let row = |(graded, group): (&GradedSubmission, &Option<usize>)| {
-            let result_cells =
-                graded.results().iter().map(|result| if result.passed { "pass" } else { "FAIL" }.to_owned());
-            let score = graded
-                .work
-                .as_ref()
-                .map_or("not read".to_owned(), |work| format!("{}/{}", work.score(), work.results.len()));
+            let result_cells = graded
+                .results()
+                .iter()
+                .map(|result| if result.passed { "pass" } else { "FAIL" }.to_owned());
+            let score = graded.work.as_ref().map_or("not read".to_owned(), |work| {
+                format!("{}/{}", work.score(), work.results.len())
+            });
             [one_line(&graded.name), score]
                 .into_iter()
                 .chain(result_cells)
                 .chain(group.map(|number| format!("group {number}")))
                 .collect()
         };
-        let mut rows: Vec<Vec<_>> = [header].into_iter().chain(self.submissions.iter().zip(&groups).map(row)).collect();
+        let mut rows: Vec<Vec<_>> =
+            [header].into_iter().chain(self.submissions.iter().zip(&groups).map(row)).collect();
         let width = rows[0].len();
         rows.iter_mut().for_each(|row| row.resize(width, String::new()));
         let mut text = output::align_columns(&rows, "  ", 60) + "\n";
-        text.extend((1..).zip(&self.test_names).map(|(number, test)| format!("test {number}: {}\n", one_line(test))));
+        text.extend(
+            (1..)
+                .zip(&self.test_names)
+                .map(|(number, test)| format!("test {number}: {}\n", one_line(test))),
+        );
         for graded in self.submissions.iter().filter(|graded| !graded.has_passed()) {
             text += &format!("\n{}\n", one_line(&graded.name));
-            text.extend(graded.work.as_ref().err().map(|reason| format!("  not read: {}\n", one_line(reason))));
-            for (number, result) in (1..).zip(graded.results()).filter(|(_, result)| !result.passed) {
+            text.extend(
+                graded
+                    .work
+                    .as_ref()
+                    .err()
+                    .map(|reason| format!("  not read: {}\n", one_line(reason))),
+            );
+            for (number, result) in (1..).zip(graded.results()).filter(|(_, result)| !result.passed)
+            {
                 text += &format!("  test {number}: {}\n", one_line(&result.message));
                 text.extend(result.run_link.iter().map(|run| format!("    {run}\n")));
             }
@@ -143,10 +165,21 @@ impl Report {
     pub fn csv(&self) -> Result<String> {
         let mut writer = csv::Writer::from_writer(Vec::new());
         let tests = self.test_names.iter().map(String::as_str);
-        let trailing_headers =
-            ["seed", "failure", "link", "state", "student", "id", "email", "code_given_to", "identical"];
-        let header = ["submission", "score", "max_score"].into_iter().chain(tests).chain(trailing_headers);
-        let has_participants = self.submissions.iter().any(|graded| !graded.student.moodle_participant.is_empty());
+        let trailing_headers = [
+            "seed",
+            "failure",
+            "link",
+            "state",
+            "student",
+            "id",
+            "email",
+            "code_given_to",
+            "identical",
+        ];
+        let header =
+            ["submission", "score", "max_score"].into_iter().chain(tests).chain(trailing_headers);
+        let has_participants =
+            self.submissions.iter().any(|graded| !graded.student.moodle_participant.is_empty());
         let header = header.chain(has_participants.then_some("moodle_participant"));
         writer.write_record(header.map(|cell| text_cell(cell).into_owned()))?;
         for (graded, group) in self.submissions.iter().zip(self.duplicate_groups()) {
@@ -195,9 +228,9 @@ impl Report {
                 "moodle_participant": graded.student.moodle_participant,
             })
         };
-        let submissions: Vec<_> = self.submissions.iter().zip(self.duplicate_groups()).map(submission).collect();
-        let document =
-            json!({"exercise": self.exercise, "seed": self.seed, "submissions": submissions, "notes": self.notes});
+        let submissions: Vec<_> =
+            self.submissions.iter().zip(self.duplicate_groups()).map(submission).collect();
+        let document = json!({"exercise": self.exercise, "seed": self.seed, "submissions": submissions, "notes": self.notes});
         Ok(output::json(&document)? + "\n")
     }
 
@@ -215,13 +248,19 @@ impl Report {
                 "visibility": "visible",
             })
         };
-        let tests: Vec<_> =
-            self.test_names.iter().zip(self.submissions.iter().flat_map(GradedSubmission::results)).map(test).collect();
+        let tests: Vec<_> = self
+            .test_names
+            .iter()
+            .zip(self.submissions.iter().flat_map(GradedSubmission::results))
+            .map(test)
+            .collect();
         let summary = format!("Exercise {}.{}", self.exercise, self.seed_hint());
         let mut results = json!({ "output": summary, "output_format": "text", "tests": tests });
         // Gradescope does not display results without a score.
-        if let Some(reason) = self.submissions.iter().find_map(|graded| graded.work.as_ref().err()) {
-            results["output"] = format!("Not read, and not graded: {reason}. Please upload it again.").into();
+        if let Some(reason) = self.submissions.iter().find_map(|graded| graded.work.as_ref().err())
+        {
+            results["output"] =
+                format!("Not read, and not graded: {reason}. Please upload it again.").into();
             results["score"] = 0.into();
         }
         Ok(output::json(&results)? + "\n")

@@ -27,17 +27,29 @@ pub struct ScriptGrader<'a> {
 }
 
 impl<'a> ScriptGrader<'a> {
-    pub fn new(coding: &'a Coding, tests: &'a [Test], seed: u32, page_url: &'a str) -> Result<Self> {
+    pub fn new(
+        coding: &'a Coding,
+        tests: &'a [Test],
+        seed: u32,
+        page_url: &'a str,
+    ) -> Result<Self> {
         let judge = Judge::new(coding, &coding.seeds_from(seed.into()));
         if let Some(test_index) = judge.unbounded() {
-            bail!("with --seed {seed}, the reference of test {} has no {}", test_index + 1, tests[test_index].metric);
+            bail!(
+                "with --seed {seed}, the reference of test {} has no {}",
+                test_index + 1,
+                tests[test_index].metric
+            );
         }
         Ok(Self { coding, tests, judge, page_url })
     }
 
     /// Returns the script from `link` if there is one, and otherwise from `text`. Returns an error if there is no script that compiles.
     fn script(&self, text: &str, link: Option<RunLink>) -> Result<Script> {
-        ensure!(exercise::name_in(text).is_none(), "this is a completion code: expected a script or its link");
+        ensure!(
+            exercise::name_in(text).is_none(),
+            "this is a completion code: expected a script or its link"
+        );
         let role = self.coding.role();
         let script_from_link = |RunLink { link, .. }| {
             let script = link.scenario.policies.script(role).cloned();
@@ -45,15 +57,23 @@ impl<'a> ScriptGrader<'a> {
         };
         let script = link.map_or_else(|| Ok(Script::new(text)), script_from_link)?;
         let check_compiles = |script: Script| script::sliders(role, &script).map(|_| script);
-        Ok(check_compiles(script)
-            .or_else(|fault| check_compiles(Script::new(&normalise_typography(text))).map_err(|_| fault))?)
+        Ok(check_compiles(script).or_else(|fault| {
+            check_compiles(Script::new(&normalise_typography(text))).map_err(|_| fault)
+        })?)
     }
 
     fn test_result(&self, script: &Script, test: &Test, verdict: &Judged) -> TestResult {
-        let message =
-            verdict.fault.as_ref().map_or_else(|| verdict.claim(&test.metric).to_string(), ToString::to_string);
-        let run_url =
-            || format!("{}#{}", self.page_url, RunLink::to(self.coding.config(script, verdict.seed)).encode());
+        let message = verdict
+            .fault
+            .as_ref()
+            .map_or_else(|| verdict.claim(&test.metric).to_string(), ToString::to_string);
+        let run_url = || {
+            format!(
+                "{}#{}",
+                self.page_url,
+                RunLink::to(self.coding.config(script, verdict.seed)).encode()
+            )
+        };
         TestResult {
             passed: verdict.passed,
             message: format!("{message} (seed {})", verdict.seed),
@@ -83,16 +103,24 @@ impl Grader for ScriptGrader<'_> {
 
     fn grade(&self, attempt: &Attempt) -> Result<GradedWork> {
         let text = text(attempt.file)?;
-        let link = if has_function(&text) { None } else { link_in(&text).map(|(_, link)| link).transpose()? };
+        let link = if has_function(&text) {
+            None
+        } else {
+            link_in(&text).map(|(_, link)| link).transpose()?
+        };
         let may_be_damaged = is_cell(attempt.file) && link.is_none() && !text.trim().contains('\n');
         if may_be_damaged && normalise_typography(&text).contains("//") {
-            bail!("the script is on one line, so the end of its // comment is unknown. {DAMAGED_CELL_ADVICE}");
+            bail!(
+                "the script is on one line, so the end of its // comment is unknown. {DAMAGED_CELL_ADVICE}"
+            );
         }
         // A script that does not compile has no run to link to.
         let script = match self.script(&text, link) {
             Ok(script) => script,
             Err(error) if may_be_damaged => {
-                bail!("the script is on one line and does not compile ({error:#}). {DAMAGED_CELL_ADVICE}")
+                bail!(
+                    "the script is on one line and does not compile ({error:#}). {DAMAGED_CELL_ADVICE}"
+                )
             }
             Err(error) => return Ok(GradedWork::failed(self, &format!("{error:#}"))),
         };
@@ -101,18 +129,28 @@ impl Grader for ScriptGrader<'_> {
         // A fault without a line is about the whole run, such as too few completed tasks.
         let mut faults = verdicts.iter().filter_map(|test| test.fault.as_ref());
         if may_be_damaged && let Some(fault) = faults.find(|fault| fault.line > 0) {
-            bail!("the script is on one line and fails when it runs ({fault}). {DAMAGED_CELL_ADVICE}");
+            bail!(
+                "the script is on one line and fails when it runs ({fault}). {DAMAGED_CELL_ADVICE}"
+            );
         }
-        let mut results: Vec<_> =
-            self.tests.iter().zip(&verdicts).map(|(test, verdict)| self.test_result(&script, test, verdict)).collect();
+        let mut results: Vec<_> = self
+            .tests
+            .iter()
+            .zip(&verdicts)
+            .map(|(test, verdict)| self.test_result(&script, test, verdict))
+            .collect();
         if self.tests.iter().zip(&results).all(|(test, result)| test.guard || !result.passed) {
             for result in results.iter_mut().filter(|result| result.passed) {
-                *result =
-                    TestResult::failed(format!("{}: this earns its point only with another test", result.message));
+                *result = TestResult::failed(format!(
+                    "{}: this earns its point only with another test",
+                    result.message
+                ));
             }
         }
         if let Some(failed) = results.iter_mut().find(|result| !result.passed) {
-            failed.message.extend(self.coding.notes(&script).iter().map(|note| format!("; note: {}", note.reason)));
+            failed.message.extend(
+                self.coding.notes(&script).iter().map(|note| format!("; note: {}", note.reason)),
+            );
         }
         Ok(GradedWork {
             duplicate_key: script.source().split_whitespace().collect(),

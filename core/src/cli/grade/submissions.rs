@@ -12,7 +12,8 @@ use switchyard_office::{Author, File, StudentFiles, by_student};
 /// The extensions of files that may be the export of a quiz or a form.
 const TABLE_EXTENSIONS: [&str; 3] = ["csv", "tsv", "xlsx"];
 /// The names of files that accompany a submission, without their extensions.
-const COMPANION_NAMES: [&str; 7] = ["readme", "note", "notes", "report", "comments", "说明", "报告"];
+const COMPANION_NAMES: [&str; 7] =
+    ["readme", "note", "notes", "report", "comments", "说明", "报告"];
 
 /// Everything that one student submitted.
 pub struct Submission {
@@ -37,16 +38,26 @@ struct Entry {
 impl Entry {
     fn from_attempt(attempt: class::Attempt, grader: &dyn Grader) -> Self {
         let class::Attempt { line, student, origin, answers, read_error } = attempt;
-        let cells = answers.into_iter().filter(|cell| is_answer_cell(grader, cell)).map(|cell| Ok(cell.into_bytes()));
-        let files: Vec<_> = cells.chain(read_error.map(Err)).map(|bytes| File { path: String::new(), bytes }).collect();
-        let row = RosterRow { student, origin, code_ids: code_ids(&files), answer_count: files.len() };
+        let cells = answers
+            .into_iter()
+            .filter(|cell| is_answer_cell(grader, cell))
+            .map(|cell| Ok(cell.into_bytes()));
+        let files: Vec<_> = cells
+            .chain(read_error.map(Err))
+            .map(|bytes| File { path: String::new(), bytes })
+            .collect();
+        let row =
+            RosterRow { student, origin, code_ids: code_ids(&files), answer_count: files.len() };
         Self { path: None, line, row, files }
     }
 
     fn from_files(path: String, author: Author, files: Vec<File>, grader: &dyn Grader) -> Self {
         let Author { name, id, moodle_participant } = author;
         let student = Student { name, id, moodle_participant, ..Student::default() };
-        let answer_count = files.iter().filter(|file| text(file).is_ok_and(|text| grader.is_answer(&text))).count();
+        let answer_count = files
+            .iter()
+            .filter(|file| text(file).is_ok_and(|text| grader.is_answer(&text)))
+            .count();
         // A completion code passed directly as an argument has no author, so its student ID is not attributed to anyone.
         let code_ids = if student.label().is_empty() { Vec::new() } else { code_ids(&files) };
         let row = RosterRow { student, origin: Origin::Submission, code_ids, answer_count };
@@ -61,8 +72,10 @@ pub fn read(
     is_single_student: bool,
     notes: &mut Notes,
 ) -> (Vec<Submission>, Roster) {
-    let entries: Vec<_> =
-        arguments.iter().flat_map(|argument| read_entries(argument, grader, is_single_student, notes)).collect();
+    let entries: Vec<_> = arguments
+        .iter()
+        .flat_map(|argument| read_entries(argument, grader, is_single_student, notes))
+        .collect();
     let roster = Roster::new(entries.iter().map(|entry| entry.row.clone()).collect(), notes);
     let mut submissions = Vec::<Submission>::new();
     for (index, Entry { path, line, files, .. }) in entries.into_iter().enumerate() {
@@ -84,8 +97,15 @@ pub fn is_cell(file: &File) -> bool {
     file.path.is_empty()
 }
 
-fn read_entries(argument: &str, grader: &dyn Grader, is_single_student: bool, notes: &mut Notes) -> Vec<Entry> {
-    if !Path::new(argument).exists() && (link::is_link(argument) || exercise::name_in(argument).is_some()) {
+fn read_entries(
+    argument: &str,
+    grader: &dyn Grader,
+    is_single_student: bool,
+    notes: &mut Notes,
+) -> Vec<Entry> {
+    if !Path::new(argument).exists()
+        && (link::is_link(argument) || exercise::name_in(argument).is_some())
+    {
         let name = hint::cut(argument, 60);
         let file = File { path: name.clone(), bytes: Ok(argument.into()) };
         return vec![Entry::from_files(name, Author::default(), vec![file], grader)];
@@ -93,7 +113,8 @@ fn read_entries(argument: &str, grader: &dyn Grader, is_single_student: bool, no
     let mut files = input::read_download(argument);
     let is_plain_file = files[0].path == argument;
     if is_plain_file
-        && let Some(rows) = table(&files[0], grader, notes).filter(|rows| !is_single_student || rows.len() == 1)
+        && let Some(rows) =
+            table(&files[0], grader, notes).filter(|rows| !is_single_student || rows.len() == 1)
     {
         return rows.into_iter().map(|attempt| Entry::from_attempt(attempt, grader)).collect();
     }
@@ -105,13 +126,19 @@ fn read_entries(argument: &str, grader: &dyn Grader, is_single_student: bool, no
     }
     let all_files: Vec<_> = files.iter().collect();
     let file_groups = by_student(&all_files);
-    let is_one_submission =
-        is_single_student || !is_plain_file && !has_class_table && is_single_student_folder(&file_groups, grader);
-    if is_one_submission && !is_single_student && file_groups.iter().filter(|group| !is_companion(group)).count() > 1 {
+    let is_one_submission = is_single_student
+        || !is_plain_file && !has_class_table && is_single_student_folder(&file_groups, grader);
+    if is_one_submission
+        && !is_single_student
+        && file_groups.iter().filter(|group| !is_companion(group)).count() > 1
+    {
         notes.add(Note::FolderAsStudent, argument);
     }
-    let file_groups =
-        if is_one_submission { vec![StudentFiles::single_student(argument, all_files)] } else { file_groups };
+    let file_groups = if is_one_submission {
+        vec![StudentFiles::single_student(argument, all_files)]
+    } else {
+        file_groups
+    };
     let to_entry = |StudentFiles { path, author, files }| {
         let path = if is_plain_file { argument.to_owned() } else { path };
         Entry::from_files(path, author, files.into_iter().cloned().collect(), grader)
@@ -121,12 +148,15 @@ fn read_entries(argument: &str, grader: &dyn Grader, is_single_student: bool, no
 
 /// Returns whether a folder holds one submission with accompanying notes, as opposed to one file per student.
 fn is_single_student_folder(file_groups: &[StudentFiles], grader: &dyn Grader) -> bool {
-    let (submissions, others): (Vec<_>, Vec<_>) =
-        file_groups.iter().partition(|group| group.files.iter().any(|file| grader.is_submission(file)));
+    let (submissions, others): (Vec<_>, Vec<_>) = file_groups
+        .iter()
+        .partition(|group| group.files.iter().any(|file| grader.is_submission(file)));
     // Another file with the same extension as the only submission is taken to come from a classmate who gave no answer.
     let is_classmate = |other: &&StudentFiles| {
         let extension = Path::new(&other.path).extension();
-        !is_companion(other) && extension.is_some() && extension == Path::new(&submissions[0].path).extension()
+        !is_companion(other)
+            && extension.is_some()
+            && extension == Path::new(&submissions[0].path).extension()
     };
     file_groups.iter().all(StudentFiles::is_loose)
         && (file_groups.len() == 1 || submissions.len() == 1 && !others.iter().any(is_classmate))
@@ -141,19 +171,25 @@ fn is_answer_cell(grader: &dyn Grader, cell: &str) -> bool {
 }
 
 fn code_ids(files: &[File]) -> Vec<String> {
-    let codes = files.iter().filter_map(|file| text(file).ok()).flat_map(|text| class::extract_codes(&text));
+    let codes = files
+        .iter()
+        .filter_map(|file| text(file).ok())
+        .flat_map(|text| class::extract_codes(&text));
     codes.filter_map(|code| exercise::student_in(&code)).collect()
 }
 
 fn is_class_table(file: &File, grader: &dyn Grader) -> bool {
     !file.has_extension(&["rhai"])
-        && file.decode_text().is_ok_and(|text| class::is_class_table(&text, &|cell| grader.is_answer(cell)))
+        && file
+            .decode_text()
+            .is_ok_and(|text| class::is_class_table(&text, &|cell| grader.is_answer(cell)))
 }
 
 /// Returns the rows of `file` if it is a table. Excel saves tab-separated tables as `.txt`; these are recognised by tabs within lines, because a script uses tabs only to indent.
 fn table(file: &File, grader: &dyn Grader, notes: &mut Notes) -> Option<Vec<class::Attempt>> {
     let text = file.decode_text().ok()?;
-    let has_tabs = !file.has_extension(&["rhai"]) && text.lines().take(5).any(|line| line.trim().contains('\t'));
+    let has_tabs = !file.has_extension(&["rhai"])
+        && text.lines().take(5).any(|line| line.trim().contains('\t'));
     // A script with a tab before a comment must not pass for rows of names and answers.
     let is_table = has_tabs && class::is_table(&text, &|_| false);
     if !is_table && !file.has_extension(&TABLE_EXTENSIONS) && !is_class_table(file, grader) {
@@ -161,8 +197,9 @@ fn table(file: &File, grader: &dyn Grader, notes: &mut Notes) -> Option<Vec<clas
     }
     let is_answer = |cell: &str| is_answer_cell(grader, cell);
     let rows = class::read_attempts(&text, &is_answer, notes);
-    let is_named_answer =
-        |row: &class::Attempt| !row.student.label().is_empty() && row.answers.iter().any(|cell| is_answer(cell));
+    let is_named_answer = |row: &class::Attempt| {
+        !row.student.label().is_empty() && row.answers.iter().any(|cell| is_answer(cell))
+    };
     let is_list = rows.len() > 1 && rows.iter().any(is_named_answer);
     (is_list || class::is_table(&text, &is_answer)).then_some(rows)
 }
@@ -177,5 +214,7 @@ pub fn text(file: &File) -> Result<String> {
 pub fn link_in(text: &str) -> Option<(&str, Result<RunLink>)> {
     let mut addresses = text.split_whitespace().take(1_000).filter(|word| word.contains('#'));
     let run = addresses.find_map(|word| Some((word, Ok(RunLink::decode(word).ok()?))));
-    run.or_else(|| link::is_link(text).then(|| (text.trim(), RunLink::decode(text.trim()).map_err(Into::into))))
+    run.or_else(|| {
+        link::is_link(text).then(|| (text.trim(), RunLink::decode(text.trim()).map_err(Into::into)))
+    })
 }

@@ -11,8 +11,13 @@ pub struct Page {
     pub exit_codes: &'static [(u8, &'static str)],
 }
 
-pub const FIRST_STEPS: &[&str] =
-    &["serve", "list scenario", "run convoy-fcfs", "race convoy-fcfs --policy queue=fcfs,sjf", "help run"];
+pub const FIRST_STEPS: &[&str] = &[
+    "serve",
+    "list scenario",
+    "run convoy-fcfs",
+    "race convoy-fcfs --policy queue=fcfs,sjf",
+    "help run",
+];
 
 pub const GROUPS: &[(&str, &[Page])] = &[
     ("Simulate and compare", &[SERVE, LIST, RUN, RACE, SWEEP, IMPORT]),
@@ -31,15 +36,25 @@ pub const GROUPS: &[(&str, &[Page])] = &[
     ),
 ];
 
-const fn page(name: &'static str, chapter: &'static str, examples: &'static [&'static str]) -> Page {
+const fn page(
+    name: &'static str,
+    chapter: &'static str,
+    examples: &'static [&'static str],
+) -> Page {
     Page { name, chapter, examples, exit_codes: &[] }
 }
 
-const SERVE: Page =
-    page("serve", "manual/en/install", &["serve", "serve leader-crash", "serve runs.db", "serve store"]);
+const SERVE: Page = page(
+    "serve",
+    "manual/en/install",
+    &["serve", "serve leader-crash", "serve runs.db", "serve store"],
+);
 
-const LIST: Page =
-    page("list", "manual/en/command-line", &["list scenario", "list scenario raft", "list queue", "list exercise"]);
+const LIST: Page = page(
+    "list",
+    "manual/en/command-line",
+    &["list scenario", "list scenario raft", "list queue", "list exercise"],
+);
 
 const RUN: Page = Page {
     name: "run",
@@ -90,7 +105,12 @@ const IMPORT: Page = page(
 const SHOW: Page = page(
     "show",
     "manual/en/sqlite",
-    &["show runs.db", "show runs.db 1 --format scenario", "show plan.db --sweep 1", "show runs.db 1 --delete"],
+    &[
+        "show runs.db",
+        "show runs.db 1 --format scenario",
+        "show plan.db --sweep 1",
+        "show runs.db 1 --delete",
+    ],
 );
 
 const MERGE: Page = page("merge", "manual/en/sweep", &["merge plan.*-of-40.db --into plan.db"]);
@@ -113,7 +133,11 @@ const EXPLORE: Page = Page {
         "explore two-phase-commit --set model.two_phase_commit.managers=7",
         "explore two-phase-commit-hasty -o found.yaml",
     ],
-    exit_codes: &[(0, "every property holds"), (3, "a property is violated"), (4, "undecided within the limits")],
+    exit_codes: &[
+        (0, "every property holds"),
+        (3, "a property is violated"),
+        (4, "undecided within the limits"),
+    ],
 };
 
 const FUTURES: Page = page(
@@ -167,7 +191,11 @@ const CHECK: Page = Page {
         "check operations.csv --consistency sequential",
         "check history.edn --consistency snapshot-isolation",
     ],
-    exit_codes: &[(0, "the model holds"), (3, "it does not hold"), (4, "undecided within --effort")],
+    exit_codes: &[
+        (0, "the model holds"),
+        (3, "it does not hold"),
+        (4, "undecided within --effort"),
+    ],
 };
 
 const CLUSTER: Page = Page {
@@ -210,7 +238,10 @@ const GRADE: Page = Page {
         "grade write-shortest ada.rhai --format gradescope -o results.json",
         "grade 3c ./node.py",
     ],
-    exit_codes: &[(0, "every submission passes every test"), (3, "a submission fails a test, or was not read")],
+    exit_codes: &[
+        (0, "every submission passes every test"),
+        (3, "a submission fails a test, or was not read"),
+    ],
 };
 
 const CLASS: Page = Page {

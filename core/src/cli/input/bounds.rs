@@ -31,7 +31,10 @@ pub fn load_log(incoming: Incoming) -> io::Result<Incoming> {
         let bytes_after_break = block.iter().rev().position(|byte| matches!(byte, b'\n' | b'\r'));
         line_length = bytes_after_break.unwrap_or(line_length + block.len());
         if line_length as u64 > limit / LINE_LIMIT_DIVISOR {
-            Err(limit_error(format_args!("a line of more than {}", Size(limit / LINE_LIMIT_DIVISOR))))
+            Err(limit_error(format_args!(
+                "a line of more than {}",
+                Size(limit / LINE_LIMIT_DIVISOR)
+            )))
         } else {
             Ok(())
         }
@@ -64,7 +67,11 @@ impl ByteBudget {
     fn add(&mut self, block: &[u8]) -> io::Result<()> {
         self.read += block.len() as u64;
         memory::allow_extra_bytes(block.len() as u64 * PARSE_FACTOR);
-        if self.read > self.max { Err(limit_error(format_args!("more than {}", Size(self.max)))) } else { Ok(()) }
+        if self.read > self.max {
+            Err(limit_error(format_args!("more than {}", Size(self.max))))
+        } else {
+            Ok(())
+        }
     }
 }
 

@@ -19,7 +19,8 @@ pub struct Columns {
 }
 
 fn parse_pair(text: &str) -> Result<(String, String), String> {
-    let (column, heading) = text.split_once('=').ok_or("expected column=heading, such as work=Dauer")?;
+    let (column, heading) =
+        text.split_once('=').ok_or("expected column=heading, such as work=Dauer")?;
     ColumnMap::default().set(column, heading)?;
     Ok((column.to_owned(), heading.to_owned()))
 }
@@ -31,7 +32,10 @@ impl Columns {
 
     fn map(&self) -> Result<ColumnMap> {
         let mut map = ColumnMap::default();
-        self.pairs.iter().try_for_each(|(column, heading)| map.set(column, heading)).map_err(Error::msg)?;
+        self.pairs
+            .iter()
+            .try_for_each(|(column, heading)| map.set(column, heading))
+            .map_err(Error::msg)?;
         Ok(map)
     }
 
@@ -45,7 +49,11 @@ impl Columns {
     }
 
     /// Loads the scenario of one source, or combines several files and folders into one scenario.
-    pub fn scenario_of_all(&self, sources: &[String], overrides: &[(&str, &str)]) -> Result<LoadedScenario> {
+    pub fn scenario_of_all(
+        &self,
+        sources: &[String],
+        overrides: &[(&str, &str)],
+    ) -> Result<LoadedScenario> {
         if let [source] = sources {
             return self.scenario(source, overrides);
         }
@@ -58,13 +66,23 @@ impl Columns {
         if let Some(format) = format.filter(|_| self.is_empty()) {
             return super::import(format, file);
         }
-        let not_a_table_message =
-            || format!("--column applies to a table, and {} is none", switchyard::hint::short(&display_name(file)));
-        ensure!(file == "-" || Path::new(file).exists(), "{}: there is no such file", not_a_table_message());
+        let not_a_table_message = || {
+            format!(
+                "--column applies to a table, and {} is none",
+                switchyard::hint::short(&display_name(file))
+            )
+        };
+        ensure!(
+            file == "-" || Path::new(file).exists(),
+            "{}: there is no such file",
+            not_a_table_message()
+        );
         let map = self.map()?;
         let opened = TableFile::open(file, TableContent::Tasks(&map))?;
         ensure!(
-            format.or_else(|| import::format_of(file, "")).is_none_or(|format| format == Format::Csv),
+            format
+                .or_else(|| import::format_of(file, ""))
+                .is_none_or(|format| format == Format::Csv),
             not_a_table_message()
         );
         opened.import_rows(Format::Csv, &map)
@@ -74,8 +92,10 @@ impl Columns {
     pub fn jobs(&self, file: &str) -> Result<String> {
         let map = self.map()?;
         let text = TableFile::open(file, TableContent::Tasks(&map))?.into_text()?;
-        let needs_mapping =
-            || import::table::ColumnChooser::from_text(&text).is_some_and(|chooser| chooser.needs_choice());
+        let needs_mapping = || {
+            import::table::ColumnChooser::from_text(&text)
+                .is_some_and(|chooser| chooser.needs_choice())
+        };
         if self.is_empty() && !needs_mapping() {
             return Ok(text);
         }
@@ -89,9 +109,13 @@ impl Columns {
 /// Converts a `TableError`, adding advice on the `--column` flag if a column is missing.
 pub(super) fn with_advice(TableError { error, unmatched_column }: TableError) -> Error {
     match unmatched_column {
-        Some("length") => anyhow!("{error}\nname the heading of the tasks' lengths with --column work=HEADING"),
+        Some("length") => {
+            anyhow!("{error}\nname the heading of the tasks' lengths with --column work=HEADING")
+        }
         Some(column) => {
-            anyhow!("{error}\nname its heading with --column {column}=HEADING, or go without by --column {column}=")
+            anyhow!(
+                "{error}\nname its heading with --column {column}=HEADING, or go without by --column {column}="
+            )
         }
         None => error.into(),
     }

@@ -10,14 +10,17 @@ use walkdir::WalkDir;
 
 /// Returns the files at `path`, always at least one. An unreadable file is returned with an error instead of its bytes. If the whole download is unreadable, the result is one such file named `path`.
 pub fn read_download(path: &str) -> Vec<File> {
-    files(path).unwrap_or_else(|error| vec![File { path: path.to_owned(), bytes: Err(format!("{error:#}")) }])
+    files(path).unwrap_or_else(|error| {
+        vec![File { path: path.to_owned(), bytes: Err(format!("{error:#}")) }]
+    })
 }
 
 fn files(path: &str) -> Result<Vec<File>> {
     let mut budget = UnpackBudget::default();
     let mut files = Vec::new();
     if !Path::new(path).is_dir() {
-        let bytes = if path == "-" { read_bounded(super::stdin())? } else { read(Path::new(path))? };
+        let bytes =
+            if path == "-" { read_bounded(super::stdin())? } else { read(Path::new(path))? };
         if !is_archive(&bytes) {
             ForeignFile::refuse(&bytes)?;
             return Ok(vec![File { path: path.to_owned(), bytes: Ok(bytes) }]);
@@ -25,7 +28,8 @@ fn files(path: &str) -> Result<Vec<File>> {
         files = unpack(path, &bytes, &mut budget)?;
     }
     let walk = WalkDir::new(path).min_depth(1).sort_by_file_name().into_iter();
-    let walk = walk.filter_entry(|entry| !UnpackBudget::is_ignored(&entry.file_name().to_string_lossy()));
+    let walk =
+        walk.filter_entry(|entry| !UnpackBudget::is_ignored(&entry.file_name().to_string_lossy()));
     // Skip symbolic links, which could point to the teacher's own files.
     for entry in walk
         .take_while(|_| path != "-")
@@ -36,7 +40,10 @@ fn files(path: &str) -> Result<Vec<File>> {
         // An archive is charged by its unpacked size instead, so an oversized archive does not affect the other students.
         let size = bytes.as_ref().ok().filter(|bytes| !is_archive(bytes)).map_or(0, Vec::len);
         budget.take(1, size as u64).context("the folder is refused")?;
-        files.extend(budget.expand(File { path: entry.path().to_string_lossy().replace(MAIN_SEPARATOR, "/"), bytes }));
+        files.extend(budget.expand(File {
+            path: entry.path().to_string_lossy().replace(MAIN_SEPARATOR, "/"),
+            bytes,
+        }));
     }
     ensure!(!files.is_empty(), "it holds no file");
     Ok(files)
@@ -50,9 +57,16 @@ fn read(path: &Path) -> Result<Vec<u8>> {
 /// Reads all of `source`, or just enough to detect that it exceeds the size limit for a text or a zip archive.
 fn read_bounded(mut source: impl Read) -> Result<Vec<u8>> {
     let mut bytes = Vec::new();
-    source.by_ref().take(TEXT_MAX as u64 + 1).read_to_end(&mut bytes).context("the file cannot be read")?;
+    source
+        .by_ref()
+        .take(TEXT_MAX as u64 + 1)
+        .read_to_end(&mut bytes)
+        .context("the file cannot be read")?;
     if bytes.starts_with(b"PK") {
-        source.take(ARCHIVE_MAX as u64).read_to_end(&mut bytes).context("the file cannot be read")?;
+        source
+            .take(ARCHIVE_MAX as u64)
+            .read_to_end(&mut bytes)
+            .context("the file cannot be read")?;
     }
     Ok(bytes)
 }

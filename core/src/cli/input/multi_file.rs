@@ -12,7 +12,8 @@ use switchyard::scenario::{RunConfig, TEXT_LIMIT};
 /// The maximum depth of the folder search, because symbolic links may form cycles.
 const DEPTH_MAX: usize = 6;
 /// The file names that `docker compose up` looks for, in order of preference.
-const COMPOSE_FILES: [&str; 4] = ["compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml"];
+const COMPOSE_FILES: [&str; 4] =
+    ["compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml"];
 
 /// Returns the YAML and JSON files in the folder `source` and its subfolders, sorted by name and without hidden files. If `source` is not a folder, returns only `source`.
 pub fn files(source: &str) -> Result<Vec<String>> {
@@ -26,13 +27,15 @@ fn gather(source: &str, depth: usize, files: &mut Vec<String>) -> Result<()> {
         files.push(source.to_owned());
         return Ok(());
     }
-    let entries =
-        fs::read_dir(source).and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect::<io::Result<Vec<_>>>());
+    let entries = fs::read_dir(source)
+        .and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect::<io::Result<Vec<_>>>());
     let mut entries = entries.with_context(|| format!("{source} cannot be read"))?;
     entries.sort();
     for entry in entries {
         let name = entry.file_name().unwrap_or_default().to_string_lossy();
-        if !name.starts_with('.') && if entry.is_dir() { depth < DEPTH_MAX } else { is_manifest_name(&name) } {
+        if !name.starts_with('.')
+            && if entry.is_dir() { depth < DEPTH_MAX } else { is_manifest_name(&name) }
+        {
             gather(&entry.to_string_lossy(), depth + 1, files)?;
         }
     }
@@ -47,7 +50,9 @@ pub(super) fn is_folder(source: &str) -> bool {
 pub(super) fn main_file(folder: &str) -> Result<Option<String>> {
     let mut files = files(folder)?;
     let has_name = |file: &String, name| Path::new(file) == Path::new(folder).join(name);
-    let compose = COMPOSE_FILES.iter().find_map(|name| files.iter().find(|file| has_name(file, name)).cloned());
+    let compose = COMPOSE_FILES
+        .iter()
+        .find_map(|name| files.iter().find(|file| has_name(file, name)).cloned());
     Ok(compose.or_else(|| files.pop().filter(|_| files.is_empty())))
 }
 
@@ -69,7 +74,8 @@ pub(super) fn import(sources: &[String]) -> Result<Imported> {
     let mut accepted = Vec::new();
     let mut notes = Vec::new();
     for file in &files {
-        let describe_file = || format!("{} is {}", display_name(&file.path), format_description(file.format));
+        let describe_file =
+            || format!("{} is {}", display_name(&file.path), format_description(file.format));
         match file.format {
             None if !file.is_named => notes.push(format!("{}: it is skipped", describe_file())),
             None if format == Format::Compose => accepted.push((display_name(&file.path), file)),
@@ -89,11 +95,17 @@ pub(super) fn import(sources: &[String]) -> Result<Imported> {
                 );
                 accepted.push((display_name(&file.path), file));
             }
-            _ => bail!("{}: only Kubernetes manifests, or Compose files, are run together", describe_file()),
+            _ => bail!(
+                "{}: only Kubernetes manifests, or Compose files, are run together",
+                describe_file()
+            ),
         }
     }
-    let texts: Vec<_> = accepted.iter().map(|(name, file)| (name.as_str(), file.text.as_str())).collect();
-    let mut imported = import::open_several(format, &title(sources), &texts, &|path| read_relative(&first.path, path))?;
+    let texts: Vec<_> =
+        accepted.iter().map(|(name, file)| (name.as_str(), file.text.as_str())).collect();
+    let mut imported = import::open_several(format, &title(sources), &texts, &|path| {
+        read_relative(&first.path, path)
+    })?;
     imported.ignored.extend(notes);
     Ok(imported)
 }
@@ -109,13 +121,23 @@ fn read(sources: &[String]) -> Result<Vec<File>> {
                 continue;
             }
             // A file in an unsupported format is an error if it was named explicitly. If it was only found in a folder, it is skipped later.
-            let content = if path == *source { bytes(&path)? } else { read_all(&path, open_any(&path)?)? };
+            let content =
+                if path == *source { bytes(&path)? } else { read_all(&path, open_any(&path)?)? };
             let text = import::text(&content).with_context(|| display_name(&path))?.into_owned();
             size += text.len();
-            ensure!(size <= TEXT_LIMIT, "the files have more than {} MB in all", TEXT_LIMIT / 1_000_000);
-            let is_recognised = |format: &Format| *format != Format::Scenario || RunConfig::is_readable(&text);
+            ensure!(
+                size <= TEXT_LIMIT,
+                "the files have more than {} MB in all",
+                TEXT_LIMIT / 1_000_000
+            );
+            let is_recognised =
+                |format: &Format| *format != Format::Scenario || RunConfig::is_readable(&text);
             let format = import::format_of(&path, &text).filter(is_recognised);
-            if text.lines().map(str::trim).any(|line| !line.is_empty() && !line.starts_with('#') && line != "---") {
+            if text
+                .lines()
+                .map(str::trim)
+                .any(|line| !line.is_empty() && !line.starts_with('#') && line != "---")
+            {
                 loaded.push(File { is_named: path == *source, path, text, format });
             }
         }
@@ -140,8 +162,10 @@ fn format_description(format: Option<Format>) -> &'static str {
 fn title(sources: &[String]) -> String {
     const SHOWN_MAX: usize = 3;
     let base_name = |source: &String| {
-        let path =
-            fs::canonicalize(source).ok().filter(|_| is_folder(source)).unwrap_or_else(|| display_name(source).into());
+        let path = fs::canonicalize(source)
+            .ok()
+            .filter(|_| is_folder(source))
+            .unwrap_or_else(|| display_name(source).into());
         path.file_name().unwrap_or_default().to_string_lossy().into_owned()
     };
     let ellipsis = (sources.len() > SHOWN_MAX).then(|| "...".to_owned());

@@ -20,6 +20,9 @@ pub fn matching_files(pattern: &Path) -> Option<Vec<PathBuf>> {
     let options = MatchOptions { case_sensitive: !cfg!(windows), ..MatchOptions::new() };
     let files = glob_with(&text.replace('[', "[[]"), options).ok()?.flatten();
     // Filter hidden files here, because glob's `require_literal_leading_dot` panics on a name that is not UTF-8.
-    let is_hidden = |file: &PathBuf| file.file_name().is_some_and(|name| name.as_encoded_bytes().starts_with(b"."));
-    Some(files.filter(|file| !is_hidden(file)).collect::<Vec<_>>()).filter(|files| !files.is_empty())
+    let is_hidden = |file: &PathBuf| {
+        file.file_name().is_some_and(|name| name.as_encoded_bytes().starts_with(b"."))
+    };
+    Some(files.filter(|file| !is_hidden(file)).collect::<Vec<_>>())
+        .filter(|files| !files.is_empty())
 }

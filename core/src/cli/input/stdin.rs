@@ -19,7 +19,8 @@ pub fn stdin() -> impl BufRead {
         // Buffer the input, because a terminal signals end of file only once and a second read would block.
         is_stdin_within(TEXT_LIMIT as u64);
     }
-    let (prefix, is_complete) = PEEK.get().map_or((&[][..], false), |(prefix, is_complete)| (prefix, *is_complete));
+    let (prefix, is_complete) =
+        PEEK.get().map_or((&[][..], false), |(prefix, is_complete)| (prefix, *is_complete));
     prefix.chain(io::stdin().lock().take(if is_complete { 0 } else { u64::MAX }))
 }
 

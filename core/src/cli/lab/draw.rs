@@ -60,7 +60,8 @@ fn parse_variant<T: DeserializeOwned>(text: &str) -> Result<T, String> {
 
 fn judge_recording(subject: &LabInput, consistency: Option<Criterion>) -> Result<Judged> {
     let recording = subject.recording().map_err(Error::msg)?;
-    let recording = recording.context("this is a scenario of the scheduler: the playground draws it")?;
+    let recording =
+        recording.context("this is a scenario of the scheduler: the playground draws it")?;
     Ok(Judged::with_criterion(recording, consistency)?)
 }
 
@@ -68,12 +69,19 @@ impl Draw {
     pub fn run(&self) -> Result<ExitCode> {
         let mut overrides = self.source.overrides.pairs();
         let shiviz_overrides = [("execution", &self.execution), ("pattern", &self.pattern)];
-        overrides.extend(shiviz_overrides.into_iter().filter_map(|(key, value)| Some((key, value.as_deref()?))));
+        overrides.extend(
+            shiviz_overrides.into_iter().filter_map(|(key, value)| Some((key, value.as_deref()?))),
+        );
         let judged = judge_recording(&open(&self.source.subject, &overrides)?, self.consistency)?;
         if !self.source.overrides.scripts.is_empty() {
-            output::note("--script has no effect, because a recorded history or trace has no policies");
+            output::note(
+                "--script has no effect, because a recorded history or trace has no policies",
+            );
         }
-        let view = self.view.or_else(|| judged.views().first().copied()).context("there are no events to draw")?;
+        let view = self
+            .view
+            .or_else(|| judged.views().first().copied())
+            .context("there are no events to draw")?;
         let width = self.width;
         let language = self.lang;
         let theme = self.theme;
@@ -83,9 +91,11 @@ impl Draw {
         let pages = LazyCell::new(|| judged.pages(&options));
         let page = |page: NonZero<usize>| {
             let window = pages.get(page.get() - 1).copied();
-            window.with_context(|| format!("there is no page {page}: expected 1 to {}", pages.len()))
+            window
+                .with_context(|| format!("there is no page {page}: expected 1 to {}", pages.len()))
         };
-        let drawing = judged.draw(&Options { window: self.page.map(page).transpose()?, ..options.clone() });
+        let drawing =
+            judged.draw(&Options { window: self.page.map(page).transpose()?, ..options.clone() });
         if drawing.window != drawing.whole && pages.len() > 1 {
             output::note(format_args!(
                 "this is one page of the recording: use --page 1 to {} for the others",
@@ -107,10 +117,10 @@ pub fn report_experiment(
     let judged = judge_recording(subject, None)?;
     let caption = judged.caption(Language::En);
     let verdict = as_json.then(|| verdict(&judged)).flatten();
-    let data =
-        serde_json::json!({"story": caption, "verdict": verdict, "recording": judged.recording, "made_by": provenance});
+    let data = serde_json::json!({"story": caption, "verdict": verdict, "recording": judged.recording, "made_by": provenance});
     let text = format_output(as_json, &data, || {
-        let reasons = caption.reasons.iter().map(|(question, answer)| format!("  {question} {answer}"));
+        let reasons =
+            caption.reasons.iter().map(|(question, answer)| format!("  {question} {answer}"));
         let header = [caption.headline.clone(), caption.summary.clone()];
         let footer = caption.facts.iter().cloned().chain([provenance.to_string()]);
         header.into_iter().chain(reasons).chain(footer).filter(|line| !line.is_empty()).collect()
@@ -122,10 +132,14 @@ pub fn report_experiment(
 /// Returns the verdict for the JSON output. Eventual consistency has no mismatching operation of its own, so its `misfit` field is set to the first operation that is not linearizable. The model allows that operation, but released versions have always reported it.
 fn verdict(judged: &Judged) -> Option<Verdict> {
     let mut verdict = judged.verdict.clone()?;
-    if let Some(history) =
-        judged.recording.history.as_ref().filter(|_| judged.consistency == Some(Consistency::EVENTUAL))
+    if let Some(history) = judged
+        .recording
+        .history
+        .as_ref()
+        .filter(|_| judged.consistency == Some(Consistency::EVENTUAL))
     {
-        let question = Question { consistency: Consistency::Linearizable, ..Question::about(history) };
+        let question =
+            Question { consistency: Consistency::Linearizable, ..Question::about(history) };
         verdict.misfit = judge(history, &question).ok().and_then(|strict| strict.misfit);
     }
     Some(verdict)

@@ -47,7 +47,8 @@ impl Explore {
             "only an experiment with a model or a schedule can be explored, such as two-phase-commit or \
              raft-two-campaigns: to search the runs of a scenario or a store, use switchyard hunt"
         );
-        let limits = Limits { depth: self.depth, states: self.states, threads: threads(self.threads) };
+        let limits =
+            Limits { depth: self.depth, states: self.states, threads: threads(self.threads) };
         let spinner = progress::spinner();
         let stopwatch = Stopwatch::start();
         let mut show_progress = |Progress { states, depth, .. }| {
@@ -56,7 +57,8 @@ impl Explore {
         };
         let exploration = subject.explore(&limits, &mut show_progress).map_err(Error::msg)?;
         spinner.finish_and_clear();
-        let refuted = || exploration.properties.iter().filter(|outcome| outcome.holds == Some(false));
+        let refuted =
+            || exploration.properties.iter().filter(|outcome| outcome.holds == Some(false));
         if let Some(text) = refuted().find_map(|outcome| outcome.text.as_deref()) {
             save(self.output.as_deref(), text)?;
         }
@@ -64,8 +66,9 @@ impl Explore {
             let Exploration { states, transitions, depth, .. } = exploration;
             let seconds = stopwatch.elapsed().as_secs_f64();
             let coverage = if exploration.complete { "All" } else { "The first" };
-            let summary =
-                format!("{coverage} {states} states, {transitions} transitions, depth {depth}, in {seconds:.2} s.");
+            let summary = format!(
+                "{coverage} {states} states, {transitions} transitions, depth {depth}, in {seconds:.2} s."
+            );
             [summary].into_iter().chain(exploration.properties.iter().map(format_outcome)).collect()
         })?;
         Ok(if refuted().next().is_some() {

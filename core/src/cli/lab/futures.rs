@@ -30,21 +30,33 @@ impl Futures {
         let subject = self.source.open()?;
         let condition = condition(self.condition.as_deref(), &subject);
         let (curve, scale) = subject.futures(&condition, self.samples).map_err(Error::msg)?;
-        let picture = chances(&curve, scale, &Options { theme: Theme::Light, ..Options::default() });
+        let picture =
+            chances(&curve, scale, &Options { theme: Theme::Light, ..Options::default() });
         save(self.output.as_deref(), &picture.svg)?;
-        let format_time =
-            |at: i64| if scale == Scale::Steps { format!("step {at}") } else { Time(at as u64).to_string() };
+        let format_time = |at: i64| {
+            if scale == Scale::Steps { format!("step {at}") } else { Time(at as u64).to_string() }
+        };
         let format_point = |Chance { at, hits, samples, causes }: &Chance| {
             let causes: Vec<_> = causes.iter().map(|cause| cause.en.as_str()).collect();
             let bar = "█".repeat((hits * 20 / samples) as usize);
-            format!("{:>12} {:>4} % {bar:<20} {}", format_time(*at), hits * 100 / samples, causes.join(" "))
-                .trim_end()
-                .to_owned()
+            format!(
+                "{:>12} {:>4} % {bar:<20} {}",
+                format_time(*at),
+                hits * 100 / samples,
+                causes.join(" ")
+            )
+            .trim_end()
+            .to_owned()
         };
         print(self.json, &curve, || {
-            let first_certain = curve.iter().rev().take_while(|point| point.hits == point.samples).last();
-            let conclusion = first_certain
-                .map(|point| format!("From {} on it happens in every future that was sampled.", format_time(point.at)));
+            let first_certain =
+                curve.iter().rev().take_while(|point| point.hits == point.samples).last();
+            let conclusion = first_certain.map(|point| {
+                format!(
+                    "From {} on it happens in every future that was sampled.",
+                    format_time(point.at)
+                )
+            });
             curve.iter().map(format_point).chain(conclusion).collect()
         })?;
         Ok(ExitCode::SUCCESS)

@@ -54,25 +54,31 @@ impl Hunt {
         let subject = if self.as_given { subject.with_fixed_parameters() } else { subject };
         let condition = condition(self.condition.as_deref(), &subject);
         let stopwatch = Stopwatch::start();
-        let (counterexample, tried) = self.search(&subject, &condition, &stopwatch).map_err(Error::msg)?;
+        let (counterexample, tried) =
+            self.search(&subject, &condition, &stopwatch).map_err(Error::msg)?;
         let seconds = stopwatch.elapsed().as_secs_f64();
         let Some(found) = &counterexample else {
             let limit = if tried < self.seeds() { ", time limit reached" } else { "" };
-            let summary =
-                format!("Not found in {tried} seeds, {seconds:.2} s{limit}. No run met the condition {condition:?}.");
+            let summary = format!(
+                "Not found in {tried} seeds, {seconds:.2} s{limit}. No run met the condition {condition:?}."
+            );
             if self.json {
                 output::note(&summary);
             }
             print(self.json, &counterexample, || {
-                [summary].into_iter().chain(subject.blind_spots().into_iter().map(|blind_spot| blind_spot.en)).collect()
+                [summary]
+                    .into_iter()
+                    .chain(subject.blind_spots().into_iter().map(|blind_spot| blind_spot.en))
+                    .collect()
             })?;
             return Ok(ExitCode::SUCCESS);
         };
         save(self.output.as_deref(), &found.text)?;
         print(self.json, &counterexample, || {
             let Catch { seed, steps_before, steps, link, .. } = found;
-            let summary =
-                format!("Found with seed {seed} in {seconds:.2} s, and shrunk from {steps_before} steps to {steps}.");
+            let summary = format!(
+                "Found with seed {seed} in {seconds:.2} s, and shrunk from {steps_before} steps to {steps}."
+            );
             let step_lines = found.storyboard.iter().map(|sentence| format!("  {}", sentence.en));
             let page = if found.on_playground { "play" } else { "lab" };
             [summary, String::new()]
@@ -85,7 +91,11 @@ impl Hunt {
     }
 
     fn seeds(&self) -> u64 {
-        self.seeds.unwrap_or(if self.time_limit.is_some() { u64::MAX / 2 } else { DEFAULT_SEED_COUNT })
+        self.seeds.unwrap_or(if self.time_limit.is_some() {
+            u64::MAX / 2
+        } else {
+            DEFAULT_SEED_COUNT
+        })
     }
 
     /// Returns the counterexample with the lowest seed, if any, and the number of seeds tried. Until the time limit is reached, a thread skips only seeds above a known counterexample.
@@ -98,8 +108,13 @@ impl Hunt {
         let next_seed = AtomicU64::new(0);
         let seed_bound = AtomicU64::new(self.seeds());
         let tried = AtomicU64::new(0);
-        let bar = if self.time_limit.is_some() { progress::spinner() } else { progress::bar(self.seeds()) };
-        let has_time = || self.time_limit.is_none_or(|limit| stopwatch.elapsed().as_micros() < limit.0.into());
+        let bar = if self.time_limit.is_some() {
+            progress::spinner()
+        } else {
+            progress::bar(self.seeds())
+        };
+        let has_time =
+            || self.time_limit.is_none_or(|limit| stopwatch.elapsed().as_micros() < limit.0.into());
         let work = || loop {
             let first = next_seed.fetch_add(BATCH, Relaxed);
             progress::show(&bar, first, || format!("seed {first}"));
@@ -122,10 +137,15 @@ impl Hunt {
             let handles: Vec<_> = (0..threads(self.threads)).map(|_| scope.spawn(work)).collect();
             handles
                 .into_iter()
-                .map(|handle| handle.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)))
+                .map(|handle| {
+                    handle.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))
+                })
                 .collect()
         });
         bar.finish_and_clear();
-        Ok((results?.into_iter().flatten().min_by_key(|counterexample| counterexample.seed), tried.into_inner()))
+        Ok((
+            results?.into_iter().flatten().min_by_key(|counterexample| counterexample.seed),
+            tried.into_inner(),
+        ))
     }
 }

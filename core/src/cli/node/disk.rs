@@ -40,7 +40,8 @@ struct Image {
 impl Disk {
     /// Recovers or creates the log, and durably counts this start.
     pub fn open(folder: &Path, protocol: &str, members: &Members) -> Result<Self> {
-        create_folder(folder).with_context(|| format!("the folder {} cannot be created", folder.display()))?;
+        create_folder(folder)
+            .with_context(|| format!("the folder {} cannot be created", folder.display()))?;
         let path = folder.join(format!("{}.log", members.node_id));
         let lock = lock(&path.with_extension("lock"))?;
         let mut image = match fs::read(&path) {
@@ -63,7 +64,8 @@ impl Disk {
             image.protocol
         );
         image.start_count = image.start_count.saturating_add(1);
-        let writer = Writer::replace(&path, &image).with_context(|| format!("{} cannot be written", path.display()))?;
+        let writer = Writer::replace(&path, &image)
+            .with_context(|| format!("{} cannot be written", path.display()))?;
         Ok(Self { path, image, writer, _lock: lock })
     }
 
@@ -86,7 +88,9 @@ impl Disk {
             Replica::write(&mut self.image.storage, write);
         }
         let failure = || format!("{} cannot be written", self.path.display());
-        if Replica::stored(self.storage()).base > old_base || self.writer.appended_bytes > APPENDED_BYTES_MAX {
+        if Replica::stored(self.storage()).base > old_base
+            || self.writer.appended_bytes > APPENDED_BYTES_MAX
+        {
             self.writer = Writer::replace(&self.path, &self.image).with_context(failure)?;
             return Ok(());
         }
@@ -141,16 +145,23 @@ fn replay(path: &Path, bytes: &[u8]) -> Result<Image> {
     let json = json.ok_or_else(|| corrupt(1, 0, &"the first record is incomplete"))?;
     let Version { switchyard_node_log: version } =
         serde_json::from_slice(json).map_err(|error| corrupt(1, 0, &error))?;
-    ensure!(version == VERSION, "{path} has version {version}, but this program reads version {VERSION}: upgrade it");
+    ensure!(
+        version == VERSION,
+        "{path} has version {version}, but this program reads version {VERSION}: upgrade it"
+    );
     let mut image: Image = serde_json::from_slice(json).map_err(|error| corrupt(1, 0, &error))?;
 
     let mut offset = first.len();
     for (number, line) in (2..).zip(lines) {
-        let Some(json) = codec.decode(line).map_err(|error| corrupt(number, offset, &error))? else {
-            output::note(format_args!("{path}: dropped a torn record in line {number}, which begins at byte {offset}"));
+        let Some(json) = codec.decode(line).map_err(|error| corrupt(number, offset, &error))?
+        else {
+            output::note(format_args!(
+                "{path}: dropped a torn record in line {number}, which begins at byte {offset}"
+            ));
             break;
         };
-        let writes: Vec<Write> = serde_json::from_slice(json).map_err(|error| corrupt(number, offset, &error))?;
+        let writes: Vec<Write> =
+            serde_json::from_slice(json).map_err(|error| corrupt(number, offset, &error))?;
         for write in writes {
             Replica::write(&mut image.storage, write);
         }
@@ -160,11 +171,15 @@ fn replay(path: &Path, bytes: &[u8]) -> Result<Image> {
 }
 
 fn lock(path: &Path) -> Result<File> {
-    let file = File::create(path).with_context(|| format!("{} cannot be written", path.display()))?;
+    let file =
+        File::create(path).with_context(|| format!("{} cannot be written", path.display()))?;
     match file.try_lock() {
         Ok(()) => Ok(file),
         Err(TryLockError::WouldBlock) => {
-            bail!("{} is locked by another process: stop it, or use another --data-dir", path.display())
+            bail!(
+                "{} is locked by another process: stop it, or use another --data-dir",
+                path.display()
+            )
         }
         Err(TryLockError::Error(error)) => bail!("{} cannot be locked: {error}", path.display()),
     }

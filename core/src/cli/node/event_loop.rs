@@ -37,11 +37,14 @@ fn run_in_real_time(mut server: Server) -> Result<()> {
         output::note("reading Maelstrom's messages from the terminal until Ctrl-D");
     }
     let (sender, receiver) = mpsc::sync_channel(BATCH_MAX);
-    thread::Builder::new().spawn(move || numbered_lines().try_for_each(|line| sender.send(line)))?;
+    thread::Builder::new()
+        .spawn(move || numbered_lines().try_for_each(|line| sender.send(line)))?;
     let stopwatch = Stopwatch::start();
     let now = || Time(stopwatch.elapsed().as_micros() as u64);
     while !output::is_pipe_closed() {
-        let deadline = server.next_deadline().map_or(Duration::MAX, |deadline| Duration::from_micros(deadline.0));
+        let deadline = server
+            .next_deadline()
+            .map_or(Duration::MAX, |deadline| Duration::from_micros(deadline.0));
         let first = match receiver.recv_timeout(deadline.saturating_sub(stopwatch.elapsed())) {
             Ok(line) => Some(line),
             Err(RecvTimeoutError::Timeout) => None,

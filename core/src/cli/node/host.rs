@@ -17,8 +17,8 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use switchyard::clock::{Duration, Time};
 use switchyard::consensus::{
-    Alarm, Boot, Effect, Entry, Membership, Outbox, Proposal, Protocol as _, ReplicaSet, Request, RequestId, Response,
-    Role, Settings as _, Stamp,
+    Alarm, Boot, Effect, Entry, Membership, Outbox, Proposal, Protocol as _, ReplicaSet, Request,
+    RequestId, Response, Role, Settings as _, Stamp,
 };
 use switchyard::ids::ReplicaId;
 use switchyard::rng::Rng;
@@ -77,7 +77,10 @@ impl Host {
             store: Store::default(),
             now,
             timers: Timers::new(Rng::stream(seed, &members.node_id)),
-            requests: Requests::new(disk.start_count(), Duration(election_timeout.0 * REQUEST_TIMEOUT_FACTOR))?,
+            requests: Requests::new(
+                disk.start_count(),
+                Duration(election_timeout.0 * REQUEST_TIMEOUT_FACTOR),
+            )?,
             links: (0..count).map(|_| Link::new(disk.start_count(), election_timeout)).collect(),
             unsynced: Vec::new(),
             unsent: Vec::new(),
@@ -106,23 +109,35 @@ impl Host {
 
     pub fn submit(&mut self, requester: Requester, operation: Operation) {
         if self.has_full_backlog() {
-            return self.answer(requester, ErrorCode::Unavailable.because("too many entries are uncommitted"));
+            return self.answer(
+                requester,
+                ErrorCode::Unavailable.because("too many entries are uncommitted"),
+            );
         }
         match self.requests.insert(self.now, requester, operation.clone()) {
-            Ok(id) if matches!(operation, Operation::Read { .. }) => self.request(Request::Read(id)),
+            Ok(id) if matches!(operation, Operation::Read { .. }) => {
+                self.request(Request::Read(id))
+            }
             Ok(id) => {
                 let command = Command { proposer: self.id, id, operation };
                 self.request(Request::Propose(Proposal { id, stamp: Stamp::default(), command }));
             }
-            Err(requester) => self.answer(requester, ErrorCode::Unavailable.because("too many requests are waiting")),
+            Err(requester) => self
+                .answer(requester, ErrorCode::Unavailable.because("too many requests are waiting")),
         }
     }
 
     /// Handles a message of the type `replica` or `link`. After an error, the message has had no effect.
     pub fn on_peer_message(&mut self, mut envelope: Envelope) -> Result<()> {
-        let from = self.members.replica_id(&envelope.src).context("the sender is not among node_ids")?;
+        let from =
+            self.members.replica_id(&envelope.src).context("the sender is not among node_ids")?;
         ensure!(envelope.dest == self.members.node_id, "the message is for another node");
-        ensure!(envelope.body["protocol"] == self.protocol, "{} does not run {}", envelope.src, self.protocol);
+        ensure!(
+            envelope.body["protocol"] == self.protocol,
+            "{} does not run {}",
+            envelope.src,
+            self.protocol
+        );
         let content = envelope.body["content"].take();
         let payloads = if envelope.kind() == "link" {
             self.links[from.index()].receive(serde_json::from_value(content)?)
@@ -131,8 +146,12 @@ impl Host {
         };
         for payload in payloads {
             match payload {
-                Payload::Replica(message) => self.step(|replica, outbox| replica.on_message(from, message, outbox)),
-                Payload::Forward(id, operation) => self.submit(Requester::Peer(from, id), operation),
+                Payload::Replica(message) => {
+                    self.step(|replica, outbox| replica.on_message(from, message, outbox))
+                }
+                Payload::Forward(id, operation) => {
+                    self.submit(Requester::Peer(from, id), operation)
+                }
                 Payload::Answer(id, outcome) => self.complete(id, outcome),
             }
         }
@@ -144,7 +163,10 @@ impl Host {
         self.advance(now);
         self.fire_timers(|_| true);
         while let Some(requester) = self.requests.pop_expired(self.now) {
-            self.answer(requester, ErrorCode::Timeout.because("the request timed out, and may still take effect"));
+            self.answer(
+                requester,
+                ErrorCode::Timeout.because("the request timed out, and may still take effect"),
+            );
         }
         for index in 0..self.links.len() {
             for frame in self.links[index].poll(self.now) {
@@ -157,12 +179,16 @@ impl Host {
 
     pub fn next_deadline(&self) -> Option<Time> {
         let retransmissions = self.links.iter().filter_map(Link::next_deadline);
-        retransmissions.chain(self.timers.next_deadline()).chain(self.requests.next_deadline()).min()
+        retransmissions
+            .chain(self.timers.next_deadline())
+            .chain(self.requests.next_deadline())
+            .min()
     }
 
     fn has_full_backlog(&self) -> bool {
         let status = self.replica.status();
-        status.role == Role::Leader && self.replica.last_proposed().since(status.commit) >= UNCOMMITTED_MAX
+        status.role == Role::Leader
+            && self.replica.last_proposed().since(status.commit) >= UNCOMMITTED_MAX
     }
 
     fn fire_timers(&mut self, filter: fn(Alarm) -> bool) {
@@ -196,7 +222,9 @@ impl Host {
                 Effect::Restore { state, .. } => self.store = state,
                 Effect::TakeSnapshot { index } => snapshot = Some((index, self.store.clone())),
                 Effect::Respond(response) => self.on_response(response),
-                Effect::Lead { .. } => output::note(format_args!("{} leads at {}", self.members.node_id, self.now)),
+                Effect::Lead { .. } => {
+                    output::note(format_args!("{} leads at {}", self.members.node_id, self.now))
+                }
                 Effect::Note(_) => {}
             }
         }
@@ -218,14 +246,17 @@ impl Host {
     fn on_response(&mut self, response: Response) {
         match response {
             Response::ReadAt { id, .. } => {
-                if let Some(Pending { operation: Operation::Read { key }, .. }) = self.requests.get(id) {
+                if let Some(Pending { operation: Operation::Read { key }, .. }) =
+                    self.requests.get(id)
+                {
                     self.complete(id, self.store.read(key));
                 }
             }
             Response::NotLeader { id, leader } => match (self.requests.get(id), leader) {
-                (Some(Pending { requester: Requester::Client(_), operation, .. }), Some(leader))
-                    if leader != self.id =>
-                {
+                (
+                    Some(Pending { requester: Requester::Client(_), operation, .. }),
+                    Some(leader),
+                ) if leader != self.id => {
                     self.send_ordered(leader, Payload::Forward(id, operation.clone()));
                 }
                 _ => self.complete(id, ErrorCode::Unavailable.because("no leader is available")),
@@ -233,7 +264,8 @@ impl Host {
             Response::Refused { id, reason } => {
                 self.complete(
                     id,
-                    ErrorCode::Unavailable.because(format!("the leader refused the request: {reason:?}")),
+                    ErrorCode::Unavailable
+                        .because(format!("the leader refused the request: {reason:?}")),
                 );
             }
             Response::Proposed { .. } | Response::Transferring { .. } => {}
@@ -263,7 +295,11 @@ impl Host {
         if let Some(name) = self.members.node_ids.get(to.index()) {
             let mut body = json!({"type": kind, "protocol": self.protocol});
             body["content"] = content;
-            self.unsent.push(Envelope { src: self.members.node_id.clone(), dest: name.clone(), body });
+            self.unsent.push(Envelope {
+                src: self.members.node_id.clone(),
+                dest: name.clone(),
+                body,
+            });
         }
     }
 }

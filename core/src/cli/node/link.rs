@@ -65,7 +65,12 @@ impl<T: Clone> Link<T> {
         }
         let sequence = self.next_sequence;
         self.next_sequence += 1;
-        self.unacknowledged.push_back(Outgoing { sequence, payload, send_at: Time::ZERO, attempts: 0 });
+        self.unacknowledged.push_back(Outgoing {
+            sequence,
+            payload,
+            send_at: Time::ZERO,
+            attempts: 0,
+        });
     }
 
     /// Returns the payloads that can be delivered after this frame.
@@ -81,7 +86,8 @@ impl<T: Clone> Link<T> {
         if frame.receiver_start != self.local_start {
             return Vec::new();
         }
-        while self.unacknowledged.pop_front_if(|outgoing| outgoing.sequence < frame.ack).is_some() {}
+        while self.unacknowledged.pop_front_if(|outgoing| outgoing.sequence < frame.ack).is_some() {
+        }
         if frame.oldest > self.next_expected {
             self.next_expected = frame.oldest;
             self.out_of_order = self.out_of_order.split_off(&frame.oldest);
@@ -98,7 +104,11 @@ impl<T: Clone> Link<T> {
 
     /// Returns the frames that are due: new payloads, retransmissions, or an acknowledgement.
     pub fn poll(&mut self, now: Time) -> Vec<Frame<T>> {
-        while self.unacknowledged.pop_front_if(|first| first.attempts >= ATTEMPTS && first.send_at <= now).is_some() {}
+        while self
+            .unacknowledged
+            .pop_front_if(|first| first.attempts >= ATTEMPTS && first.send_at <= now)
+            .is_some()
+        {}
         let header = Frame {
             sender_start: self.local_start,
             receiver_start: self.peer_start,
@@ -110,7 +120,10 @@ impl<T: Clone> Link<T> {
         for outgoing in self.unacknowledged.iter_mut().filter(|outgoing| outgoing.send_at <= now) {
             outgoing.attempts += 1;
             outgoing.send_at = now + Duration(self.timeout.0 / ATTEMPTS);
-            frames.push(Frame { data: Some((outgoing.sequence, outgoing.payload.clone())), ..header });
+            frames.push(Frame {
+                data: Some((outgoing.sequence, outgoing.payload.clone())),
+                ..header
+            });
         }
         if std::mem::take(&mut self.owes_ack) && frames.is_empty() {
             frames.push(header);
@@ -163,7 +176,10 @@ mod tests {
                 for frame in end.poll(Time(now)) {
                     let copies = if is_cut || rng.below(10) == 0 { 0 } else { 1 + rng.below(2) };
                     for _ in 0..copies {
-                        network.entry(now + rng.below(20)).or_default().push((1 - index, frame.clone()));
+                        network
+                            .entry(now + rng.below(20))
+                            .or_default()
+                            .push((1 - index, frame.clone()));
                     }
                 }
             }
@@ -194,7 +210,8 @@ mod tests {
     fn a_link_to_a_silent_peer_is_bounded_and_becomes_idle() {
         let mut link = Link::new(1, TIMEOUT);
         (0..2 * WINDOW).for_each(|payload| link.send(payload));
-        let frames: usize = (0..=ATTEMPTS).map(|round| link.poll(Time(round * TIMEOUT.0)).len()).sum();
+        let frames: usize =
+            (0..=ATTEMPTS).map(|round| link.poll(Time(round * TIMEOUT.0)).len()).sum();
         assert_eq!(frames as u64, WINDOW * ATTEMPTS);
         assert_eq!(link.next_deadline(), None);
     }

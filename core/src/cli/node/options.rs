@@ -50,7 +50,10 @@ impl Options {
         let policy = self.policy(&values)?;
         let params = policy.build().params().expect("--protocol accepts only replicated protocols");
         params.check().map_err(|(key, message)| anyhow!("--set {key}: {message}"))?;
-        ensure!(!params.abilities().volatile_log, "--set disk: expected true, because a node keeps its log on disk");
+        ensure!(
+            !params.abilities().volatile_log,
+            "--set disk: expected true, because a node keeps its log on disk"
+        );
         Ok(Config { policy, params, data_dir: self.data_dir.clone() })
     }
 
@@ -60,7 +63,9 @@ impl Options {
 }
 
 fn protocol_names() -> PossibleValuesParser {
-    PossibleValuesParser::new(Consensus::TABLE.iter().map(|entry| entry.key).filter(|key| *key != "none"))
+    PossibleValuesParser::new(
+        Consensus::TABLE.iter().map(|entry| entry.key).filter(|key| *key != "none"),
+    )
 }
 
 fn parse_setting(text: &str) -> Result<(String, Value), &'static str> {

@@ -53,7 +53,10 @@ mod tests {
 
     fn count_records(bytes: &[u8]) -> Result<usize> {
         let mut codec = Codec::new();
-        bytes.split_inclusive(|byte| *byte == b'\n').map(|line| Ok(usize::from(codec.decode(line)?.is_some()))).sum()
+        bytes
+            .split_inclusive(|byte| *byte == b'\n')
+            .map(|line| Ok(usize::from(codec.decode(line)?.is_some())))
+            .sum()
     }
 
     #[test]

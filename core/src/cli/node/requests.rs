@@ -36,12 +36,18 @@ pub struct Requests {
 impl Requests {
     pub fn new(start_count: u32, timeout: Duration) -> Result<Self> {
         let end = (u64::from(start_count) + 1).checked_mul(IDS_PER_START);
-        let end = end.context("this node has restarted so often that it has no request ids left")?;
+        let end =
+            end.context("this node has restarted so often that it has no request ids left")?;
         Ok(Self { pending: BTreeMap::new(), unused_ids: end - IDS_PER_START..end, timeout })
     }
 
     /// Registers a request and returns its ID. Returns `requester` as the error if too many requests are waiting or no IDs remain.
-    pub fn insert(&mut self, now: Time, requester: Requester, operation: Operation) -> Result<RequestId, Requester> {
+    pub fn insert(
+        &mut self,
+        now: Time,
+        requester: Requester,
+        operation: Operation,
+    ) -> Result<RequestId, Requester> {
         if self.pending.len() >= PENDING_MAX {
             return Err(requester);
         }

@@ -41,7 +41,10 @@ impl Server {
         }
         if matches!(envelope.kind(), "replica" | "link") {
             // A peer may start earlier than this node. Its messages then count as lost.
-            return self.host.as_mut().map_or(Ok(()), |host| host.on_peer_message(envelope).or_else(ignore));
+            return self
+                .host
+                .as_mut()
+                .map_or(Ok(()), |host| host.on_peer_message(envelope).or_else(ignore));
         }
         match envelope.return_address() {
             Ok(address) if envelope.kind() == "init" => self.on_init(now, address, &envelope.body),
@@ -74,7 +77,8 @@ impl Server {
                 }
                 address.reply(json!({"type": "init_ok"}))
             }
-            Err(error) => address.reply_with_outcome(ErrorCode::Malformed.because(cut(&error.to_string(), 300))),
+            Err(error) => address
+                .reply_with_outcome(ErrorCode::Malformed.because(cut(&error.to_string(), 300))),
         };
         self.replies.push(reply);
         Ok(())
@@ -82,7 +86,10 @@ impl Server {
 
     fn parse_members(&self, body: &Value) -> Result<Members> {
         let members = Members::from_init(body)?;
-        ensure!(self.host.as_ref().is_none_or(|host| *host.members() == members), "an earlier init gave other names");
+        ensure!(
+            self.host.as_ref().is_none_or(|host| *host.members() == members),
+            "an earlier init gave other names"
+        );
         // Setting the `nodes` parameter validates the cluster size for this protocol.
         let count = policy::Value::Integer(members.node_ids.len() as i64);
         self.config.policy.clone().set("nodes", count).map_err(Error::msg)?;
@@ -91,7 +98,9 @@ impl Server {
 
     fn on_request(&mut self, address: ReturnAddress, envelope: &Envelope) {
         let error = match (&mut self.host, envelope.operation()) {
-            (Some(host), Ok(operation)) => return host.submit(Requester::Client(address), operation),
+            (Some(host), Ok(operation)) => {
+                return host.submit(Requester::Client(address), operation);
+            }
             (None, Ok(_)) => ErrorCode::Unavailable.because("the node has not received init yet"),
             (_, Err(error)) => error,
         };

@@ -92,7 +92,8 @@ impl Store {
         let freed = self.values.get(key).map_or(0, |old| key.len() + old.len());
         let bytes = self.bytes - freed + key.len() + value.len();
         if bytes > STORE_BYTES_MAX {
-            return ErrorCode::Abort.because(format!("the store is full: it holds at most {STORE_BYTES_MAX} bytes"));
+            return ErrorCode::Abort
+                .because(format!("the store is full: it holds at most {STORE_BYTES_MAX} bytes"));
         }
         self.bytes = bytes;
         self.values.insert(key.to_owned(), value.to_owned());
@@ -119,7 +120,8 @@ mod tests {
 
     #[test]
     fn a_full_store_refuses_to_grow_also_after_a_snapshot() {
-        let write = |key: &str, length| Operation::Write { key: key.to_owned(), value: "1".repeat(length) };
+        let write =
+            |key: &str, length| Operation::Write { key: key.to_owned(), value: "1".repeat(length) };
         let mut store = Store::default();
         assert_eq!(store.apply(&write("1", STORE_BYTES_MAX - 1)), Outcome::Written);
         let mut restored: Store = serde_json::from_value(serde_json::json!(store)).unwrap();

@@ -26,7 +26,10 @@ impl Timers {
 
     /// Removes and returns the earliest due timer whose kind passes the filter.
     pub fn pop_due(&mut self, now: Time, filter: fn(Alarm) -> bool) -> Option<AnyTimer> {
-        let due = self.deadlines.iter().filter(|(timer, deadline)| **deadline <= now && filter(timer.alarm()));
+        let due = self
+            .deadlines
+            .iter()
+            .filter(|(timer, deadline)| **deadline <= now && filter(timer.alarm()));
         let (&timer, _) = due.min_by_key(|(_, deadline)| **deadline)?;
         self.cancel(timer);
         Some(timer)

@@ -27,7 +27,10 @@ impl Envelope {
     pub fn return_address(&self) -> Result<ReturnAddress> {
         ensure!(self.body["in_reply_to"].is_null(), "expected a request, found a reply");
         let longest = self.src.len().max(self.dest.len());
-        ensure!(longest <= NAME_BYTES_MAX, "expected names of at most {NAME_BYTES_MAX} bytes in src and dest");
+        ensure!(
+            longest <= NAME_BYTES_MAX,
+            "expected names of at most {NAME_BYTES_MAX} bytes in src and dest"
+        );
         let msg_id = self.body["msg_id"].as_i64().context("expected an integer in msg_id")?;
         Ok(ReturnAddress { client: self.src.clone(), node: self.dest.clone(), msg_id })
     }
@@ -37,13 +40,15 @@ impl Envelope {
         match self.kind() {
             "read" => Ok(Operation::Read { key: self.item("key")? }),
             "write" => Ok(Operation::Write { key: self.item("key")?, value: self.item("value")? }),
-            "cas" if self.body["create_if_not_exists"] == true => {
-                Err(ErrorCode::NotSupported.because("create_if_not_exists is not supported: write the key first"))
-            }
-            "cas" => Ok(Operation::Cas { key: self.item("key")?, from: self.item("from")?, to: self.item("to")? }),
-            other => {
-                Err(ErrorCode::NotSupported.because(format!("expected read, write or cas, found {:?}", short(other))))
-            }
+            "cas" if self.body["create_if_not_exists"] == true => Err(ErrorCode::NotSupported
+                .because("create_if_not_exists is not supported: write the key first")),
+            "cas" => Ok(Operation::Cas {
+                key: self.item("key")?,
+                from: self.item("from")?,
+                to: self.item("to")?,
+            }),
+            other => Err(ErrorCode::NotSupported
+                .because(format!("expected read, write or cas, found {:?}", short(other)))),
         }
     }
 
@@ -54,7 +59,8 @@ impl Envelope {
         value.sort_all_objects();
         let text = value.to_string();
         if text.len() > ITEM_BYTES_MAX {
-            return Err(ErrorCode::Malformed.because(format!("the field {field} exceeds {ITEM_BYTES_MAX} bytes")));
+            return Err(ErrorCode::Malformed
+                .because(format!("the field {field} exceeds {ITEM_BYTES_MAX} bytes")));
         }
         Ok(text)
     }
@@ -98,7 +104,10 @@ impl Members {
     pub fn from_init(body: &Value) -> Result<Self> {
         let mut members = Self::deserialize(body)?;
         let names = &mut members.node_ids;
-        ensure!(names.len() <= CONTROL_NODES as usize, "expected at most {CONTROL_NODES} names in node_ids");
+        ensure!(
+            names.len() <= CONTROL_NODES as usize,
+            "expected at most {CONTROL_NODES} names in node_ids"
+        );
         names.sort();
         ensure!(names.windows(2).all(|pair| pair[0] != pair[1]), "a name occurs twice in node_ids");
         ensure!(names.contains(&members.node_id), "node_id is not among node_ids");
@@ -115,6 +124,9 @@ impl Members {
     }
 
     pub fn replica_id(&self, name: &str) -> Option<ReplicaId> {
-        self.node_ids.iter().position(|candidate| candidate == name).map(|index| ReplicaId(index as u8))
+        self.node_ids
+            .iter()
+            .position(|candidate| candidate == name)
+            .map(|index| ReplicaId(index as u8))
     }
 }

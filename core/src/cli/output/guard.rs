@@ -31,7 +31,8 @@ pub fn declare_outputs(matches: &ArgMatches) {
     if let Some((_, inner)) = matches.subcommand() {
         return declare_outputs(inner);
     }
-    let paths: Vec<&PathBuf> = OUTPUT_ARGUMENTS.iter().filter_map(|id| matches.try_get_one(id).ok()?).collect();
+    let paths: Vec<&PathBuf> =
+        OUTPUT_ARGUMENTS.iter().filter_map(|id| matches.try_get_one(id).ok()?).collect();
     if let [first, second] = paths[..]
         && FileId::new(first).is_some_and(|id| Some(id) == FileId::new(second))
     {
@@ -47,7 +48,10 @@ pub fn protect(path: &Path, role: Role) {
     let mut files = FILES.lock().unwrap_or_else(PoisonError::into_inner);
     let first_role = *files.entry(id).or_insert(role);
     if first_role != role && [first_role, role].contains(&Role::Input) {
-        refuse(&format!("{} is an input of this command, and writing to it would destroy it", path.display()));
+        refuse(&format!(
+            "{} is an input of this command, and writing to it would destroy it",
+            path.display()
+        ));
     }
     if first_role != role || role == Role::Output && is_part_of_database(path) {
         refuse(&format!("the output would replace the database {}", path.display()));
@@ -56,7 +60,9 @@ pub fn protect(path: &Path, role: Role) {
 
 /// Prints `reason` and exits. Returning an error would not do, because the code that reads folders skips files with errors.
 fn refuse(reason: &str) -> ! {
-    super::eprint_line(super::escape_controls(&format!("error: {reason}: choose another output file")));
+    super::eprint_line(super::escape_controls(&format!(
+        "error: {reason}: choose another output file"
+    )));
     super::remove_unfinished();
     std::process::exit(1)
 }

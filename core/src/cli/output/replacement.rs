@@ -23,18 +23,24 @@ impl Replacement {
     /// Begins to replace `path`, or the file that it links to. Returns `None` if `path` has to be written in place, because
     /// it is a device, a pipe, an open descriptor or a link to nothing.
     pub fn new(path: &Path) -> io::Result<Option<Self>> {
-        let is_descriptor =
-            ["/dev/stdout", "/dev/stderr", "/dev/fd", "/proc"].iter().any(|start| path.starts_with(start));
+        let is_descriptor = ["/dev/stdout", "/dev/stderr", "/dev/fd", "/proc"]
+            .iter()
+            .any(|start| path.starts_with(start));
         let exists = fs::symlink_metadata(path).is_ok();
         if is_descriptor || exists && !path.is_file() {
             return Ok(None);
         }
         let target = if exists { fs::canonicalize(path)? } else { std::path::absolute(path)? };
         // Renaming would get around the write protection of the old file, so this tests it first.
-        let old = exists.then(|| File::options().write(true).open(&target)?.metadata()).transpose()?;
+        let old =
+            exists.then(|| File::options().write(true).open(&target)?.metadata()).transpose()?;
         let (file, temp_path) = match create_temporary(target.parent().unwrap_or(&target)) {
             Err(error)
-                if exists && matches!(error.kind(), ErrorKind::PermissionDenied | ErrorKind::ReadOnlyFilesystem) =>
+                if exists
+                    && matches!(
+                        error.kind(),
+                        ErrorKind::PermissionDenied | ErrorKind::ReadOnlyFilesystem
+                    ) =>
             {
                 // The folder is not writable, so write elsewhere and later copy the finished file over the old one.
                 create_temporary(&std::env::temp_dir())?
@@ -86,5 +92,9 @@ fn create_temporary(folder: &Path) -> io::Result<(File, TempPath)> {
         }
         File::create_new(path)
     };
-    tempfile::Builder::new().prefix("switchyard-").suffix(".tmp").make_in(folder, create).map(NamedTempFile::into_parts)
+    tempfile::Builder::new()
+        .prefix("switchyard-")
+        .suffix(".tmp")
+        .make_in(folder, create)
+        .map(NamedTempFile::into_parts)
 }

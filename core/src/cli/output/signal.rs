@@ -26,7 +26,9 @@ fn handle_signals() {
         // SAFETY: an all-zero `sigaction` is valid, and with a null new action the first call only reads. `on_signal` calls only async-signal-safe functions.
         unsafe {
             let mut old: libc::sigaction = std::mem::zeroed();
-            if libc::sigaction(signal, ptr::null(), &raw mut old) == 0 && old.sa_sigaction == libc::SIG_DFL {
+            if libc::sigaction(signal, ptr::null(), &raw mut old) == 0
+                && old.sa_sigaction == libc::SIG_DFL
+            {
                 libc::signal(signal, on_signal as extern "C" fn(c_int) as libc::sighandler_t);
             }
         }

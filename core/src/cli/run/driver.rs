@@ -41,9 +41,12 @@ impl RunDriver {
             self.run_with_sampling(at, sink, &mut on_pause)?;
             if !self.stopped && self.fingerprint.value() != fingerprint {
                 let divergence = link.open().ok().and_then(|(_, divergence)| divergence);
-                let detail = divergence.map(|divergence| format!(": {divergence}")).unwrap_or_default();
+                let detail =
+                    divergence.map(|divergence| format!(": {divergence}")).unwrap_or_default();
                 self.progress_bar.suspend(|| {
-                    output::note(format_args!("this version runs the shared scenario differently{detail}"))
+                    output::note(format_args!(
+                        "this version runs the shared scenario differently{detail}"
+                    ))
                 });
             }
         }
@@ -70,8 +73,10 @@ impl RunDriver {
         sink: &mut S,
         on_pause: &mut impl FnMut(&World, &mut S) -> io::Result<()>,
     ) -> Result<()> {
-        while let Some(sample_time) =
-            self.monitor.next_sample().filter(|sample_time| *sample_time < to.min(self.world.until()))
+        while let Some(sample_time) = self
+            .monitor
+            .next_sample()
+            .filter(|sample_time| *sample_time < to.min(self.world.until()))
         {
             // If the run has no fixed end, the clock must not advance past its last step, because metrics are computed over the run's duration.
             while !self.stopped
@@ -79,7 +84,9 @@ impl RunDriver {
             {
                 self.run_until(next, sink, on_pause)?;
             }
-            if self.stopped || (self.world.next_time().is_none() && self.world.until() == Time::NEVER) {
+            if self.stopped
+                || (self.world.next_time().is_none() && self.world.until() == Time::NEVER)
+            {
                 break;
             }
             self.run_until(sample_time, sink, on_pause)?;
@@ -139,8 +146,11 @@ impl RunDriver {
         let Some(store_writer) = &mut self.store_writer else {
             return Ok(self.world.run_some(to, steps, &mut self.fingerprint.before(sink)));
         };
-        let reached_target =
-            self.world.run_some(to, steps, &mut self.fingerprint.before(&mut (sink, &mut *store_writer)));
+        let reached_target = self.world.run_some(
+            to,
+            steps,
+            &mut self.fingerprint.before(&mut (sink, &mut *store_writer)),
+        );
         store_writer.flush_if_due(&self.world, self.fingerprint)?;
         Ok(reached_target)
     }

@@ -16,7 +16,8 @@ pub fn reply(files: &[PathBuf], path: &str) -> Option<Reply> {
     match path {
         PAGE => Some(Reply::text(path, HTML)),
         "open.json" => {
-            let names = files.filter_map(|file| file.file_name()).map(|name| name.to_string_lossy());
+            let names =
+                files.filter_map(|file| file.file_name()).map(|name| name.to_string_lossy());
             Some(Reply::text(path, &names.collect::<serde_json::Value>().to_string()))
         }
         _ => Reply::bytes(files.nth(path.strip_prefix("open/")?.parse().ok()?)?),

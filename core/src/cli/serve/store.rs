@@ -87,10 +87,17 @@ impl Store {
         let mut runs = Vec::new();
         for workload in names_in(&self.0, FileType::is_dir) {
             let names = names_in(&self.0.join(&workload), FileType::is_dir).into_iter();
-            runs.extend(names.filter(|name| self.run_folder(&workload, name).is_some()).map(|name| {
-                let (timestamp, number) = name.split_once('-').unwrap_or((&name, ""));
-                Run { timestamp: timestamp.to_owned(), number: number.parse().ok(), workload: workload.clone(), name }
-            }));
+            runs.extend(names.filter(|name| self.run_folder(&workload, name).is_some()).map(
+                |name| {
+                    let (timestamp, number) = name.split_once('-').unwrap_or((&name, ""));
+                    Run {
+                        timestamp: timestamp.to_owned(),
+                        number: number.parse().ok(),
+                        workload: workload.clone(),
+                        name,
+                    }
+                },
+            ));
         }
         runs.sort_unstable();
         runs
@@ -112,8 +119,11 @@ fn file_names(run: &Path) -> Vec<&'static str> {
 
 fn log_names(run: &Path) -> Vec<String> {
     let logs = run.join(NODE_LOGS);
-    let mut names =
-        if has_file_type(&logs, FileType::is_dir) { names_in(&logs, FileType::is_file) } else { Vec::new() };
+    let mut names = if has_file_type(&logs, FileType::is_dir) {
+        names_in(&logs, FileType::is_file)
+    } else {
+        Vec::new()
+    };
     // Sort by length first, so that `n2` comes before `n10`.
     names.sort_unstable_by(|a, b| (a.len(), a).cmp(&(b.len(), b)));
     names

@@ -19,14 +19,17 @@ pub enum Subject {
 impl Subject {
     pub fn named(source: &str) -> Result<Self> {
         let path = Path::new(source);
-        if let Some(file) = [path.join(store::RECORDING), path.to_owned()].into_iter().find(|file| file.is_file()) {
+        if let Some(file) =
+            [path.join(store::RECORDING), path.to_owned()].into_iter().find(|file| file.is_file())
+        {
             return Ok(Self::File(file));
         }
         if let Some(store) = Store::open(path) {
             return Ok(Self::Store(store));
         }
         let scenarios = builtin::SCENARIOS.iter().map(|(key, _)| ("play", *key));
-        let builtins: Vec<_> = scenarios.chain(lab::builtins().map(|experiment| ("lab", experiment.name))).collect();
+        let builtins: Vec<_> =
+            scenarios.chain(lab::builtins().map(|experiment| ("lab", experiment.name))).collect();
         if let Some((folder, name)) = builtins.iter().find(|(_, name)| *name == source) {
             return Ok(Self::Page(format!("{folder}/#{name}")));
         }
@@ -34,10 +37,14 @@ impl Subject {
             return Ok(Self::Page(page));
         }
         if path.exists() {
-            bail!("{source} is neither a file nor a store of `switchyard test` with a finished run");
+            bail!(
+                "{source} is neither a file nor a store of `switchyard test` with a finished run"
+            );
         }
         let hint = hint::hint(source, &builtins.iter().map(|(_, name)| *name).collect::<Vec<_>>());
-        bail!("there is no file {source:?}, and no built-in of that name{hint}: see switchyard list scenario")
+        bail!(
+            "there is no file {source:?}, and no built-in of that name{hint}: see switchyard list scenario"
+        )
     }
 
     /// Returns the site-relative URL of the page that shows this subject.
@@ -62,7 +69,11 @@ impl Subject {
             }
             Self::Store(store) => store.reply(path)?,
         };
-        Some(reply.with("Cross-Origin-Resource-Policy: same-origin").with("X-Content-Type-Options: nosniff"))
+        Some(
+            reply
+                .with("Cross-Origin-Resource-Policy: same-origin")
+                .with("X-Content-Type-Options: nosniff"),
+        )
     }
 }
 

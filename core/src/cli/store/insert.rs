@@ -20,10 +20,18 @@ pub fn run(db: &mut Connection, origin: &Origin, additions: &Additions) -> Resul
 }
 
 /// Inserts `batch` and updates the run's progress from `before` to `now`. Returns `false` and writes nothing if the run was deleted meanwhile, because its number may now belong to another run.
-pub fn batch(db: &mut Connection, run: i64, batch: &Batch, before: &Reached, now: &Reached) -> Result<bool> {
+pub fn batch(
+    db: &mut Connection,
+    run: i64,
+    batch: &Batch,
+    before: &Reached,
+    now: &Reached,
+) -> Result<bool> {
     let transaction = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
     let columns = "(state, reached_us, events, fingerprint, claims_met)";
-    let update = format!("UPDATE runs SET {columns} = (?, ?, ?, ?, ?) WHERE {columns} IS (?, ?, ?, ?, ?) AND run = ?");
+    let update = format!(
+        "UPDATE runs SET {columns} = (?, ?, ?, ?, ?) WHERE {columns} IS (?, ?, ?, ?, ?) AND run = ?"
+    );
     let cells = now.cells().into_iter().chain(before.cells()).chain([run.into()]);
     if transaction.prepare_cached(&update)?.execute(params_from_iter(cells.map(value)))? == 0 {
         return Ok(false);
@@ -39,7 +47,8 @@ fn tables(db: &Connection, run: i64, batch: &Batch) -> Result<()> {
     for table in Table::all() {
         let count = batch.cells(table).len() / table.width();
         let bulk_count = count - count % ROWS_PER_INSERT;
-        for (rows, rows_per_statement) in [(0..bulk_count, ROWS_PER_INSERT), (bulk_count..count, 1)] {
+        for (rows, rows_per_statement) in [(0..bulk_count, ROWS_PER_INSERT), (bulk_count..count, 1)]
+        {
             if !rows.is_empty() {
                 Rows { batch, table, rows }.insert(db, run, rows_per_statement)?;
             }
@@ -68,22 +77,29 @@ impl Rows<'_> {
         let (varying, constant): (Vec<_>, Vec<_>) = (0..width).partition(varies);
         let parameter = |row_offset: usize, column: usize| 1 + row_offset * width + column;
         let row = |row_offset: usize| {
-            let number = |column| parameter(if constant.contains(&column) { 0 } else { row_offset }, column);
-            format!("({run},?{})", (0..width).map(|column| number(column).to_string()).collect::<Vec<_>>().join(",?"))
+            let number =
+                |column| parameter(if constant.contains(&column) { 0 } else { row_offset }, column);
+            format!(
+                "({run},?{})",
+                (0..width).map(|column| number(column).to_string()).collect::<Vec<_>>().join(",?")
+            )
         };
         let target = rows::insert_target(db, self.table.name(), 1 + width)?;
         let values = (0..rows_per_statement).map(row).collect::<Vec<_>>().join(",");
         // Unlike `ABORT`, `FAIL` needs no statement journal.
         let conflict = if self.table == Table::Outages { "REPLACE" } else { "FAIL" };
-        let mut insert = db.prepare_cached(&format!("INSERT OR {conflict} INTO {target} VALUES {values}"))?;
+        let mut insert =
+            db.prepare_cached(&format!("INSERT OR {conflict} INTO {target} VALUES {values}"))?;
         for &column in &constant {
             insert.raw_bind_parameter(parameter(0, column), value(cell(first, column)))?;
         }
         for start in self.rows.clone().step_by(rows_per_statement) {
             for row_offset in 0..rows_per_statement {
                 for &column in &varying {
-                    insert
-                        .raw_bind_parameter(parameter(row_offset, column), value(cell(start + row_offset, column)))?;
+                    insert.raw_bind_parameter(
+                        parameter(row_offset, column),
+                        value(cell(start + row_offset, column)),
+                    )?;
                 }
             }
             insert.raw_execute()?;

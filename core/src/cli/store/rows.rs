@@ -5,7 +5,8 @@
 use rusqlite::{Connection, Result, TransactionBehavior};
 use switchyard::export::database::Table;
 
-const SWEEP_TABLES: [&str; 6] = ["sweeps", "trial_rows", "trial_values", "trial_work", "estimates", "shortfalls"];
+const SWEEP_TABLES: [&str; 6] =
+    ["sweeps", "trial_rows", "trial_values", "trial_work", "estimates", "shortfalls"];
 
 /// The kind of record that a row belongs to.
 #[derive(Clone, Copy)]
@@ -46,7 +47,10 @@ impl RowOwner {
     pub fn delete(self, db: &mut Connection, number: u32) -> Result<()> {
         let transaction = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
         for table in self.tables(&transaction)? {
-            transaction.execute(&format!("DELETE FROM {table} WHERE {} = ?", self.key_column()), [number])?;
+            transaction.execute(
+                &format!("DELETE FROM {table} WHERE {} = ?", self.key_column()),
+                [number],
+            )?;
         }
         transaction.commit()
     }
@@ -59,15 +63,19 @@ impl RowOwner {
         };
         table_names
             .into_iter()
-            .filter_map(|table| db.table_exists(None, table).map(|exists| exists.then_some(table)).transpose())
+            .filter_map(|table| {
+                db.table_exists(None, table).map(|exists| exists.then_some(table)).transpose()
+            })
             .collect()
     }
 }
 
 /// Returns `table` with the names of its first `columns` columns, such as `claims ("run", "figure")`. This excludes columns that a user appended with `ALTER TABLE`.
 pub fn insert_target(db: &Connection, table: &str, columns: usize) -> Result<String> {
-    let mut query = db.prepare_cached("SELECT format('\"%w\"', name) FROM pragma_table_info(?) ORDER BY cid")?;
-    let names: Vec<String> = query.query_map([table], |row| row.get(0))?.take(columns).collect::<Result<_>>()?;
+    let mut query =
+        db.prepare_cached("SELECT format('\"%w\"', name) FROM pragma_table_info(?) ORDER BY cid")?;
+    let names: Vec<String> =
+        query.query_map([table], |row| row.get(0))?.take(columns).collect::<Result<_>>()?;
     Ok(if names.is_empty() { table.to_owned() } else { format!("{table} ({})", names.join(", ")) })
 }
 

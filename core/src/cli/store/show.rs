@@ -75,7 +75,10 @@ pub fn show(options: &Options) -> Result<ExitCode> {
 
 impl Options {
     fn delete(&self, db: &mut Connection) -> Result<String> {
-        let selected = self.run.map(|run| (RowOwner::Run, run)).or(self.sweep.map(|sweep| (RowOwner::Sweep, sweep)));
+        let selected = self
+            .run
+            .map(|run| (RowOwner::Run, run))
+            .or(self.sweep.map(|sweep| (RowOwner::Sweep, sweep)));
         let (owner, number) = selected.context("expected the number of a run or a sweep")?;
         let name = format!("{} {number}", owner.key_column());
         let rows = owner.row_count(db, number)?;
@@ -83,14 +86,22 @@ impl Options {
         if self.dry_run {
             return Ok(format!("would delete {name} with its {rows} rows\n"));
         }
-        ensure!(self.yes || input::confirm(&format!("Delete {name} with its {rows} rows?")), "{name} is kept");
+        ensure!(
+            self.yes || input::confirm(&format!("Delete {name} with its {rows} rows?")),
+            "{name} is kept"
+        );
         owner.delete(db, number)?;
         Ok(format!("deleted {name}\n"))
     }
 
     fn text(&self, db: &Connection) -> Result<String> {
         if let Some(number) = self.sweep.filter(|_| self.format != Format::Scenario) {
-            return sweep::stored::result(db, number, self.format == Format::Json, self.percentiles);
+            return sweep::stored::result(
+                db,
+                number,
+                self.format == Format::Json,
+                self.percentiles,
+            );
         }
         let runs = runs(db, self.run)?;
         let Some(number) = self.run else {
@@ -100,9 +111,9 @@ impl Options {
                     sweeps if runs.is_empty() => sweeps,
                     sweeps => format!("{}\n{sweeps}", list(&runs)),
                 }),
-                Format::Json => {
-                    Ok(output::json(&serde_json::json!({"runs": runs, "sweeps": sweep::stored::list(db)?}))? + "\n")
-                }
+                Format::Json => Ok(output::json(
+                    &serde_json::json!({"runs": runs, "sweeps": sweep::stored::list(db)?}),
+                )? + "\n"),
                 Format::Scenario => bail!("--format scenario needs the number of a run"),
             };
         };
@@ -117,8 +128,12 @@ impl Options {
         );
         match self.format {
             Format::Text => Ok(format!("{header}\n{}", document("text")?.unwrap_or_default())),
-            Format::Json => document("json")?.with_context(|| format!("{header}: it has no report")),
-            Format::Scenario => document("scenario")?.context("the run's scenario is missing from the database"),
+            Format::Json => {
+                document("json")?.with_context(|| format!("{header}: it has no report"))
+            }
+            Format::Scenario => {
+                document("scenario")?.context("the run's scenario is missing from the database")
+            }
         }
     }
 }
@@ -130,9 +145,21 @@ fn runs(db: &Connection, run_filter: Option<u32>) -> rusqlite::Result<Vec<Stored
          FROM runs WHERE run = coalesce(?, run) ORDER BY run",
     )?;
     let parse_row = |row: &rusqlite::Row| {
-        let (run, title, seed, version, state, reached, events, tasks, fingerprint, claims_met) = row.try_into()?;
+        let (run, title, seed, version, state, reached, events, tasks, fingerprint, claims_met) =
+            row.try_into()?;
         let reached = Time(i64::unsigned_abs(reached));
-        Ok(StoredRun { run, title, seed, version, state, reached, events, tasks, fingerprint, claims_met })
+        Ok(StoredRun {
+            run,
+            title,
+            seed,
+            version,
+            state,
+            reached,
+            events,
+            tasks,
+            fingerprint,
+            claims_met,
+        })
     };
     query.query_map([run_filter], parse_row)?.collect()
 }
@@ -140,8 +167,16 @@ fn runs(db: &Connection, run_filter: Option<u32>) -> rusqlite::Result<Vec<Stored
 fn list(runs: &[StoredRun]) -> String {
     let line = |run: &StoredRun| {
         let expectations = run.claims_met.map_or("", |met| if met { "met" } else { "unmet" });
-        let cells: [&dyn ToString; 8] =
-            [&run.run, &run.state, &run.reached, &run.tasks, &run.seed, &expectations, &run.fingerprint, &run.title];
+        let cells: [&dyn ToString; 8] = [
+            &run.run,
+            &run.state,
+            &run.reached,
+            &run.tasks,
+            &run.seed,
+            &expectations,
+            &run.fingerprint,
+            &run.title,
+        ];
         cells.map(ToString::to_string)
     };
     if runs.is_empty() {

@@ -39,13 +39,17 @@ impl StoreWriter {
     /// Adds a run to the database, as unfinished.
     pub fn begin(file: &Path, origin: &Origin, additions: &Additions) -> Result<Self> {
         let mut db = super::create(file)?;
-        let run = insert::run(&mut db, origin, additions).with_context(|| file.display().to_string())?;
+        let run =
+            insert::run(&mut db, origin, additions).with_context(|| file.display().to_string())?;
         let (batches, batch_receiver) = mpsc::sync_channel::<(Batch, Reached)>(BACKLOG_MAX);
         let (recycle_sender, recycled) = mpsc::channel();
         let write = move || {
             let mut before = Reached::start();
             for (mut batch, reached) in batch_receiver {
-                ensure!(insert::batch(&mut db, run, &batch, &before, &reached)?, "run {run} was deleted meanwhile");
+                ensure!(
+                    insert::batch(&mut db, run, &batch, &before, &reached)?,
+                    "run {run} was deleted meanwhile"
+                );
                 before = reached;
                 batch.clear();
                 // Sending fails only after the run has ended, when the batch is no longer needed.
@@ -58,7 +62,11 @@ impl StoreWriter {
             run,
             recorder: Recorder::new(origin),
             since_metrics: Stopwatch::start(),
-            writer: Some(Writer { batches, recycled, thread: thread::Builder::new().spawn(write)? }),
+            writer: Some(Writer {
+                batches,
+                recycled,
+                thread: thread::Builder::new().spawn(write)?,
+            }),
         })
     }
 
@@ -86,7 +94,10 @@ impl StoreWriter {
 
     fn send(&mut self, reached: Reached) -> Result<()> {
         let Some(writer) = &self.writer else { return Ok(()) };
-        let batch = std::mem::replace(&mut self.recorder.batch, writer.recycled.try_recv().unwrap_or_default());
+        let batch = std::mem::replace(
+            &mut self.recorder.batch,
+            writer.recycled.try_recv().unwrap_or_default(),
+        );
         // The writer ends early only with an error.
         if writer.batches.send((batch, reached)).is_ok() { Ok(()) } else { self.join() }
     }
@@ -94,7 +105,8 @@ impl StoreWriter {
     fn join(&mut self) -> Result<()> {
         let Some(Writer { batches, thread, .. }) = self.writer.take() else { return Ok(()) };
         drop(batches);
-        let written = thread.join().map_err(|_| anyhow!("the thread that writes the database failed"))?;
+        let written =
+            thread.join().map_err(|_| anyhow!("the thread that writes the database failed"))?;
         written.with_context(|| format!("{} cannot be written", self.file.display()))
     }
 }

@@ -13,7 +13,11 @@ const NUMBERS_WIDTH: f64 = 190.0;
 const FONT_SIZE: f64 = 13.0;
 
 pub fn svg(conclusion: &Conclusion) -> String {
-    let names = conclusion.design.settings.iter().map(|setting| Font::plain(FONT_SIZE).width(&setting.name));
+    let names = conclusion
+        .design
+        .settings
+        .iter()
+        .map(|setting| Font::plain(FONT_SIZE).width(&setting.name));
     let left = 2.0 * MARGIN + names.fold(0.0, f64::max);
     let title = &conclusion.design.title;
     let subtitle = report::provenance_line(conclusion);
@@ -31,16 +35,25 @@ pub fn svg(conclusion: &Conclusion) -> String {
         top += ROW_HEIGHT;
         builder.text(MARGIN, top, TextStyle::new(FONT_SIZE, Colour::Bad), line);
     }
-    let lines = conclusion.comparisons.iter().map(report::headline).chain(shortfall_notes).chain([subtitle.clone()]);
-    let widths = lines.map(|line| Font::bold(FONT_SIZE).width(&line)).chain([Font::bold(16.0).width(title)]);
-    let width = widths.map(|width| 2.0 * MARGIN + width).fold(left + PLOT_WIDTH + NUMBERS_WIDTH, f64::max);
+    let lines = conclusion
+        .comparisons
+        .iter()
+        .map(report::headline)
+        .chain(shortfall_notes)
+        .chain([subtitle.clone()]);
+    let widths =
+        lines.map(|line| Font::bold(FONT_SIZE).width(&line)).chain([Font::bold(16.0).width(title)]);
+    let width =
+        widths.map(|width| 2.0 * MARGIN + width).fold(left + PLOT_WIDTH + NUMBERS_WIDTH, f64::max);
     builder.finish([width.ceil(), top + ROW_HEIGHT], Colour::Panel, "en", title, &subtitle)
 }
 
 fn panel(builder: &mut SvgBuilder, comparison: &Comparison, left: f64) {
     let text_style = TextStyle::new(FONT_SIZE, Colour::Text);
     builder.text(MARGIN, 0.0, text_style.bold(), &report::headline(comparison));
-    let Some(axis) = Axis::from_estimates(comparison.rows.iter().map(|row| row.estimate)) else { return };
+    let Some(axis) = Axis::from_estimates(comparison.rows.iter().map(|row| row.estimate)) else {
+        return;
+    };
     let x = |value: f64| left + PLOT_WIDTH * axis.share(value);
     let bottom = ROW_HEIGHT * (comparison.rows.len() as f64 + 0.5);
     for (tick, label) in axis.ticks() {
@@ -55,7 +68,8 @@ fn panel(builder: &mut SvgBuilder, comparison: &Comparison, left: f64) {
             _ => Colour::Class7,
         };
         builder.text(MARGIN, y + 4.0, text_style, row.setting);
-        let [mean, low, high] = numbers(row.estimate).map(|value| value.filter(|value| value.is_finite()).map(x));
+        let [mean, low, high] =
+            numbers(row.estimate).map(|value| value.filter(|value| value.is_finite()).map(x));
         if let Some((low, high)) = low.zip(high) {
             builder.line([low, y, high, y], Style::line(colour, 2.0));
         }

@@ -103,9 +103,12 @@ impl<'a> StoppingRule<'a> {
     pub fn sufficient_seeds(&mut self, trials: &Trials) -> Option<usize> {
         let planned_seeds = self.design.seeds as usize;
         let settings = self.design.settings.len();
-        self.complete_count += trials.all[self.complete_count..].iter().take_while(|trial| trial.is_some()).count();
+        self.complete_count +=
+            trials.all[self.complete_count..].iter().take_while(|trial| trial.is_some()).count();
         while self.seeds * settings <= self.complete_count {
-            if self.seeds == planned_seeds || (0..settings).all(|setting| self.is_narrow(trials, setting)) {
+            if self.seeds == planned_seeds
+                || (0..settings).all(|setting| self.is_narrow(trials, setting))
+            {
                 return Some(self.seeds);
             }
             self.seeds = planned_seeds.min(self.seeds + self.seeds / 10);
@@ -115,7 +118,9 @@ impl<'a> StoppingRule<'a> {
 
     fn is_narrow(&self, trials: &Trials, setting: usize) -> bool {
         match (estimate(trials.values(setting, 0, self.seeds)), self.design.stop) {
-            (Some(Estimate { mean, interval: Some([_, high]) }), Some(stop)) => high - mean <= stop.within * mean.abs(),
+            (Some(Estimate { mean, interval: Some([_, high]) }), Some(stop)) => {
+                high - mean <= stop.within * mean.abs()
+            }
             // More seeds cannot change an infinite mean.
             (Some(Estimate { mean, .. }), _) => mean.is_infinite(),
             _ => false,
@@ -129,15 +134,24 @@ pub fn from_trials<'a>(design: &'a Design, trials: &Trials) -> Option<Conclusion
 }
 
 /// Computes the result of a sweep under the given `expectations` rule, or returns `None` if trials are missing.
-pub fn from_trials_with<'a>(design: &'a Design, trials: &Trials, expectations: Expectations) -> Option<Conclusion<'a>> {
+pub fn from_trials_with<'a>(
+    design: &'a Design,
+    trials: &Trials,
+    expectations: Expectations,
+) -> Option<Conclusion<'a>> {
     let seeds = StoppingRule::new(design).sufficient_seeds(trials)?;
     let counted = trials.all[..seeds * design.settings.len()].iter().enumerate();
     let mut unmet = counted.filter_map(|(trial_index, trial)| {
-        Some((trials.replication_and_setting(trial_index), trial.as_ref()?.unmet_expectations.as_ref()?))
+        Some((
+            trials.replication_and_setting(trial_index),
+            trial.as_ref()?.unmet_expectations.as_ref()?,
+        ))
     });
-    let work: Vec<_> = (0..design.settings.len()).map(|setting| trials.mean_work(setting, seeds)).collect();
+    let work: Vec<_> =
+        (0..design.settings.len()).map(|setting| trials.mean_work(setting, seeds)).collect();
     let shortfalls = shortfalls(&work);
-    let met: Vec<_> = (0..design.settings.len()).map(|setting| trials.met_count(setting, seeds)).collect();
+    let met: Vec<_> =
+        (0..design.settings.len()).map(|setting| trials.met_count(setting, seeds)).collect();
     let are_binding = expectations == Expectations::Required || met.contains(&seeds);
     let failing: Vec<_> = met.iter().map(|count| are_binding && *count < seeds).collect();
     Some(Conclusion {
@@ -145,11 +159,17 @@ pub fn from_trials_with<'a>(design: &'a Design, trials: &Trials, expectations: E
         design,
         seeds,
         comparisons: (0..design.figures.len())
-            .map(|metric_index| compare(design, trials, (metric_index, seeds), &shortfalls, &failing))
+            .map(|metric_index| {
+                compare(design, trials, (metric_index, seeds), &shortfalls, &failing)
+            })
             .collect(),
         unmet: unmet.clone().count(),
         first_unmet: unmet.next().map(|((replication, setting), unmet_expectations)| {
-            format!("{} with seed {}: {unmet_expectations}", design.settings[setting].name, design.seed(replication))
+            format!(
+                "{} with seed {}: {unmet_expectations}",
+                design.settings[setting].name,
+                design.seed(replication)
+            )
         }),
         shortfalls,
         has_percentiles: false,
@@ -168,21 +188,30 @@ fn compare<'a>(
     let (unit, better) = metric.unit_and_direction();
     let is_disqualified = |setting: usize| metric.disqualifies(shortfalls[setting]);
     let values = |setting| trials.values(setting, metric_index, seeds);
-    let estimates: Vec<_> = (0..design.settings.len()).map(|setting| estimate(values(setting))).collect();
-    let by_setting: Vec<Vec<_>> = (0..design.settings.len()).map(|setting| values(setting).collect()).collect();
+    let estimates: Vec<_> =
+        (0..design.settings.len()).map(|setting| estimate(values(setting))).collect();
+    let by_setting: Vec<Vec<_>> =
+        (0..design.settings.len()).map(|setting| values(setting).collect()).collect();
     let gaps = Gaps::by_setting(key, &by_setting);
-    let means = estimates.iter().enumerate().filter_map(|(setting, estimate)| Some((setting, estimate.as_ref()?.mean)));
-    let means =
-        means.filter(|(setting, _)| !is_disqualified(*setting) && !failing[*setting] && gaps[*setting].is_empty());
-    let best =
-        means.reduce(|best, next| if better.than(next.1, best.1) { next } else { best }).map_or(0, |entry| entry.0);
+    let means = estimates
+        .iter()
+        .enumerate()
+        .filter_map(|(setting, estimate)| Some((setting, estimate.as_ref()?.mean)));
+    let means = means.filter(|(setting, _)| {
+        !is_disqualified(*setting) && !failing[*setting] && gaps[*setting].is_empty()
+    });
+    let best = means
+        .reduce(|best, next| if better.than(next.1, best.1) { next } else { best })
+        .map_or(0, |entry| entry.0);
     let row = |(setting, setting_estimate): (usize, _)| Row {
         setting: &design.settings[setting].name,
         seeds: values(setting).flatten().count(),
         estimate: setting_estimate,
         percentiles: None,
         difference: estimate(
-            values(setting).zip(values(best)).map(|(value, baseline_value)| Some(value? - baseline_value?)),
+            values(setting)
+                .zip(values(best))
+                .map(|(value, baseline_value)| Some(value? - baseline_value?)),
         )
         .filter(|difference| setting != best && difference.mean.is_finite()),
         is_barred: is_disqualified(setting),
@@ -192,13 +221,26 @@ fn compare<'a>(
     let rows: Vec<_> = estimates.into_iter().enumerate().map(row).collect();
     let is_beaten = |row: &&Row| {
         !row.may_win()
-            || row.difference.is_some_and(|difference| difference.is_significant() && better.than(0.0, difference.mean))
+            || row.difference.is_some_and(|difference| {
+                difference.is_significant() && better.than(0.0, difference.mean)
+            })
     };
-    let may_win = rows.len() > 1 && better != Better::Neither && rows[best].may_win() && rows[best].estimate.is_some();
+    let may_win = rows.len() > 1
+        && better != Better::Neither
+        && rows[best].may_win()
+        && rows[best].estimate.is_some();
     let wins = may_win && rows.iter().filter(is_beaten).count() == rows.len() - 1;
     let baseline = rows[best].setting;
     let is_reserved = trials.has_reserved_utilisation && key == "utilisation";
-    Comparison { figure: key, unit, better, is_reserved, against: baseline, winner: wins.then_some(baseline), rows }
+    Comparison {
+        figure: key,
+        unit,
+        better,
+        is_reserved,
+        against: baseline,
+        winner: wins.then_some(baseline),
+        rows,
+    }
 }
 
 fn estimate(values: impl Iterator<Item = Option<f64>>) -> Option<Estimate> {
@@ -217,8 +259,9 @@ impl Conclusion<'_> {
         self.has_percentiles = true;
         for (metric_index, comparison) in self.comparisons.iter_mut().enumerate() {
             for (setting, row) in comparison.rows.iter_mut().enumerate() {
-                row.percentiles =
-                    Percentiles::new(trials.values(setting, metric_index, self.seeds).flatten().collect());
+                row.percentiles = Percentiles::new(
+                    trials.values(setting, metric_index, self.seeds).flatten().collect(),
+                );
             }
         }
     }
@@ -226,7 +269,9 @@ impl Conclusion<'_> {
     /// Returns the name of each setting that leaves too much work undone, with the undone fraction.
     pub fn shortfalls(&self) -> impl Iterator<Item = (&str, f64)> {
         let settings = self.design.settings.iter().zip(&self.shortfalls);
-        settings.filter_map(|(setting, work)| Some((setting.name.as_str(), work.as_ref()?.share_undone())))
+        settings.filter_map(|(setting, work)| {
+            Some((setting.name.as_str(), work.as_ref()?.share_undone()))
+        })
     }
 
     /// Replaces the sweep's rows in the `estimates` and `shortfalls` tables.
@@ -234,7 +279,8 @@ impl Conclusion<'_> {
         let transaction = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
         transaction.execute_batch(WORK_TABLES)?;
         let insert = |table, columns| {
-            rows::single_row_sql(&transaction, table, columns).map(|into| format!("INSERT INTO {into}"))
+            rows::single_row_sql(&transaction, table, columns)
+                .map(|into| format!("INSERT INTO {into}"))
         };
         let add_shortfall = insert("shortfalls", 3)?;
         let add_estimate = insert("estimates", 12)?;
@@ -243,7 +289,8 @@ impl Conclusion<'_> {
             transaction.execute(&add_shortfall, params![sweep, setting, share])?;
         }
         transaction.execute("DELETE FROM estimates WHERE sweep = ?", [sweep])?;
-        for Comparison { figure: metric, against: baseline, winner, rows, .. } in &self.comparisons {
+        for Comparison { figure: metric, against: baseline, winner, rows, .. } in &self.comparisons
+        {
             for row in rows {
                 let [mean, low, high] = numbers(row.estimate);
                 let [difference, difference_low, difference_high] = numbers(row.difference);

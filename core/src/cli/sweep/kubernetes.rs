@@ -21,8 +21,7 @@ pub fn manifest(sweep: &LoadedSweep, parts: u32, image: &str, volume: &str) -> R
     );
     // A Job is immutable, so a different number of seeds or parts needs a new Job and ConfigMap. The databases' names omit both numbers, so that the new Job finds the completed trials.
     let name = format!("switchyard-{key}-{}-{parts}", sweep.design.seeds);
-    let metadata =
-        json!({"name": name, "labels": {"app.kubernetes.io/name": "switchyard", "app.kubernetes.io/instance": key}});
+    let metadata = json!({"name": name, "labels": {"app.kubernetes.io/name": "switchyard", "app.kubernetes.io/instance": key}});
     let index = "metadata.annotations['batch.kubernetes.io/job-completion-index']";
     let part = format!("$(PART)/{parts}");
     let store = format!("/results/{key}-$(PART).db");
@@ -59,5 +58,6 @@ pub fn manifest(sweep: &LoadedSweep, parts: u32, image: &str, volume: &str) -> R
         json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": data}),
         json!({"apiVersion": "batch/v1", "kind": "Job", "metadata": metadata, "spec": job}),
     ];
-    Ok(serde_json::to_string_pretty(&json!({"apiVersion": "v1", "kind": "List", "items": items}))? + "\n")
+    Ok(serde_json::to_string_pretty(&json!({"apiVersion": "v1", "kind": "List", "items": items}))?
+        + "\n")
 }

@@ -27,7 +27,9 @@ pub fn merge(options: &Options) -> Result<ExitCode> {
         merge_file(&mut db, part)?;
     }
     for (number, design, _) in trials::sweeps(&db)? {
-        if let Some(conclusion) = conclusion::from_trials(&design, &Trials::read(&db, number, &design)?) {
+        if let Some(conclusion) =
+            conclusion::from_trials(&design, &Trials::read(&db, number, &design)?)
+        {
             conclusion.save(&mut db, number)?;
         }
     }
@@ -40,7 +42,10 @@ pub(super) fn merge_file(db: &mut Connection, file: &Path) -> Result<()> {
     let part = store::open(file)?;
     let mut try_merge = || -> Result<()> {
         if part.query_row("SELECT count(*) > 0 FROM runs", [], |row| row.get(0))? {
-            output::note(format_args!("the single runs of {} are skipped: only sweeps are merged", file.display()));
+            output::note(format_args!(
+                "the single runs of {} are skipped: only sweeps are merged",
+                file.display()
+            ));
         }
         for (number, mut design, scenario) in trials::sweeps(&part)? {
             let incoming = Trials::read(&part, number, &design)?;
@@ -53,15 +58,20 @@ pub(super) fn merge_file(db: &mut Connection, file: &Path) -> Result<()> {
             super::stored::note_other_versions(db, &design, &scenario)?;
             let mut merged = Trials::load(db, &design, &scenario)?;
             let mut new_trials = Vec::new();
-            for (index, trial) in
-                incoming.all.into_iter().enumerate().filter_map(|(index, trial)| Some((index, trial?)))
+            for (index, trial) in incoming
+                .all
+                .into_iter()
+                .enumerate()
+                .filter_map(|(index, trial)| Some((index, trial?)))
             {
                 match &merged.all[index] {
                     None => new_trials.push((index, trial)),
                     Some(existing_trial) if existing_trial.agrees_with(&trial) => {}
                     Some(_) => {
                         let seed = design.seed(merged.replication_and_setting(index).0);
-                        bail!("a trial with seed {seed} has a different result here: expected parts of the same build");
+                        bail!(
+                            "a trial with seed {seed} has a different result here: expected parts of the same build"
+                        );
                     }
                 }
             }

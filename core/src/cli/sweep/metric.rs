@@ -18,7 +18,9 @@ pub enum Metric {
 impl Metric {
     /// Returns the metric for a stored key. Unknown keys are accepted, because the database may come from a version with more metrics.
     pub fn from_key(key: &str) -> Self {
-        let definition = FIGURES.iter().find(|definition| definition.key == key || definition.plain_key() == key);
+        let definition = FIGURES
+            .iter()
+            .find(|definition| definition.key == key || definition.plain_key() == key);
         definition.map_or_else(|| Self::Expectation(key.to_owned()), Self::Standard)
     }
 
@@ -31,7 +33,10 @@ impl Metric {
             _ => {
                 let keys: Vec<_> = FIGURES.iter().map(Figure::plain_key).collect();
                 let hint = switchyard::hint::hint(name, &keys);
-                Err(anyhow!("there is no metric {name:?}{hint}: expected some of {}", keys.join(", ")))
+                Err(anyhow!(
+                    "there is no metric {name:?}{hint}: expected some of {}",
+                    keys.join(", ")
+                ))
             }
         }
     }
@@ -57,7 +62,9 @@ impl Metric {
         };
         match self {
             Self::Standard(definition) => (definition.unit, definition.better),
-            Self::Expectation(name) if is_statistic(&released_name(name)) => (Unit::Seconds, Better::Less),
+            Self::Expectation(name) if is_statistic(&released_name(name)) => {
+                (Unit::Seconds, Better::Less)
+            }
             Self::Expectation(name) if expect::unit(name) == Some(expect::Unit::Seconds) => {
                 (Unit::Seconds, Better::Neither)
             }
@@ -69,7 +76,9 @@ impl Metric {
     pub fn disqualifies(&self, shortfall: Option<Work>) -> bool {
         match self {
             Self::Standard(definition) => definition.disqualifies(shortfall),
-            Self::Expectation(_) => shortfall.is_some() && self.unit_and_direction().1 == Better::Less,
+            Self::Expectation(_) => {
+                shortfall.is_some() && self.unit_and_direction().1 == Better::Less
+            }
         }
     }
 

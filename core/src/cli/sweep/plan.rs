@@ -51,11 +51,20 @@ pub struct LoadedSweep {
 
 impl LoadedSweep {
     /// Reads the plan in `file`. The `script_files` are applied before the plan's own overrides.
-    pub fn read(file: &Path, script_files: &[ScriptFile], columns: &input::Columns) -> Result<Self> {
+    pub fn read(
+        file: &Path,
+        script_files: &[ScriptFile],
+        columns: &input::Columns,
+    ) -> Result<Self> {
         let name = file.to_str().context("the plan's name is not in UTF-8")?;
         let text = input::text(name)?;
         let read = || {
-            Self::from_plan(scenario::from_text(&text)?, file.parent().unwrap_or(Path::new("")), script_files, columns)
+            Self::from_plan(
+                scenario::from_text(&text)?,
+                file.parent().unwrap_or(Path::new("")),
+                script_files,
+                columns,
+            )
         };
         read().with_context(|| name.to_owned())
     }
@@ -64,17 +73,32 @@ impl LoadedSweep {
     pub fn portable_plan(&self) -> Result<String> {
         let title = self.design.title.clone();
         let scenario = "scenario.yaml".to_owned();
-        Ok(serde_json::to_string(&Plan { title, scenario, set: Ordered::default(), ..self.plan.clone() })? + "\n")
+        Ok(serde_json::to_string(&Plan {
+            title,
+            scenario,
+            set: Ordered::default(),
+            ..self.plan.clone()
+        })? + "\n")
     }
 
     pub fn key(&self) -> String {
         self.design.identity(&self.scenario)
     }
 
-    fn from_plan(mut plan: Plan, folder: &Path, script_files: &[ScriptFile], columns: &input::Columns) -> Result<Self> {
-        ensure!(plan.version == 1, "version: this program reads plans of version 1, not {}", plan.version);
+    fn from_plan(
+        mut plan: Plan,
+        folder: &Path,
+        script_files: &[ScriptFile],
+        columns: &input::Columns,
+    ) -> Result<Self> {
+        ensure!(
+            plan.version == 1,
+            "version: this program reads plans of version 1, not {}",
+            plan.version
+        );
         let relative_path = folder.join(&plan.scenario);
-        let source = relative_path.to_str().filter(|_| relative_path.is_file()).unwrap_or(&plan.scenario);
+        let source =
+            relative_path.to_str().filter(|_| relative_path.is_file()).unwrap_or(&plan.scenario);
         let mut read = |name: &str| {
             if let Some(text) = plan.scripts.get(name) {
                 return Ok(text.clone());
@@ -83,17 +107,25 @@ impl LoadedSweep {
             plan.scripts.insert(name.to_owned(), text.clone());
             Ok(text)
         };
-        let mut common = setting(plan.set.0.iter().map(|(path, value)| (path, value))).context("set")?;
+        let mut common =
+            setting(plan.set.0.iter().map(|(path, value)| (path, value))).context("set")?;
         scripts::inline_script_files(&mut common, &mut read).context("set")?;
         // The design has the scripts' texts, so an edited script starts a new sweep.
         let mut settings = settings(&plan.vary).context("vary")?;
-        settings.iter_mut().try_for_each(|setting| scripts::inline_script_files(setting, &mut read)).context("vary")?;
-        let overrides: Vec<_> = script_files.iter().flat_map(ScriptFile::pairs).chain(pairs(&common)).collect();
+        settings
+            .iter_mut()
+            .try_for_each(|setting| scripts::inline_script_files(setting, &mut read))
+            .context("vary")?;
+        let overrides: Vec<_> =
+            script_files.iter().flat_map(ScriptFile::pairs).chain(pairs(&common)).collect();
         let input::LoadedScenario { config: base, mut notes, .. } =
             columns.scenario(source, &overrides).context("scenario")?;
-        let title =
-            [&plan.title, &base.scenario.title].into_iter().find(|title| !title.is_empty()).unwrap_or(&plan.scenario);
-        let keys: Vec<_> = plan.figures.iter().map(|name| Metric::from_key(name).key().to_owned()).collect();
+        let title = [&plan.title, &base.scenario.title]
+            .into_iter()
+            .find(|title| !title.is_empty())
+            .unwrap_or(&plan.scenario);
+        let keys: Vec<_> =
+            plan.figures.iter().map(|name| Metric::from_key(name).key().to_owned()).collect();
         let design = Design {
             title: title.clone(),
             version: env!("CARGO_PKG_VERSION").to_owned(),
@@ -105,15 +137,25 @@ impl LoadedSweep {
         };
         design.check().map_err(anyhow::Error::msg)?;
         let tasks: usize = base.scenario.workload.iter().map(|source| source.tasks.len()).sum();
-        memory::allow_extra_bytes((design.trials() as u64 + design.settings.len() as u64 * tasks as u64) * ITEM_BYTES);
-        let metrics = design.figures.iter().map(|key| Metric::parse(key, &base.scenario)).collect::<Result<_>>()?;
-        let configure =
-            |setting: &Setting| config_for(&base, setting).with_context(|| format!("vary: {}", setting.name));
+        memory::allow_extra_bytes(
+            (design.trials() as u64 + design.settings.len() as u64 * tasks as u64) * ITEM_BYTES,
+        );
+        let metrics = design
+            .figures
+            .iter()
+            .map(|key| Metric::parse(key, &base.scenario))
+            .collect::<Result<_>>()?;
+        let configure = |setting: &Setting| {
+            config_for(&base, setting).with_context(|| format!("vary: {}", setting.name))
+        };
         let configs = design.settings.iter().map(configure).collect::<Result<Vec<_>>>()?;
         let scenarios = configs.iter().map(|config| &config.scenario);
         notes.extend(scripts::unused_notes(script_files, scenarios.clone()));
         notes.extend(scripts::silenced_note(scenarios));
-        let notes = notes::report_lane_notes(&notes, design.settings.iter().map(|setting| &setting.name).zip(&configs));
+        let notes = notes::report_lane_notes(
+            &notes,
+            design.settings.iter().map(|setting| &setting.name).zip(&configs),
+        );
         Ok(Self { design, scenario: base.to_yaml(), configs, metrics, notes, plan })
     }
 }
@@ -121,7 +163,12 @@ impl LoadedSweep {
 /// Expands the values of one varied field: either a range such as `5..9`, or a list that may contain such ranges.
 fn values(spec: &Value) -> Option<Vec<Value>> {
     let range = |value: &Value| {
-        Some(race::expand_range(value.as_str()?)?.iter().filter_map(|number| number.parse().ok()).collect())
+        Some(
+            race::expand_range(value.as_str()?)?
+                .iter()
+                .filter_map(|number| number.parse().ok())
+                .collect(),
+        )
     };
     let list = || {
         Some(
@@ -137,12 +184,16 @@ fn values(spec: &Value) -> Option<Vec<Value>> {
 /// Returns every combination of the values in `vary`, with the last field changing fastest.
 fn settings(vary: &Ordered<Value>) -> Result<Vec<Setting>> {
     let axis = |(path, spec): &(String, Value)| {
-        values(spec).with_context(|| format!("{path}: expected a list of values, or a range such as 5..9"))
+        values(spec)
+            .with_context(|| format!("{path}: expected a list of values, or a range such as 5..9"))
     };
     let axes = vary.0.iter().map(axis).collect::<Result<Vec<_>>>()?;
     let mut combinations = vec![Vec::new()];
     for ((path, _), values) in vary.0.iter().zip(&axes) {
-        ensure!(path != "seed", "every setting runs under the same seeds: the first is `seed` under `set`");
+        ensure!(
+            path != "seed",
+            "every setting runs under the same seeds: the first is `seed` under `set`"
+        );
         let count = combinations.len() * values.len();
         ensure!(
             (1..=SETTINGS_MAX).contains(&count),
@@ -150,11 +201,15 @@ fn settings(vary: &Ordered<Value>) -> Result<Vec<Setting>> {
         );
         combinations = combinations
             .iter()
-            .flat_map(|overrides| values.iter().map(move |value| [&overrides[..], &[(path, value)]].concat()))
+            .flat_map(|overrides| {
+                values.iter().map(move |value| [&overrides[..], &[(path, value)]].concat())
+            })
             .collect();
     }
-    let settings =
-        combinations.into_iter().map(|overrides| setting(overrides.into_iter())).collect::<Result<Vec<_>>>()?;
+    let settings = combinations
+        .into_iter()
+        .map(|overrides| setting(overrides.into_iter()))
+        .collect::<Result<Vec<_>>>()?;
     let mut names = BTreeSet::new();
     if let Some(duplicate) = settings.iter().find(|setting| !names.insert(&setting.name)) {
         bail!("{} occurs twice", duplicate.name);
@@ -175,12 +230,17 @@ fn pairs(setting: &Setting) -> Vec<(&str, &str)> {
 
 /// Returns `base` with `setting` applied. As in `switchyard race`, the scenario's scripted events may not replace a policy that the setting chooses.
 fn config_for(base: &RunConfig, setting: &Setting) -> Result<RunConfig> {
-    let mut config = if setting.sets.is_empty() { base.clone() } else { base.clone().changed(&pairs(setting))? };
+    let mut config = if setting.sets.is_empty() {
+        base.clone()
+    } else {
+        base.clone().changed(&pairs(setting))?
+    };
     let scenario = &mut config.scenario;
     let mut policies = setting.clone();
     policies.sets.retain(|(path, _)| path.starts_with("policies."));
     if !scenario.script.is_empty() {
-        scenario.script = race::lanes(scenario, &[policies.clone(), policies])?.swap_remove(0).scenario.script;
+        scenario.script =
+            race::lanes(scenario, &[policies.clone(), policies])?.swap_remove(0).scenario.script;
     }
     Ok(config)
 }

@@ -14,10 +14,20 @@ pub fn text(conclusion: &Conclusion) -> String {
     for comparison in &conclusion.comparisons {
         let line = |row: &Row| {
             let note = row_note(row, conclusion.seeds);
-            [row.setting.to_owned(), row.seeds.to_string(), spread(row.estimate), spread(row.difference), note]
+            [
+                row.setting.to_owned(),
+                row.seeds.to_string(),
+                spread(row.estimate),
+                spread(row.difference),
+                note,
+            ]
         };
         let header = ["setting", "seeds", "mean", &format!("against {}", comparison.against), ""];
-        text += &format!("\n{}\n{}", headline(comparison), output::table(header, comparison.rows.iter().map(line)));
+        text += &format!(
+            "\n{}\n{}",
+            headline(comparison),
+            output::table(header, comparison.rows.iter().map(line))
+        );
         if conclusion.has_percentiles {
             text += &format!("\n{}", percentile_table(comparison));
         }
@@ -27,7 +37,8 @@ pub fn text(conclusion: &Conclusion) -> String {
         text += &format!("\n{}\n", notes.join("\n"));
     }
     if conclusion.unmet > 0 {
-        text += &format!("\nThe scenario's expectations are unmet in {} trials.\n", conclusion.unmet);
+        text +=
+            &format!("\nThe scenario's expectations are unmet in {} trials.\n", conclusion.unmet);
     }
     text + &expectation_lines(conclusion)
 }
@@ -35,7 +46,9 @@ pub fn text(conclusion: &Conclusion) -> String {
 /// Returns a note that explains why `row` cannot win, or that its difference is not significant. `seeds` is the number of seeds used.
 fn row_note(row: &Row, seeds: usize) -> String {
     match row.difference {
-        _ if row.gaps.infinite > 0 => format!("infinite with {} of {seeds} seeds", row.gaps.infinite),
+        _ if row.gaps.infinite > 0 => {
+            format!("infinite with {} of {seeds} seeds", row.gaps.infinite)
+        }
         _ if row.is_barred => "leaves work undone".to_owned(),
         _ if row.fails_expectations => "fails expectations".to_owned(),
         _ if row.gaps.missing > 0 => format!("no value with {} of {seeds} seeds", row.gaps.missing),
@@ -46,8 +59,8 @@ fn row_note(row: &Row, seeds: usize) -> String {
 
 fn percentile_table(comparison: &Comparison) -> String {
     let line = |row: &Row| {
-        let [median, p99, max] =
-            Percentiles::values(row.percentiles).map(|value| spread(Estimate::from_values(value.as_slice())));
+        let [median, p99, max] = Percentiles::values(row.percentiles)
+            .map(|value| spread(Estimate::from_values(value.as_slice())));
         [row.setting.to_owned(), median, p99, max]
     };
     let [median, p99, max] = Percentiles::NAMES;
@@ -57,10 +70,12 @@ fn percentile_table(comparison: &Comparison) -> String {
 /// Returns lines that list the settings that meet the expectations with every seed, and those that do so with only some.
 fn expectation_lines(Conclusion { design, seeds, met, .. }: &Conclusion) -> String {
     let settings = || design.settings.iter().map(|setting| setting.name.as_str()).zip(met);
-    let always: Vec<_> = settings().filter(|(_, met)| *met == seeds).map(|(name, _)| name).collect();
+    let always: Vec<_> =
+        settings().filter(|(_, met)| *met == seeds).map(|(name, _)| name).collect();
     let sometimes = settings().filter(|(_, met)| (1..*seeds).contains(met));
-    let borderline_lines = sometimes
-        .map(|(name, met)| format!("{name} meets them with {met} of {seeds} seeds, so it is too close to call.\n"));
+    let borderline_lines = sometimes.map(|(name, met)| {
+        format!("{name} meets them with {met} of {seeds} seeds, so it is too close to call.\n")
+    });
     let first = if met.is_empty() {
         String::new()
     } else if always.is_empty() {
@@ -74,7 +89,10 @@ fn expectation_lines(Conclusion { design, seeds, met, .. }: &Conclusion) -> Stri
 /// Returns a sentence for each setting that leaves too much work undone.
 pub fn shortfall_notes(conclusion: &Conclusion) -> Vec<String> {
     let describe = |(setting, share): (&str, f64)| {
-        format!("{setting} leaves {:.1} % of its work undone, so it cannot win on times or cost.", share * 100.0)
+        format!(
+            "{setting} leaves {:.1} % of its work undone, so it cannot win on times or cost.",
+            share * 100.0
+        )
     };
     conclusion.shortfalls().map(describe).collect()
 }
@@ -99,7 +117,9 @@ pub fn headline(comparison: &Comparison) -> String {
     };
     let verdict = match comparison.winner {
         Some(winner) => format!(": {winner} is best"),
-        None if comparison.rows.iter().all(|row| row.estimate.is_none()) => ": no trial has this metric".to_owned(),
+        None if comparison.rows.iter().all(|row| row.estimate.is_none()) => {
+            ": no trial has this metric".to_owned()
+        }
         None if comparison.better == Better::Neither || comparison.rows.len() == 1 => String::new(),
         None => ": no setting is clearly best".to_owned(),
     };
@@ -112,25 +132,42 @@ pub fn csv(conclusion: &Conclusion) -> Result<String> {
     let header = "figure,setting,seeds,mean,low,high,against,difference,difference_low,difference_high,winner";
     let has_undone = conclusion.shortfalls().next().is_some();
     let percentile_names = Percentiles::NAMES.into_iter().filter(|_| conclusion.has_percentiles);
-    csv.write_record(header.split(',').chain(percentile_names).chain(has_undone.then_some("undone")))?;
-    for Comparison { figure: metric, against: baseline, winner, rows, .. } in &conclusion.comparisons {
+    csv.write_record(
+        header.split(',').chain(percentile_names).chain(has_undone.then_some("undone")),
+    )?;
+    for Comparison { figure: metric, against: baseline, winner, rows, .. } in
+        &conclusion.comparisons
+    {
         for (Row { setting, seeds, estimate, percentiles, difference, .. }, shortfall) in
             rows.iter().zip(&conclusion.shortfalls)
         {
             let wins = *winner == Some(setting);
-            let [metric, setting, baseline] = [metric, setting, baseline].map(|text| text_cell(text));
+            let [metric, setting, baseline] =
+                [metric, setting, baseline].map(|text| text_cell(text));
             let mut extra = Vec::new();
             if conclusion.has_percentiles {
                 extra.extend(Percentiles::values(*percentiles));
             }
             extra.extend(has_undone.then(|| shortfall.map(Work::share_undone)));
-            csv.serialize((metric, setting, seeds, numbers(*estimate), baseline, numbers(*difference), wins, extra))?;
+            csv.serialize((
+                metric,
+                setting,
+                seeds,
+                numbers(*estimate),
+                baseline,
+                numbers(*difference),
+                wins,
+                extra,
+            ))?;
         }
     }
     Ok(String::from_utf8(csv.into_inner()?)?)
 }
 
-pub fn trials_csv(Conclusion { design, seeds, .. }: &Conclusion, trials: &Trials) -> Result<String> {
+pub fn trials_csv(
+    Conclusion { design, seeds, .. }: &Conclusion,
+    trials: &Trials,
+) -> Result<String> {
     let mut csv = csv::WriterBuilder::new().has_headers(false).from_writer(Vec::new());
     let metrics = design.figures.iter().map(String::as_str);
     csv.write_record(["setting", "seed", "fingerprint", "unmet"].into_iter().chain(metrics))?;
@@ -139,7 +176,13 @@ pub fn trials_csv(Conclusion { design, seeds, .. }: &Conclusion, trials: &Trials
         let name = &design.settings[setting].name;
         let fingerprint = format!("{:016x}", trial.fingerprint);
         let unmet = trial.unmet_expectations.as_deref().map(text_cell);
-        csv.serialize((text_cell(name), design.seed(replication), fingerprint, unmet, &trial.values))?;
+        csv.serialize((
+            text_cell(name),
+            design.seed(replication),
+            fingerprint,
+            unmet,
+            &trial.values,
+        ))?;
     }
     Ok(String::from_utf8(csv.into_inner()?)?)
 }

@@ -17,7 +17,11 @@ use std::fs;
 use std::path::Path;
 
 /// Merges finished parts and submits missing ones. Returns whether `db` has all the trials needed.
-pub(super) fn advance_job(sweep: &LoadedSweep, db: &mut Connection, options: &Options) -> Result<bool> {
+pub(super) fn advance_job(
+    sweep: &LoadedSweep,
+    db: &mut Connection,
+    options: &Options,
+) -> Result<bool> {
     let folder = std::path::absolute(options.database().with_extension("parts"))?.join(sweep.key());
     fs::create_dir_all(&folder).with_context(|| format!("{} cannot be made", folder.display()))?;
     let name = format!("switchyard-{}", sweep.key());
@@ -26,7 +30,9 @@ pub(super) fn advance_job(sweep: &LoadedSweep, db: &mut Connection, options: &Op
         previous_job = Submitted::read(&folder);
         let queued = array::count_queued_parts(&name, previous_job.as_ref())?;
         if queued > 0 {
-            output::eprint_line(format_args!("{queued} parts of {name} wait or run: call this again later"));
+            output::eprint_line(format_args!(
+                "{queued} parts of {name} wait or run: call this again later"
+            ));
             return Ok(false);
         }
         merge_parts(db, &folder)?;
@@ -37,13 +43,18 @@ pub(super) fn advance_job(sweep: &LoadedSweep, db: &mut Connection, options: &Op
         return Ok(true);
     }
     let missing = (0..trials.all.len()).filter(|index| trials.all[*index].is_none());
-    let parts: BTreeSet<_> =
-        missing.map(|index| trials.replication_and_setting(index).0 % options.parts as usize + 1).collect();
+    let parts: BTreeSet<_> = missing
+        .map(|index| trials.replication_and_setting(index).0 % options.parts as usize + 1)
+        .collect();
     let array = ranges(&parts);
     let partitioning = (sweep.design.seeds, options.parts);
-    if let Some(previous_job) = previous_job.filter(|previous_job| previous_job.cut == partitioning) {
-        let failure_message =
-            format!("parts {array} of job {} ended unfinished: {}", previous_job.job, describe_log(&folder, &parts));
+    if let Some(previous_job) = previous_job.filter(|previous_job| previous_job.cut == partitioning)
+    {
+        let failure_message = format!(
+            "parts {array} of job {} ended unfinished: {}",
+            previous_job.job,
+            describe_log(&folder, &parts)
+        );
         // Fail if the job made no progress. Otherwise a polling loop would resubmit a failing job forever.
         ensure!(
             trials.completed_count() != previous_job.trials,
@@ -59,7 +70,9 @@ pub(super) fn advance_job(sweep: &LoadedSweep, db: &mut Connection, options: &Op
         output::eprint_line(format_args!("wrote {}", file.display()));
     } else {
         let job = array::submit(&file, &folder)?;
-        output::eprint_line(format_args!("submitted parts {array} as job {job}: call this again when it has ended"));
+        output::eprint_line(format_args!(
+            "submitted parts {array} as job {job}: call this again when it has ended"
+        ));
         Submitted { job, cut: partitioning, trials: trials.completed_count() }.write(&folder)?;
     }
     Ok(false)
@@ -81,7 +94,10 @@ fn describe_log(folder: &Path, parts: &BTreeSet<usize>) -> String {
     let text = fs::read(&file).unwrap_or_default();
     match String::from_utf8_lossy(&text).trim_end().lines().next_back() {
         Some(line) => format!("{} ends with: {}", file.display(), output::escape_controls(line)),
-        None => format!("nothing is in {}: ask sacct, and see that the nodes have this folder", file.display()),
+        None => format!(
+            "nothing is in {}: ask sacct, and see that the nodes have this folder",
+            file.display()
+        ),
     }
 }
 

@@ -22,10 +22,21 @@ pub fn list(db: &Connection) -> Result<Vec<StoredSweep>> {
     let mut sweeps = Vec::new();
     for (sweep, design, _) in trials::sweeps(db)? {
         let trials = Trials::read(db, sweep, &design)?;
-        let state = if conclusion::from_trials(&design, &trials).is_some() { "finished" } else { "unfinished" };
+        let state = if conclusion::from_trials(&design, &trials).is_some() {
+            "finished"
+        } else {
+            "unfinished"
+        };
         let trials = trials.completed_count();
         let planned = design.trials();
-        sweeps.push(StoredSweep { sweep, title: design.title, version: design.version, state, trials, planned });
+        sweeps.push(StoredSweep {
+            sweep,
+            title: design.title,
+            version: design.version,
+            state,
+            trials,
+            planned,
+        });
     }
     Ok(sweeps)
 }
@@ -33,12 +44,18 @@ pub fn list(db: &Connection) -> Result<Vec<StoredSweep>> {
 /// Returns a text table of the sweeps in `db`, or an empty string if there are none.
 pub fn table(db: &Connection) -> Result<String> {
     let line = |StoredSweep { sweep, title, version, state, trials, planned }| {
-        let title = if version == env!("CARGO_PKG_VERSION") { title } else { format!("{title} (version {version})") };
+        let title = if version == env!("CARGO_PKG_VERSION") {
+            title
+        } else {
+            format!("{title} (version {version})")
+        };
         [sweep.to_string(), state.to_owned(), format!("{trials} of {planned}"), title]
     };
     Ok(match list(db)? {
         sweeps if sweeps.is_empty() => String::new(),
-        sweeps => output::table(["sweep", "state", "trials", "title"], sweeps.into_iter().map(line)),
+        sweeps => {
+            output::table(["sweep", "state", "trials", "title"], sweeps.into_iter().map(line))
+        }
     })
 }
 
@@ -56,12 +73,19 @@ pub(super) fn note_other_versions(db: &Connection, design: &Design, scenario: &s
     Ok(())
 }
 
-pub fn result(db: &Connection, number: u32, as_json: bool, with_percentiles: bool) -> Result<String> {
+pub fn result(
+    db: &Connection,
+    number: u32,
+    as_json: bool,
+    with_percentiles: bool,
+) -> Result<String> {
     let found = trials::sweeps(db)?.into_iter().find(|(sweep, ..)| *sweep == i64::from(number));
     let (sweep, design, _) = found.context("there is no such sweep")?;
     let trials = Trials::read(db, sweep, &design)?;
-    let incomplete_message = || format!("it has {} of {} trials", trials.completed_count(), design.trials());
-    let mut conclusion = conclusion::from_trials(&design, &trials).with_context(incomplete_message)?;
+    let incomplete_message =
+        || format!("it has {} of {} trials", trials.completed_count(), design.trials());
+    let mut conclusion =
+        conclusion::from_trials(&design, &trials).with_context(incomplete_message)?;
     if with_percentiles {
         conclusion.add_percentiles(&trials);
     }

@@ -43,7 +43,8 @@ pub fn sweeps(db: &Connection) -> Result<Vec<(i64, Design, String)>> {
     let mut query = db.prepare("SELECT sweep, design, scenario FROM sweeps ORDER BY sweep")?;
     let read = |row: rusqlite::Result<(i64, String, String)>| {
         let (number, design, scenario) = row?;
-        let design: Design = serde_json::from_str(&design).with_context(|| format!("sweep {number}"))?;
+        let design: Design =
+            serde_json::from_str(&design).with_context(|| format!("sweep {number}"))?;
         design.check().map_err(anyhow::Error::msg).with_context(|| format!("sweep {number}"))?;
         Ok((number, design, scenario))
     };
@@ -51,7 +52,11 @@ pub fn sweeps(db: &Connection) -> Result<Vec<(i64, Design, String)>> {
 }
 
 /// Returns the number and design of the stored sweep whose trials can be reused for `design` and `scenario`.
-pub fn find_sweep(db: &Connection, design: &Design, scenario: &str) -> Result<Option<(i64, Design)>> {
+pub fn find_sweep(
+    db: &Connection,
+    design: &Design,
+    scenario: &str,
+) -> Result<Option<(i64, Design)>> {
     let identity = design.identity(scenario);
     let found = sweeps(db)?.into_iter().find(|(_, other, text)| other.identity(text) == identity);
     Ok(found.map(|(number, design, _)| (number, design)))
@@ -97,12 +102,22 @@ impl Trials {
                 setting < setting_count && metric_index < metric_count,
                 "sweep {sweep_number} has a trial that is not in its design"
             );
-            let fingerprint = u64::from_str_radix(&fingerprint, 16).context("a trial's fingerprint")?;
-            let empty = || Trial { fingerprint, unmet_expectations, values: vec![None; metric_count], work: None };
-            all[replication as usize * setting_count + setting].get_or_insert_with(empty).values[metric_index] = value;
+            let fingerprint =
+                u64::from_str_radix(&fingerprint, 16).context("a trial's fingerprint")?;
+            let empty = || Trial {
+                fingerprint,
+                unmet_expectations,
+                values: vec![None; metric_count],
+                work: None,
+            };
+            all[replication as usize * setting_count + setting].get_or_insert_with(empty).values
+                [metric_index] = value;
         }
-        let (key, scenario): (_, String) =
-            db.query_row("SELECT key, scenario FROM sweeps WHERE sweep = ?", [sweep_number], |row| row.try_into())?;
+        let (key, scenario): (_, String) = db.query_row(
+            "SELECT key, scenario FROM sweeps WHERE sweep = ?",
+            [sweep_number],
+            |row| row.try_into(),
+        )?;
         let has_reserved_utilisation = design.has_reserved_utilisation(&scenario);
         let mut trials = Self { sweep_number, has_reserved_utilisation, key, setting_count, all };
         if db.table_exists(None, "trial_work")? {
@@ -116,9 +131,18 @@ impl Trials {
             "SELECT replication, setting, offered, undone, in_flight, stuck, utilisation
              FROM trial_work WHERE sweep = ? AND setting < ?",
         )?;
-        for row in query.query_map([self.sweep_number, self.setting_count as i64], |row| row.try_into())? {
-            let (replication, setting, offered, undone, in_flight, stuck, utilisation): (u32, u16, _, _, _, _, _) =
-                row?;
+        for row in
+            query.query_map([self.sweep_number, self.setting_count as i64], |row| row.try_into())?
+        {
+            let (replication, setting, offered, undone, in_flight, stuck, utilisation): (
+                u32,
+                u16,
+                _,
+                _,
+                _,
+                _,
+                _,
+            ) = row?;
             if let Some(Some(trial)) =
                 self.all.get_mut(replication as usize * self.setting_count + usize::from(setting))
             {
@@ -138,7 +162,12 @@ impl Trials {
     }
 
     /// Returns one metric's values for `setting` over the first `seeds` seeds.
-    pub fn values(&self, setting: usize, metric_index: usize, seeds: usize) -> impl Iterator<Item = Option<f64>> {
+    pub fn values(
+        &self,
+        setting: usize,
+        metric_index: usize,
+        seeds: usize,
+    ) -> impl Iterator<Item = Option<f64>> {
         self.all[setting..]
             .iter()
             .step_by(self.setting_count)
@@ -159,7 +188,12 @@ impl Trials {
     }
 
     /// Stores `new_trials`, each paired with its index in `all`, in one transaction. A trial that another process has stored meanwhile is left unchanged in the database.
-    pub fn add(&mut self, db: &mut Connection, design: &Design, new_trials: Vec<(usize, Trial)>) -> Result<()> {
+    pub fn add(
+        &mut self,
+        db: &mut Connection,
+        design: &Design,
+        new_trials: Vec<(usize, Trial)>,
+    ) -> Result<()> {
         let transaction = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
         let sweep_exists = transaction
             .prepare_cached("SELECT 1 FROM sweeps WHERE sweep = ? AND key = ?")?
@@ -172,7 +206,8 @@ impl Trials {
                 rows::single_row_sql(&transaction, table, columns)?
             ))
         };
-        let mut inserts = [insert("trial_rows", 6)?, insert("trial_values", 5)?, insert("trial_work", 8)?];
+        let mut inserts =
+            [insert("trial_rows", 6)?, insert("trial_values", 5)?, insert("trial_work", 8)?];
         let [add_trial, add_value, add_work] = &mut inserts;
         for (index, trial) in new_trials {
             let (replication, setting) = self.replication_and_setting(index);
@@ -189,9 +224,17 @@ impl Trials {
                 trial.unmet_expectations
             ])?;
             for (metric_index, value) in (0_u32..).zip(&trial.values) {
-                add_value.execute(params![self.sweep_number, replication, setting, metric_index, value])?;
+                add_value.execute(params![
+                    self.sweep_number,
+                    replication,
+                    setting,
+                    metric_index,
+                    value
+                ])?;
             }
-            if let Some([offered, undone, in_flight, stuck, utilisation]) = trial.work.map(Work::numbers) {
+            if let Some([offered, undone, in_flight, stuck, utilisation]) =
+                trial.work.map(Work::numbers)
+            {
                 add_work.execute(params![
                     self.sweep_number,
                     replication,

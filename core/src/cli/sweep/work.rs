@@ -36,16 +36,20 @@ pub fn run(
     let design = &sweep.design;
     let mut stopping_rule = StoppingRule::new(design);
     // A part lacks the other parts' seeds, so it cannot apply the stopping rule.
-    let mut is_enough = |trials: &Trials| part.is_none() && stopping_rule.sufficient_seeds(trials).is_some();
+    let mut is_enough =
+        |trials: &Trials| part.is_none() && stopping_rule.sufficient_seeds(trials).is_some();
     if is_enough(trials) {
         return Ok(0);
     }
     let is_pending = |index: &usize| {
         trials.all[*index].is_none()
-            && part.is_none_or(|part| part.has_replication(trials.replication_and_setting(*index).0))
+            && part
+                .is_none_or(|part| part.has_replication(trials.replication_and_setting(*index).0))
     };
-    let pending: Vec<_> =
-        (0..design.trials()).filter(is_pending).map(|index| (index, trials.replication_and_setting(index))).collect();
+    let pending: Vec<_> = (0..design.trials())
+        .filter(is_pending)
+        .map(|index| (index, trials.replication_and_setting(index)))
+        .collect();
     let next = AtomicUsize::new(0);
     let is_cancelled = AtomicBool::new(false);
     let bar = progress::bar(pending.len() as u64);
@@ -58,8 +62,11 @@ pub fn run(
             let next = &next;
             let is_cancelled = &is_cancelled;
             thread::Builder::new().spawn_scoped(scope, move || {
-                while let Some(&(index, (replication, setting))) = pending.get(next.fetch_add(1, Relaxed))
-                    && let Some(trial) = run_trial(sweep, setting, design.seed(replication), is_cancelled).transpose()
+                while let Some(&(index, (replication, setting))) =
+                    pending.get(next.fetch_add(1, Relaxed))
+                    && let Some(trial) =
+                        run_trial(sweep, setting, design.seed(replication), is_cancelled)
+                            .transpose()
                     && sender.send(trial.map(|trial| (index, trial))).is_ok()
                 {}
             })?;
@@ -68,8 +75,10 @@ pub fn run(
         let mut store_results = || -> Result<()> {
             while let Ok(first) = receiver.recv() {
                 thread::sleep(BATCH_WINDOW);
-                let batch: Vec<_> =
-                    [first].into_iter().chain(receiver.try_iter().take(BACKLOG)).collect::<Result<_>>()?;
+                let batch: Vec<_> = [first]
+                    .into_iter()
+                    .chain(receiver.try_iter().take(BACKLOG))
+                    .collect::<Result<_>>()?;
                 completed_count += batch.len();
                 trials.add(db, design, batch)?;
                 progress::show(&bar, completed_count as u64, String::new);
@@ -88,7 +97,12 @@ pub fn run(
 }
 
 /// Runs one trial. Returns `None` if `is_cancelled` is set before it finishes.
-fn run_trial(sweep: &LoadedSweep, setting: usize, seed: u64, is_cancelled: &AtomicBool) -> Result<Option<Trial>> {
+fn run_trial(
+    sweep: &LoadedSweep,
+    setting: usize,
+    seed: u64,
+    is_cancelled: &AtomicBool,
+) -> Result<Option<Trial>> {
     let mut config = sweep.configs[setting].clone();
     config.scenario.seed = seed;
     let trial_name = || format!("{}, seed {seed}", sweep.design.settings[setting].name);
@@ -104,14 +118,21 @@ fn run_trial(sweep: &LoadedSweep, setting: usize, seed: u64, is_cancelled: &Atom
     world.check_scripts().with_context(trial_name)?;
     let view = world.view();
     let expectations = expect::claims(&config.scenario, &view, &world);
-    let unmet: Vec<_> =
-        expectations.iter().filter(|expectation| !expectation.is_met()).map(ToString::to_string).collect();
+    let unmet: Vec<_> = expectations
+        .iter()
+        .filter(|expectation| !expectation.is_met())
+        .map(ToString::to_string)
+        .collect();
     // Normalise NaN and negative zero, which SQLite does not preserve, so that a stored trial reads back unchanged.
     let storable = |value: f64| (!value.is_nan()).then_some(value + 0.0);
     Ok(Some(Trial {
         fingerprint: fingerprint.value(),
         unmet_expectations: (!unmet.is_empty()).then(|| unmet.join("; ")),
-        values: sweep.metrics.iter().map(|metric| metric.value(&view, &world).and_then(storable)).collect(),
+        values: sweep
+            .metrics
+            .iter()
+            .map(|metric| metric.value(&view, &world).and_then(storable))
+            .collect(),
         work: Some(Work::from_view(&view)),
     }))
 }

@@ -105,14 +105,24 @@ impl<'a> Cluster<'a> {
 
     /// Returns how far the machine has lagged behind during a real-time run. Must be called while the nodes are still running.
     pub fn lag(&self) -> Option<Lag> {
-        let length = self.stopwatch.elapsed() - self.operations_start.filter(|_| !self.is_virtual())?;
-        let waits: Vec<_> = self.nodes.iter().map(|member| member.waits_now().since(member.initial_waits)).collect();
-        let (total, count) =
-            waits.iter().fold((0, 0), |sum, wait| (sum.0 + wait.total.as_micros() as u64, sum.1 + wait.count));
+        let length =
+            self.stopwatch.elapsed() - self.operations_start.filter(|_| !self.is_virtual())?;
+        let waits: Vec<_> = self
+            .nodes
+            .iter()
+            .map(|member| member.waits_now().since(member.initial_waits))
+            .collect();
+        let (total, count) = waits
+            .iter()
+            .fold((0, 0), |sum, wait| (sum.0 + wait.total.as_micros() as u64, sum.1 + wait.count));
         let mut lag = Lag::default();
         lag.host_delay_max = clock::Duration(self.max_lateness.as_micros() as u64);
         lag.mean_wait = clock::Duration(total / count.max(1));
-        lag.wait_share_max = waits.iter().map(|wait| wait.total.div_duration_f64(length)).fold(0.0, f64::max).min(1.0);
+        lag.wait_share_max = waits
+            .iter()
+            .map(|wait| wait.total.div_duration_f64(length))
+            .fold(0.0, f64::max)
+            .min(1.0);
         Some(lag)
     }
 
@@ -122,18 +132,24 @@ impl<'a> Cluster<'a> {
 
     /// Kills all nodes, and completes their logs.
     pub fn stop(&mut self) {
-        self.nodes.iter().flat_map(|member| &member.process).for_each(|process| process.signal(libc::SIGKILL));
+        self.nodes
+            .iter()
+            .flat_map(|member| &member.process)
+            .for_each(|process| process.signal(libc::SIGKILL));
         self.nodes.iter_mut().for_each(ClusterNode::stop);
     }
 
     /// Returns an `Abort` for a node that exited unnoticed, because one of its children keeps its output pipe open.
     pub fn unnoticed_exit(&mut self) -> Option<Abort> {
         let mut members = self.nodes.iter_mut().enumerate();
-        members.find_map(|(node, member)| Some(Abort::new(node, member.process.as_mut()?.exit_status()?)))
+        members.find_map(|(node, member)| {
+            Some(Abort::new(node, member.process.as_mut()?.exit_status()?))
+        })
     }
 
     fn prepare(&mut self, now: Time, node: usize, seed: u64) {
-        let command = self.setup.program.command(self.setup.folder, self.is_virtual().then_some((now, seed)));
+        let command =
+            self.setup.program.command(self.setup.folder, self.is_virtual().then_some((now, seed)));
         self.nodes[node].command = Some(command);
         self.nodes[node].uses_virtual_time = false;
     }
@@ -142,8 +158,10 @@ impl<'a> Cluster<'a> {
     fn start_from(&mut self, node: usize) -> Result<(), String> {
         for member in self.nodes[node..].iter_mut().take(self.cores) {
             if let Some(command) = member.command.take() {
-                member.process =
-                    Some(Process::start(command).map_err(|error| self.setup.program.describe_start_error(&error))?);
+                member.process = Some(
+                    Process::start(command)
+                        .map_err(|error| self.setup.program.describe_start_error(&error))?,
+                );
             }
         }
         Ok(())
@@ -153,16 +171,20 @@ impl<'a> Cluster<'a> {
         self.start_from(node)?;
         self.input_count += 1;
         if self.setup.clock == Clock::Auto
-            && self.input_count > INPUTS_PER_SECOND_MAX * (now.0 / clock::SECOND).max(INPUT_RATE_SECONDS_MIN)
+            && self.input_count
+                > INPUTS_PER_SECOND_MAX * (now.0 / clock::SECOND).max(INPUT_RATE_SECONDS_MIN)
         {
             self.needs_real_time = true;
-            return Err(format!("and its peers wake more than {INPUTS_PER_SECOND_MAX} times a second"));
+            return Err(format!(
+                "and its peers wake more than {INPUTS_PER_SECOND_MAX} times a second"
+            ));
         }
         self.nodes_to_read.extend(self.is_virtual().then_some((node, now)));
         let member = &mut self.nodes[node];
         line.inspect(|line| member.last_input = Some(cut(line, 300)));
         self.last_input_at = self.stopwatch.elapsed();
-        let process = member.process.as_mut().expect("the host tells nothing to a node that is down");
+        let process =
+            member.process.as_mut().expect("the host tells nothing to a node that is down");
         match (line, member.uses_virtual_time) {
             (Some(line), false) => process.write(&[line]),
             (Some(line), true) => process.write(&[&format!("{{\"now\":{},", now.0), &line[1..]]),
@@ -179,16 +201,17 @@ impl<'a> Cluster<'a> {
                 }
             }
             if self.last_poll_at >= Some(until) {
-                let lateness = self
-                    .operations_start
-                    .map(|_| self.stopwatch.elapsed().saturating_sub(Duration::from_micros(until.0)));
+                let lateness = self.operations_start.map(|_| {
+                    self.stopwatch.elapsed().saturating_sub(Duration::from_micros(until.0))
+                });
                 self.max_lateness = self.max_lateness.max(lateness.unwrap_or_default());
                 return Ok(None);
             }
             let timeout = Duration::from_micros(until.0).saturating_sub(self.stopwatch.elapsed());
             let ready = poll(self.nodes.iter().flat_map(|member| &member.process), timeout);
             let now = *self.last_poll_at.insert(Time(self.stopwatch.elapsed().as_micros() as u64));
-            let running = self.nodes.iter_mut().enumerate().filter(|(_, member)| member.process.is_some());
+            let running =
+                self.nodes.iter_mut().enumerate().filter(|(_, member)| member.process.is_some());
             for ((node, member), ready) in running.zip(ready).filter(|(_, ready)| ready.any()) {
                 member.exchange(node, ready)?;
                 self.nodes_to_read.push_back((node, now));
@@ -210,13 +233,16 @@ impl<'a> Cluster<'a> {
                 continue;
             };
             // A line with a body is an ordinary message, which the host parses. Other lines may be clock control messages.
-            let control = (!line.contains("\"body\"")).then(|| serde_json::from_str::<Value>(&line).ok());
+            let control =
+                (!line.contains("\"body\"")).then(|| serde_json::from_str::<Value>(&line).ok());
             let control = control.flatten().unwrap_or_default();
             match (control["clock"].as_str(), control.get("idle")) {
                 (Some("virtual"), _) => member.uses_virtual_time = true,
                 (Some(_), _) => {
                     let reason = cut(control["why"].as_str().unwrap_or("it gives no reason"), 200);
-                    return Err(self.abort_virtual_time(node, format!("asks for real time: {reason}")));
+                    return Err(
+                        self.abort_virtual_time(node, format!("asks for real time: {reason}"))
+                    );
                 }
                 _ if !member.uses_virtual_time => {
                     let reason = "does not ask for virtual time, as Python, Node and WASI modules do that wait for standard input";
@@ -227,8 +253,11 @@ impl<'a> Cluster<'a> {
                     return Ok(Some((now, node, Output::Alarm(idle.as_u64().map(Time)))));
                 }
                 _ if runs_into_idle(&line) => {
-                    return Err(Abort::new(node, "printed a message without a line break and a flush after it")
-                        .with_line(&line));
+                    return Err(Abort::new(
+                        node,
+                        "printed a message without a line break and a flush after it",
+                    )
+                    .with_line(&line));
                 }
                 _ => return Ok(Some((now, node, Output::Line(line)))),
             }
@@ -245,13 +274,19 @@ impl<'a> Cluster<'a> {
 impl Nodes for Cluster<'_> {
     fn send_input(&mut self, now: Time, node: usize, input: Input) -> Result<(), Abort> {
         if let Some(progress) = self.setup.progress {
-            progress.update(|| format!("seed {} is at {:.1} s of its run", self.setup.seed, now.as_secs_f64()));
+            progress.update(|| {
+                format!("seed {} is at {:.1} s of its run", self.setup.seed, now.as_secs_f64())
+            });
         }
         let process = self.nodes[node].process.as_ref();
         match input {
             Input::Start(seed) => self.prepare(now, node, seed),
-            Input::Line(line) => self.write(now, node, Some(line)).map_err(|reason| Abort::new(node, reason))?,
-            Input::Alarm => self.write(now, node, None).map_err(|reason| Abort::new(node, reason))?,
+            Input::Line(line) => {
+                self.write(now, node, Some(line)).map_err(|reason| Abort::new(node, reason))?
+            }
+            Input::Alarm => {
+                self.write(now, node, None).map_err(|reason| Abort::new(node, reason))?
+            }
             Input::Pause => process.into_iter().for_each(|process| process.signal(libc::SIGSTOP)),
             Input::Resume => process.into_iter().for_each(|process| process.signal(libc::SIGCONT)),
             Input::Kill => self.nodes[node].stop(),
@@ -261,7 +296,11 @@ impl Nodes for Cluster<'_> {
     }
 
     fn next_output(&mut self, until: Time) -> Result<Option<(Time, usize, Output)>, Abort> {
-        if self.is_virtual() { self.listen_in_virtual_time() } else { self.listen_in_real_time(until) }
+        if self.is_virtual() {
+            self.listen_in_virtual_time()
+        } else {
+            self.listen_in_real_time(until)
+        }
     }
 
     fn notify(&mut self, notice: Notice) -> Result<(), Abort> {
@@ -271,9 +310,13 @@ impl Nodes for Cluster<'_> {
                 self.nodes.iter_mut().for_each(|member| member.initial_waits = member.waits_now());
             }
             Notice::MessageStorm(node, _) if self.setup.clock == Clock::Auto => {
-                return Err(self.abort_virtual_time(node, "takes part in a message storm".to_owned()));
+                return Err(
+                    self.abort_virtual_time(node, "takes part in a message storm".to_owned())
+                );
             }
-            Notice::MessageStorm(_, sentence) if self.setup.progress.is_some() => output::note(sentence),
+            Notice::MessageStorm(_, sentence) if self.setup.progress.is_some() => {
+                output::note(sentence)
+            }
             _ => {}
         }
         Ok(())
@@ -300,7 +343,8 @@ impl ClusterNode {
     }
 
     fn exchange(&mut self, node: usize, ready: ReadyPipes) -> Result<(), Abort> {
-        let exchanged = self.process.as_mut().map_or(Ok(()), |process| process.exchange(ready, &mut self.log));
+        let exchanged =
+            self.process.as_mut().map_or(Ok(()), |process| process.exchange(ready, &mut self.log));
         exchanged.map_err(|reason| self.abort(node, reason))
     }
 

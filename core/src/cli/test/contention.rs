@@ -15,13 +15,18 @@ impl CpuWaits {
         let mut waits = Self::default();
         let mut processes = vec![u64::from(process)];
         while let Some(process) = processes.pop() {
-            for thread in fs::read_dir(format!("/proc/{process}/task")).into_iter().flatten().flatten() {
+            for thread in
+                fs::read_dir(format!("/proc/{process}/task")).into_iter().flatten().flatten()
+            {
                 let numbers = |name| -> Vec<u64> {
                     let text = fs::read_to_string(thread.path().join(name)).unwrap_or_default();
                     text.split_whitespace().filter_map(|number| number.parse().ok()).collect()
                 };
                 if let [_, nanoseconds, count] = numbers("schedstat")[..] {
-                    waits = Self { total: waits.total + Duration::from_nanos(nanoseconds), count: waits.count + count };
+                    waits = Self {
+                        total: waits.total + Duration::from_nanos(nanoseconds),
+                        count: waits.count + count,
+                    };
                 }
                 processes.extend(numbers("children"));
             }
@@ -30,6 +35,9 @@ impl CpuWaits {
     }
 
     pub fn since(self, earlier: Self) -> Self {
-        Self { total: self.total.saturating_sub(earlier.total), count: self.count.saturating_sub(earlier.count) }
+        Self {
+            total: self.total.saturating_sub(earlier.total),
+            count: self.count.saturating_sub(earlier.count),
+        }
     }
 }

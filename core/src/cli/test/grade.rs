@@ -23,22 +23,34 @@ pub struct Grade {
 /// # Errors
 /// Returns an error if there is no verdict: the file is not a program, or some run is undecided and none is invalid.
 pub fn grade(program: &Path, challenge: Challenge, first_seed: u64) -> Result<Grade> {
-    let mut runner =
-        ProgramRunner { program: Program::new(program, &[])?, clock: Clock::Auto, copies_logs: false, progress: None };
+    let mut runner = ProgramRunner {
+        program: Program::new(program, &[])?,
+        clock: Clock::Auto,
+        copies_logs: false,
+        progress: None,
+    };
     let tests = challenge.tests();
     let mut message = String::new();
     let mut unknown = None;
-    for (seed, test) in (first_seed..first_seed + SEEDS).flat_map(|seed| tests.iter().map(move |test| (seed, test))) {
+    for (seed, test) in
+        (first_seed..first_seed + SEEDS).flat_map(|seed| tests.iter().map(move |test| (seed, test)))
+    {
         let outcome = runner.play((test, &Script::draw(test, seed)), None, false, &mut |_| {})?;
         if let Some(crash) = outcome.crash {
-            return Ok(Grade { is_passed: false, message: format!("Crashed: {}.", first_line(&crash)) });
+            return Ok(Grade {
+                is_passed: false,
+                message: format!("Crashed: {}.", first_line(&crash)),
+            });
         }
         let verdict = outcome.run.judge();
         message = [vec![verdict.sentence(Rules::Strict)], verdict.hints.clone()].concat().join(" ");
         match verdict.reason(Rules::Strict).map_or(Holds::Yes, |reason| reason.holds) {
             Holds::Yes => {}
             Holds::No => {
-                return Ok(Grade { is_passed: false, message: format!("{message} (seed {seed}, strict rules)") });
+                return Ok(Grade {
+                    is_passed: false,
+                    message: format!("{message} (seed {seed}, strict rules)"),
+                });
             }
             Holds::Unknown => unknown = Some(format!("{message} (seed {seed})")),
         }
@@ -47,7 +59,9 @@ pub fn grade(program: &Path, challenge: Challenge, first_seed: u64) -> Result<Gr
         bail!(unknown);
     }
     Ok(match runner.try_two_lines(&tests[0])? {
-        Some(note) => Grade { is_passed: false, message: format!("Crashed: {}.", first_line(&note)) },
+        Some(note) => {
+            Grade { is_passed: false, message: format!("Crashed: {}.", first_line(&note)) }
+        }
         None => Grade { is_passed: true, message },
     })
 }

@@ -32,7 +32,10 @@ impl NodeLog {
             self.length += bytes.len();
             self.copy(bytes);
             if self.is_truncated() {
-                self.copy(format!("\n[the log is cut off after {} MB]\n", BYTES_MAX / 1_000_000).as_bytes());
+                self.copy(
+                    format!("\n[the log is cut off after {} MB]\n", BYTES_MAX / 1_000_000)
+                        .as_bytes(),
+                );
             }
         }
         self.tail.extend(bytes);
@@ -63,7 +66,10 @@ impl NodeLog {
         if lines.is_empty() {
             "\n  its log is empty".to_owned()
         } else {
-            format!("\n  the end of its log:{}", lines[lines.len().saturating_sub(TAIL_LINES)..].concat())
+            format!(
+                "\n  the end of its log:{}",
+                lines[lines.len().saturating_sub(TAIL_LINES)..].concat()
+            )
         }
     }
 }

@@ -31,7 +31,14 @@ pub struct Options {
     #[arg(long, value_name = "COUNT", value_parser = clap::value_parser!(u64).range(1..=NODES_MAX as u64), help_heading = "Nodes")]
     node_count: Option<u64>,
     /// The names of the nodes, with commas; `--node` is the same
-    #[arg(long, short = 'n', alias = "node", value_name = "NAMES", value_delimiter = ',', help_heading = "Nodes")]
+    #[arg(
+        long,
+        short = 'n',
+        alias = "node",
+        value_name = "NAMES",
+        value_delimiter = ',',
+        help_heading = "Nodes"
+    )]
     nodes: Vec<String>,
     /// A file with the name of a node in each line
     #[arg(long, value_name = "FILE", help_heading = "Nodes")]
@@ -85,7 +92,13 @@ pub struct Options {
     #[arg(long, default_value_t = 0, help_heading = "Seeds")]
     pub seed: u64,
     /// Run COUNT seeds, and stop at the first that is not valid
-    #[arg(long, visible_alias = "seeds", value_name = "COUNT", default_value = "1", help_heading = "Seeds")]
+    #[arg(
+        long,
+        visible_alias = "seeds",
+        value_name = "COUNT",
+        default_value = "1",
+        help_heading = "Seeds"
+    )]
     pub test_count: NonZero<u64>,
     /// Try COUNT seeds, and shrink the faults and operations of the first that is invalid
     #[arg(long, value_name = "COUNT", conflicts_with = "test_count", help_heading = "Seeds")]
@@ -136,7 +149,8 @@ impl Options {
         let single_test = || vec![Test::new(self.workload.unwrap_or(Workload::LinKv))];
         let mut tests = self.challenge.map_or_else(single_test, Challenge::tests);
         let listed = self.nodes_file.as_deref().map(input::text).transpose()?.unwrap_or_default();
-        let names: Vec<_> = listed.split_whitespace().map(str::to_owned).chain(self.nodes.clone()).collect();
+        let names: Vec<_> =
+            listed.split_whitespace().map(str::to_owned).chain(self.nodes.clone()).collect();
         let names = self.node_count.map_or(names, |count| Test::node_names(count as usize));
         for test in &mut tests {
             self.apply(test, &names);
@@ -149,9 +163,11 @@ impl Options {
     /// Returns a note if an argument for the tested program was probably meant as a flag, such as one with an en dash.
     pub fn misplaced_flag(&self) -> Option<String> {
         let is_dash = |ch| ('\u{2010}'..='\u{2015}').contains(&ch) || ch == '\u{2212}';
-        let is_stray =
-            |argument: &&str| argument.starts_with(is_dash) || Nemesis::ALL.iter().any(|(name, _)| name == argument);
-        let argument = self.arguments.iter().filter_map(|argument| argument.to_str()).find(is_stray)?;
+        let is_stray = |argument: &&str| {
+            argument.starts_with(is_dash) || Nemesis::ALL.iter().any(|(name, _)| name == argument)
+        };
+        let argument =
+            self.arguments.iter().filter_map(|argument| argument.to_str()).find(is_stray)?;
         Some(format!(
             "{argument:?} is passed to the program, and does not change the test: a flag begins with 2 hyphens (--)"
         ))
@@ -166,7 +182,8 @@ impl Options {
         }
         // Maelstrom's default of one client per node is too few for its own default workload, `lin-kv`.
         let min_per_node = if test.workload == Workload::LinKv { 2 } else { 1 };
-        let default_concurrency = Concurrency::PerNode((test.concurrency / test.nodes.len()).max(min_per_node));
+        let default_concurrency =
+            Concurrency::PerNode((test.concurrency / test.nodes.len()).max(min_per_node));
         set(&mut test.nodes, list(names));
         test.concurrency = match self.concurrency.unwrap_or(default_concurrency) {
             Concurrency::Total(count) => count,
@@ -191,14 +208,20 @@ impl Options {
     }
 }
 
-fn name_parser<T: Copy + Send + Sync>(table: &'static [(&'static str, T)]) -> impl TypedValueParser<Value = T> {
+fn name_parser<T: Copy + Send + Sync>(
+    table: &'static [(&'static str, T)],
+) -> impl TypedValueParser<Value = T> {
     let names = PossibleValuesParser::new(table.iter().map(|(name, _)| *name));
-    names.map(|name| table.iter().find(|(candidate, _)| *candidate == name).expect("clap has checked the name").1)
+    names.map(|name| {
+        table.iter().find(|(candidate, _)| *candidate == name).expect("clap has checked the name").1
+    })
 }
 
 fn parse_seconds(text: &str) -> Result<Duration, &'static str> {
     let seconds = text.parse().ok().and_then(Duration::from_secs_f64);
-    seconds.or_else(|| text.parse().ok()).ok_or("expected a number of seconds, or a time such as 500ms or 2m")
+    seconds
+        .or_else(|| text.parse().ok())
+        .ok_or("expected a number of seconds, or a time such as 500ms or 2m")
 }
 
 fn parse_milliseconds(text: &str) -> Result<Duration, &'static str> {
@@ -220,10 +243,15 @@ fn parse_concurrency(text: &str) -> Result<Concurrency, &'static str> {
 }
 
 fn parse_availability(text: &str) -> Result<f64, &'static str> {
-    if text == "total" { Ok(1.0) } else { text.parse().map_err(|_| "expected total, or a share from 0 to 1") }
+    if text == "total" {
+        Ok(1.0)
+    } else {
+        text.parse().map_err(|_| "expected total, or a share from 0 to 1")
+    }
 }
 
 fn parse_consistency_model(name: &str) -> Result<Criterion, String> {
-    let error_message = || format!("expected one of {}", workload::Options::CONSISTENCY_MODELS.join(", "));
+    let error_message =
+        || format!("expected one of {}", workload::Options::CONSISTENCY_MODELS.join(", "));
     workload::Options::consistency_model(name.trim()).ok_or_else(error_message)
 }

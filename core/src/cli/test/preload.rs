@@ -16,14 +16,16 @@ pub struct Preloads(TempDir);
 
 /// Creates a temporary folder, which is removed on drop.
 pub fn scratch_folder() -> Result<TempDir> {
-    TempDir::with_prefix("switchyard-").with_context(|| format!("{} cannot be written", env::temp_dir().display()))
+    TempDir::with_prefix("switchyard-")
+        .with_context(|| format!("{} cannot be written", env::temp_dir().display()))
 }
 
 impl Preloads {
     pub fn write() -> Result<Self> {
         let folder = scratch_folder()?;
-        let written =
-            [PYTHON, NODE, WASI].iter().try_for_each(|(name, text)| fs::write(folder.path().join(name), text));
+        let written = [PYTHON, NODE, WASI]
+            .iter()
+            .try_for_each(|(name, text)| fs::write(folder.path().join(name), text));
         written.with_context(|| format!("{} cannot be written", folder.path().display()))?;
         Ok(Self(folder))
     }
@@ -31,14 +33,20 @@ impl Preloads {
     /// Sets the environment of `command` so that Python and Node.js load their shim before the program.
     pub fn inject(&self, command: &mut Command, seed: u64) {
         let prepend_to_env = |name: &str, mut value: OsString, separator: &str| {
-            value.extend(env::var_os(name).into_iter().flat_map(|inherited| [separator.into(), inherited]));
+            value.extend(
+                env::var_os(name).into_iter().flat_map(|inherited| [separator.into(), inherited]),
+            );
             value
         };
-        let script = self.0.path().join(NODE.0).to_string_lossy().replace('\\', "\\\\").replace('"', "\\\"");
+        let script =
+            self.0.path().join(NODE.0).to_string_lossy().replace('\\', "\\\\").replace('"', "\\\"");
         command
             .env("PYTHONPATH", prepend_to_env("PYTHONPATH", self.0.path().into(), ":"))
             .env("PYTHONHASHSEED", (seed as u32).to_string())
-            .env("NODE_OPTIONS", prepend_to_env("NODE_OPTIONS", format!("--require \"{script}\"").into(), " "));
+            .env(
+                "NODE_OPTIONS",
+                prepend_to_env("NODE_OPTIONS", format!("--require \"{script}\"").into(), " "),
+            );
     }
 
     pub fn wasi_host(&self, module: &Path) -> Command {

@@ -50,7 +50,11 @@ pub struct Process {
 
 impl Process {
     pub fn start(mut command: Command) -> io::Result<Self> {
-        command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).process_group(0);
+        command
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped())
+            .stderr(Stdio::piped())
+            .process_group(0);
         // Have the kernel kill the node if this process is killed before it can clean up.
         #[cfg(target_os = "linux")]
         // SAFETY: `prctl` is a plain system call, and so may be called between `fork` and `exec`.
@@ -86,7 +90,11 @@ impl Process {
     fn descriptors(&self) -> [i32; 3] {
         let stdout = self.stdout.as_ref();
         let stderr = self.stderr.as_ref();
-        [self.stdin.as_raw_fd(), stdout.map_or(-1, AsRawFd::as_raw_fd), stderr.map_or(-1, AsRawFd::as_raw_fd)]
+        [
+            self.stdin.as_raw_fd(),
+            stdout.map_or(-1, AsRawFd::as_raw_fd),
+            stderr.map_or(-1, AsRawFd::as_raw_fd),
+        ]
     }
 
     /// Queues the concatenated `parts` as one line, and writes as much as the pipe accepts.
@@ -154,7 +162,11 @@ impl Process {
     /// Returns a description of how the process ended, or `None` if it is still running.
     pub fn exit_status(&mut self) -> Option<String> {
         let status = self.child.try_wait().ok()??;
-        Some(status.code().map_or(format!("was ended by {status}"), |code| format!("exited with status {code}")))
+        Some(
+            status.code().map_or(format!("was ended by {status}"), |code| {
+                format!("exited with status {code}")
+            }),
+        )
     }
 
     /// Returns the reason why the output has ended. Waits briefly for an exit status, because an exiting process closes its output before it can be reaped.
@@ -195,19 +207,24 @@ fn read(pipe: &mut Option<impl Read>, consume: impl FnOnce(&[u8])) {
     thread_local!(static BUFFER: std::cell::RefCell<Vec<u8>> = vec![0; CHUNK].into());
     BUFFER.with_borrow_mut(|buffer| match pipe.as_mut().map(|pipe| pipe.read(buffer)) {
         Some(Ok(length @ 1..)) => consume(&buffer[..length]),
-        Some(Err(error)) if matches!(error.kind(), io::ErrorKind::WouldBlock | io::ErrorKind::Interrupted) => {}
+        Some(Err(error))
+            if matches!(error.kind(), io::ErrorKind::WouldBlock | io::ErrorKind::Interrupted) => {}
         _ => *pipe = None,
     });
 }
 
 /// Waits until a pipe of one of the `processes` is ready or the wait times out, and returns the ready pipes of each process.
-pub fn poll<'p>(processes: impl Iterator<Item = &'p Process>, timeout: Duration) -> Vec<ReadyPipes> {
+pub fn poll<'p>(
+    processes: impl Iterator<Item = &'p Process>,
+    timeout: Duration,
+) -> Vec<ReadyPipes> {
     let watched = processes.flat_map(|process| {
         let [stdin, stdout, stderr] = process.descriptors();
         let stdin = if process.unwritten.is_empty() { -1 } else { stdin };
         [(stdin, libc::POLLOUT), (stdout, libc::POLLIN), (stderr, libc::POLLIN)]
     });
-    let mut watched: Vec<_> = watched.map(|(fd, events)| libc::pollfd { fd, events, revents: 0 }).collect();
+    let mut watched: Vec<_> =
+        watched.map(|(fd, events)| libc::pollfd { fd, events, revents: 0 }).collect();
     // `poll` has millisecond resolution, so sleep briefly for a shorter timeout.
     let milliseconds = timeout.as_millis().min(1_000) as i32;
     if milliseconds == 0 && !timeout.is_zero() {

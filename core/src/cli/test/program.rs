@@ -29,7 +29,8 @@ impl Program {
                 "build the node first: GOOS=wasip1 GOARCH=wasm go build -o node.wasm, then --bin node.wasm"
             );
             let absolute = |argument: &OsString| {
-                fs::canonicalize(argument).map_or_else(|_| argument.clone(), PathBuf::into_os_string)
+                fs::canonicalize(argument)
+                    .map_or_else(|_| argument.clone(), PathBuf::into_os_string)
             };
             return Ok(Self {
                 path: interpreter,
@@ -38,22 +39,37 @@ impl Program {
                 preloads,
             });
         }
-        let path = fs::canonicalize(path).with_context(|| format!("the program {name} cannot be found"))?;
+        let path = fs::canonicalize(path)
+            .with_context(|| format!("the program {name} cannot be found"))?;
         ensure!(path.is_file(), "{name} is not a file: expected one executable file");
         let mut magic = [0; 4];
         let is_wasm =
-            fs::File::open(&path).and_then(|mut file| file.read_exact(&mut magic)).is_ok() && magic == *b"\0asm";
+            fs::File::open(&path).and_then(|mut file| file.read_exact(&mut magic)).is_ok()
+                && magic == *b"\0asm";
         ensure!(is_wasm || is_executable(&path), "{name} is not executable: run chmod +x on it");
-        ensure!(!is_wasm || on_path("node".as_ref()).is_some(), "{name} is WebAssembly, which needs Node 20 or later");
+        ensure!(
+            !is_wasm || on_path("node".as_ref()).is_some(),
+            "{name} is WebAssembly, which needs Node 20 or later"
+        );
         Ok(Self { path, arguments: arguments.to_vec(), is_wasm, preloads })
     }
 
     /// Returns the command that starts a node in `folder`. If `virtual_time` holds the current time and a seed, the node is offered virtual time.
     pub fn command(&self, folder: &Path, virtual_time: Option<(Time, u64)>) -> Command {
-        let mut command = if self.is_wasm { self.preloads.wasi_host(&self.path) } else { Command::new(&self.path) };
-        command.args(&self.arguments).current_dir(folder).env("TMPDIR", folder).env_remove("SWITCHYARD_SEED");
+        let mut command = if self.is_wasm {
+            self.preloads.wasi_host(&self.path)
+        } else {
+            Command::new(&self.path)
+        };
+        command
+            .args(&self.arguments)
+            .current_dir(folder)
+            .env("TMPDIR", folder)
+            .env_remove("SWITCHYARD_SEED");
         if let Some((now, seed)) = virtual_time {
-            command.env("SWITCHYARD_SEED", seed.to_string()).env("SWITCHYARD_NOW", now.0.to_string());
+            command
+                .env("SWITCHYARD_SEED", seed.to_string())
+                .env("SWITCHYARD_NOW", now.0.to_string());
             if !self.is_wasm {
                 self.preloads.inject(&mut command, seed);
             }
@@ -63,7 +79,11 @@ impl Program {
 
     pub fn describe_start_error(&self, error: &io::Error) -> String {
         let is_script = matches!(error.raw_os_error(), Some(libc::ENOENT | libc::ENOEXEC));
-        let hint = if is_script { "; a script must name its interpreter, as in #!/usr/bin/env python3" } else { "" };
+        let hint = if is_script {
+            "; a script must name its interpreter, as in #!/usr/bin/env python3"
+        } else {
+            ""
+        };
         format!("cannot be started from {}: {error}{hint}", self.path.display())
     }
 }
@@ -74,6 +94,10 @@ fn is_executable(path: &Path) -> bool {
 
 fn on_path(name: &Path) -> Option<PathBuf> {
     let folders = env::var_os("PATH").filter(|_| name.parent() == Some("".as_ref()))?;
-    std::path::absolute(env::split_paths(&folders).map(|folder| folder.join(name)).find(|path| is_executable(path))?)
-        .ok()
+    std::path::absolute(
+        env::split_paths(&folders)
+            .map(|folder| folder.join(name))
+            .find(|path| is_executable(path))?,
+    )
+    .ok()
 }

@@ -47,11 +47,15 @@ impl ProgramRunner {
         let (outcome, second) = std::thread::scope(|threads| {
             let second = (check_determinism && self.clock != Clock::Real)
                 .then(|| threads.spawn(|| self.run_once(test, script, None)));
-            (self.run_once(test, script, logs), second.map(|second| second.join().expect("a run ends without a panic")))
+            (
+                self.run_once(test, script, logs),
+                second.map(|second| second.join().expect("a run ends without a panic")),
+            )
         });
         let mut outcome = outcome?;
         if let Some(second) = second.transpose()?.filter(|_| outcome.real_time_reason.is_none()) {
-            outcome.divergence = second.real_time_reason.or_else(|| outcome.run.divergence_from(&second.run));
+            outcome.divergence =
+                second.real_time_reason.or_else(|| outcome.run.divergence_from(&second.run));
         }
         match outcome.real_time_reason.as_ref().or(outcome.divergence.as_ref()) {
             Some(reason) if self.clock == Clock::Auto => {
@@ -71,7 +75,9 @@ impl ProgramRunner {
         let folder = scratch_folder()?;
         let name = &test.nodes[0];
         let mut log = NodeLog::default();
-        let Ok(mut process) = Process::start(self.program.command(folder.path(), None)) else { return Ok(None) };
+        let Ok(mut process) = Process::start(self.program.command(folder.path(), None)) else {
+            return Ok(None);
+        };
         let init = |id| json!({"src": "c0", "dest": name, "body": {"type": "init", "msg_id": id, "node_id": name, "node_ids": test.nodes}});
         let stopwatch = Stopwatch::start();
         let timeout = Duration::from_micros(test.init_timeout.0);
@@ -92,12 +98,21 @@ impl ProgramRunner {
     }
 
     /// Runs `script` once with the current clock mode, giving the nodes a fresh working folder.
-    pub fn run_once(&self, test: &Test, script: &Script, logs: Option<&Path>) -> Result<ProcessRun> {
+    pub fn run_once(
+        &self,
+        test: &Test,
+        script: &Script,
+        logs: Option<&Path>,
+    ) -> Result<ProcessRun> {
         let log = |name: &String| {
             let path = logs.map(|folder| folder.join(format!("{name}.log")));
-            let file =
-                path.map(|path| File::create(&path).with_context(|| format!("{} cannot be written", path.display())));
-            Ok(NodeLog::new(file.transpose()?, (self.copies_logs && logs.is_some()).then(|| name.clone())))
+            let file = path.map(|path| {
+                File::create(&path).with_context(|| format!("{} cannot be written", path.display()))
+            });
+            Ok(NodeLog::new(
+                file.transpose()?,
+                (self.copies_logs && logs.is_some()).then(|| name.clone()),
+            ))
         };
         let program = &self.program;
         let folder = scratch_folder()?;
@@ -118,28 +133,37 @@ impl ProgramRunner {
         run.lag = cluster.lag();
         cluster.stop();
         let describe_abort = |abort: &Abort| format!("{} {}", test.nodes[abort.node], abort.reason);
-        let crash = run.abort.as_ref().map(|abort| {
-            let mut message = describe_abort(abort);
-            let member = &cluster.nodes[abort.node];
-            message.extend(abort.line.iter().map(|line| format!("\n  the line: {line}")));
-            message.extend(
-                member.last_input.iter().map(|line| format!("\n  its last input: {line}{}", member.log.tail_section())),
-            );
-            message
-        });
+        let crash =
+            run.abort.as_ref().map(|abort| {
+                let mut message = describe_abort(abort);
+                let member = &cluster.nodes[abort.node];
+                message.extend(abort.line.iter().map(|line| format!("\n  the line: {line}")));
+                message.extend(member.last_input.iter().map(|line| {
+                    format!("\n  its last input: {line}{}", member.log.tail_section())
+                }));
+                message
+            });
         // If a node started but initialisation failed, the preloaded virtual-time shim may be the cause.
         let needs_real_time = |abort: &&Abort| {
-            cluster.needs_real_time || run.initialised_at.is_none() && cluster.nodes[abort.node].last_input.is_some()
+            cluster.needs_real_time
+                || run.initialised_at.is_none() && cluster.nodes[abort.node].last_input.is_some()
         };
-        let real_time_reason =
-            run.abort.as_ref().filter(|_| clock != Clock::Real).filter(needs_real_time).map(describe_abort);
+        let real_time_reason = run
+            .abort
+            .as_ref()
+            .filter(|_| clock != Clock::Real)
+            .filter(needs_real_time)
+            .map(describe_abort);
         let silent = run.silent_nodes().into_iter().take(3).map(|(node, request)| {
             let name = &test.nodes[node];
             let log = cluster.nodes[node].log.tail_section();
             format!("{name} has hung or fallen silent: it has sent nothing since this request\n  {request}{log}")
         });
-        let flooded = cluster.nodes.iter().zip(&test.nodes).filter(|(member, _)| member.log.is_truncated());
-        let notes = silent.chain(flooded.map(|(_, name)| format!("{name} floods its log, which is cut off"))).collect();
+        let flooded =
+            cluster.nodes.iter().zip(&test.nodes).filter(|(member, _)| member.log.is_truncated());
+        let notes = silent
+            .chain(flooded.map(|(_, name)| format!("{name} floods its log, which is cut off")))
+            .collect();
         Ok(ProcessRun { run, crash, notes, real_time_reason, divergence: None })
     }
 }

@@ -47,17 +47,24 @@ impl RunFolder {
     }
 
     /// Writes all files except the node logs, and points the `latest` symbolic link at this folder. `verdict` is `None` for an aborted run.
-    pub fn save(&self, run: &Run, verdict: Option<(&Verdict, Option<&FailureReason>)>, console: &str) -> Result<()> {
+    pub fn save(
+        &self,
+        run: &Run,
+        verdict: Option<(&Verdict, Option<&FailureReason>)>,
+        console: &str,
+    ) -> Result<()> {
         let write = |name: &str, text: &str| output::write(Some(&self.path().join(name)), text);
         let reason = verdict.and_then(|(_, reason)| reason);
-        verdict.map_or(Ok(()), |(verdict, _)| write("results.edn", &results_edn(&verdict.results)))?;
+        verdict
+            .map_or(Ok(()), |(verdict, _)| write("results.edn", &results_edn(&verdict.results)))?;
         write("history.edn", &history_edn(&run.history))?;
         write("history.txt", &history_txt(&run.history))?;
         write("script.json", &run.script.to_json())?;
         write("jepsen.log", console)?;
         write("recording.json", &run.recording(reason).to_json())?;
         let width = (120 * run.test.nodes.len() as u32).clamp(960, 2_400);
-        let options = Options { view: View::Messages, theme: Theme::Light, width, ..Options::default() };
+        let options =
+            Options { view: View::Messages, theme: Theme::Light, width, ..Options::default() };
         write("messages.svg", &Judged::new(run.excerpt(reason), None)?.draw(&options).svg)?;
         self.link("latest");
         Ok(())
@@ -79,13 +86,18 @@ fn timestamp(seconds: u64) -> String {
     let mut year = 1970_u64;
     let mut month = 0;
     loop {
-        let is_leap = year.is_multiple_of(4) && (!year.is_multiple_of(100) || year.is_multiple_of(400));
+        let is_leap =
+            year.is_multiple_of(4) && (!year.is_multiple_of(100) || year.is_multiple_of(400));
         let length = [31, 28 + u64::from(is_leap), 31, 30, 31, 30, 31, 31, 30, 31, 30, 31][month];
         if days < length {
             let hour = seconds / 3_600 % 24;
             let minute = seconds / 60 % 60;
             let second = seconds % 60;
-            return format!("{year}{:02}{:02}T{hour:02}{minute:02}{second:02}Z", month + 1, days + 1);
+            return format!(
+                "{year}{:02}{:02}T{hour:02}{minute:02}{second:02}Z",
+                month + 1,
+                days + 1
+            );
         }
         days -= length;
         year += month as u64 / 11;
@@ -97,6 +109,9 @@ fn timestamp(seconds: u64) -> String {
 mod tests {
     #[test]
     fn timestamp_handles_leap_years() {
-        assert_eq!([1_709_251_199, 1_800_000_000].map(super::timestamp), ["20240229T235959Z", "20270115T080000Z"]);
+        assert_eq!(
+            [1_709_251_199, 1_800_000_000].map(super::timestamp),
+            ["20240229T235959Z", "20270115T080000Z"]
+        );
     }
 }

@@ -10,7 +10,11 @@ use std::process::ExitCode;
 type Panel = (&'static str, &'static str, &'static [(&'static str, &'static str)]);
 
 const PANELS: &[Panel] = &[
-    ("Tasks", "short", &[("switchyard_tasks_waiting", "waiting"), ("switchyard_tasks_running", "running")]),
+    (
+        "Tasks",
+        "short",
+        &[("switchyard_tasks_waiting", "waiting"), ("switchyard_tasks_running", "running")],
+    ),
     (
         "Tasks per second",
         "ops",
@@ -29,10 +33,17 @@ const PANELS: &[Panel] = &[
                 "rate(switchyard_task_turnaround_seconds_sum[]) / rate(switchyard_task_turnaround_seconds_count[])",
                 "turnaround",
             ),
-            ("rate(switchyard_task_wait_seconds_sum[]) / rate(switchyard_task_wait_seconds_count[])", "wait"),
+            (
+                "rate(switchyard_task_wait_seconds_sum[]) / rate(switchyard_task_wait_seconds_count[])",
+                "wait",
+            ),
         ],
     ),
-    ("Turnaround since the start", "s", &[("switchyard_task_turnaround_seconds", "quantile {{quantile}}")]),
+    (
+        "Turnaround since the start",
+        "s",
+        &[("switchyard_task_turnaround_seconds", "quantile {{quantile}}")],
+    ),
     (
         "Processors in use",
         "percentunit",
@@ -42,10 +53,18 @@ const PANELS: &[Panel] = &[
         )],
     ),
     ("Queues of workers", "short", &[("switchyard_worker_tasks_waiting", "{{worker}}")]),
-    ("Workers down", "short", &[("sum(1 - switchyard_worker_up)", "actual"), ("switchyard_workers_down", "suspected")]),
+    (
+        "Workers down",
+        "short",
+        &[("sum(1 - switchyard_worker_up)", "actual"), ("switchyard_workers_down", "suspected")],
+    ),
     ("Leader", "short", &[("switchyard_control_leading", "{{node}}")]),
     ("Leader changes", "short", &[("switchyard_control_leader_changes_total", "since the start")]),
-    ("Log entries per second", "ops", &[("rate(switchyard_control_entries_applied_total[])", "applied")]),
+    (
+        "Log entries per second",
+        "ops",
+        &[("rate(switchyard_control_entries_applied_total[])", "applied")],
+    ),
     (
         "Requests per second",
         "reqps",
@@ -55,7 +74,11 @@ const PANELS: &[Panel] = &[
             ("rate(switchyard_requests_total[])", "{{outcome}}"),
         ],
     ),
-    ("Request latency since the start", "s", &[("switchyard_request_duration_seconds", "quantile {{quantile}}")]),
+    (
+        "Request latency since the start",
+        "s",
+        &[("switchyard_request_duration_seconds", "quantile {{quantile}}")],
+    ),
 ];
 
 pub fn print() -> Result<ExitCode> {

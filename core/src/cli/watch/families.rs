@@ -24,19 +24,35 @@ enum Source {
 
 type Samples = Vec<(String, f64)>;
 
-const fn gauge(name: &'static str, help: &'static str, samples: fn(&View) -> Samples) -> MetricFamily {
+const fn gauge(
+    name: &'static str,
+    help: &'static str,
+    samples: fn(&View) -> Samples,
+) -> MetricFamily {
     MetricFamily { name, kind: "gauge", help, source: Source::View(samples) }
 }
 
-const fn counter(name: &'static str, help: &'static str, samples: fn(&View) -> Samples) -> MetricFamily {
+const fn counter(
+    name: &'static str,
+    help: &'static str,
+    samples: fn(&View) -> Samples,
+) -> MetricFamily {
     MetricFamily { name, kind: "counter", help, source: Source::View(samples) }
 }
 
-const fn worker_counter(name: &'static str, help: &'static str, value: fn(&World, &WorkerView) -> f64) -> MetricFamily {
+const fn worker_counter(
+    name: &'static str,
+    help: &'static str,
+    value: fn(&World, &WorkerView) -> f64,
+) -> MetricFamily {
     MetricFamily { name, kind: "counter", help, source: Source::Worker(value) }
 }
 
-const fn summary(name: &'static str, help: &'static str, samples: fn(&View) -> Samples) -> MetricFamily {
+const fn summary(
+    name: &'static str,
+    help: &'static str,
+    samples: fn(&View) -> Samples,
+) -> MetricFamily {
     MetricFamily { name, kind: "summary", help, source: Source::View(samples) }
 }
 
@@ -44,20 +60,30 @@ pub const INFO: MetricFamily = gauge("run_info", "What made the run.", |_| Vec::
 
 pub const FAMILIES: &[MetricFamily] = &[
     gauge("simulated_seconds", "Simulated time.", |view| single_sample(view.now.as_secs_f64())),
-    counter("tasks_arrived", "Tasks that clients sent.", |view| single_sample(view.tally.arrived as f64)),
-    counter("tasks_completed", "Tasks recorded as done.", |view| single_sample(view.tally.completed as f64)),
-    counter("tasks_rejected", "Tasks that were rejected.", |view| single_sample(view.tally.rejected as f64)),
+    counter("tasks_arrived", "Tasks that clients sent.", |view| {
+        single_sample(view.tally.arrived as f64)
+    }),
+    counter("tasks_completed", "Tasks recorded as done.", |view| {
+        single_sample(view.tally.completed as f64)
+    }),
+    counter("tasks_rejected", "Tasks that were rejected.", |view| {
+        single_sample(view.tally.rejected as f64)
+    }),
     counter("tasks_requeued", "Tasks requeued because their node was lost.", |view| {
         single_sample(view.tally.requeued as f64)
     }),
     gauge("tasks_waiting", "Tasks that wait.", |view| single_sample(view.tally.waiting as f64)),
     gauge("tasks_running", "Tasks that run.", |view| single_sample(view.tally.running as f64)),
-    summary("task_turnaround_seconds", "From arrival to completion; quantiles are over the whole run.", |view| {
-        quantiles(&view.metrics.all.turnaround, view.metrics.all.tasks)
-    }),
-    summary("task_wait_seconds", "Turnaround time minus running time; quantiles are over the whole run.", |view| {
-        quantiles(&view.metrics.all.wait, view.metrics.all.tasks)
-    }),
+    summary(
+        "task_turnaround_seconds",
+        "From arrival to completion; quantiles are over the whole run.",
+        |view| quantiles(&view.metrics.all.turnaround, view.metrics.all.tasks),
+    ),
+    summary(
+        "task_wait_seconds",
+        "Turnaround time minus running time; quantiles are over the whole run.",
+        |view| quantiles(&view.metrics.all.wait, view.metrics.all.tasks),
+    ),
     gauge("workers_down", "Workers that the detector believes to be down.", |view| {
         single_sample(in_service(view).filter(|worker| worker.suspected).count() as f64)
     }),
@@ -67,26 +93,43 @@ pub const FAMILIES: &[MetricFamily] = &[
     gauge("worker_tasks_waiting", "Tasks in the worker's own queue.", |view| {
         by_worker(view, |worker| worker.queue.length as f64)
     }),
-    gauge("worker_cpu_usage_ratio", "The share of the worker's processors that is in use.", |view| {
-        by_worker(view, |worker| (worker.used[0] / worker.capacity[0]).min(1.0))
-    }),
-    worker_counter("worker_cpu_busy_seconds", "Processor time that the worker has used.", |world, worker| {
-        let [busy, _] = world.cpu_seconds(worker.id);
-        busy
-    }),
-    worker_counter("worker_cpu_capacity_seconds", "Processor time of the worker, used or not.", |world, worker| {
-        let [_, capacity] = world.cpu_seconds(worker.id);
-        capacity
-    }),
+    gauge(
+        "worker_cpu_usage_ratio",
+        "The share of the worker's processors that is in use.",
+        |view| by_worker(view, |worker| (worker.used[0] / worker.capacity[0]).min(1.0)),
+    ),
+    worker_counter(
+        "worker_cpu_busy_seconds",
+        "Processor time that the worker has used.",
+        |world, worker| {
+            let [busy, _] = world.cpu_seconds(worker.id);
+            busy
+        },
+    ),
+    worker_counter(
+        "worker_cpu_capacity_seconds",
+        "Processor time of the worker, used or not.",
+        |world, worker| {
+            let [_, capacity] = world.cpu_seconds(worker.id);
+            capacity
+        },
+    ),
     gauge("control_leading", "1 while the control node is the serving leader.", |view| {
-        view.control.iter().map(|node| (labels(&[("node", &node.name)]), node.serving.into())).collect()
+        view.control
+            .iter()
+            .map(|node| (labels(&[("node", &node.name)]), node.serving.into()))
+            .collect()
     }),
-    counter("control_leader_changes", "Leaders elected.", |view| if_replicated(view, view.control_tally.offices)),
+    counter("control_leader_changes", "Leaders elected.", |view| {
+        if_replicated(view, view.control_tally.offices)
+    }),
     counter("control_entries_applied", "Entries of the log that were applied.", |view| {
         if_replicated(view, view.control_tally.entries)
     }),
     counter("requests_started", "Requests that clients began.", |view| {
-        view.metrics.clients().map_or_else(Vec::new, |clients| single_sample(clients.requests as f64))
+        view.metrics
+            .clients()
+            .map_or_else(Vec::new, |clients| single_sample(clients.requests as f64))
     }),
     counter("requests", "Requests that ended.", |view| {
         let outcomes = view
@@ -97,11 +140,19 @@ pub const FAMILIES: &[MetricFamily] = &[
         outcomes.map(|(outcome, count)| (labels(&[("outcome", outcome)]), count as f64)).collect()
     }),
     counter("attempts", "Attempts at requests.", |view| {
-        view.metrics.clients().map_or_else(Vec::new, |clients| single_sample(clients.attempts as f64))
+        view.metrics
+            .clients()
+            .map_or_else(Vec::new, |clients| single_sample(clients.attempts as f64))
     }),
-    summary("request_duration_seconds", "From a request to its answer; quantiles are over the whole run.", |view| {
-        view.metrics.clients().map_or_else(Vec::new, |clients| quantiles(&clients.latency, clients.answered))
-    }),
+    summary(
+        "request_duration_seconds",
+        "From a request to its answer; quantiles are over the whole run.",
+        |view| {
+            view.metrics
+                .clients()
+                .map_or_else(Vec::new, |clients| quantiles(&clients.latency, clients.answered))
+        },
+    ),
 ];
 
 impl MetricFamily {
@@ -128,8 +179,9 @@ pub fn scrape_text(info_labels: &str, world: &World) -> String {
     let view = world.view();
     let families = FAMILIES.iter().map(|family| (family, family.samples(world, &view)));
     let mut text = String::new();
-    for (family, samples) in
-        families.chain([(&INFO, vec![(info_labels.to_owned(), 1.0)])]).filter(|(_, samples)| !samples.is_empty())
+    for (family, samples) in families
+        .chain([(&INFO, vec![(info_labels.to_owned(), 1.0)])])
+        .filter(|(_, samples)| !samples.is_empty())
     {
         let name = family.sample_name();
         text += &family.help_and_type(&name);
@@ -152,8 +204,11 @@ pub fn info_labels(scenario: &Scenario, source: &str) -> String {
 }
 
 fn labels(pairs: &[(&str, &str)]) -> String {
-    let escaped = |value: &str| value.replace('\\', r"\\").replace('"', "\\\"").replace(char::is_control, " ");
-    let pairs: Vec<_> = pairs.iter().map(|(name, value)| format!("{name}=\"{}\"", escaped(value))).collect();
+    let escaped = |value: &str| {
+        value.replace('\\', r"\\").replace('"', "\\\"").replace(char::is_control, " ")
+    };
+    let pairs: Vec<_> =
+        pairs.iter().map(|(name, value)| format!("{name}=\"{}\"", escaped(value))).collect();
     format!("{{{}}}", pairs.join(","))
 }
 
@@ -174,9 +229,15 @@ fn by_worker(view: &View, value: impl Fn(&WorkerView) -> f64) -> Samples {
 }
 
 fn quantiles(stat: &Stat, count: u64) -> Samples {
-    let quantile = |(share, value)| (labels(&[("quantile", share)]), if count == 0 { f64::NAN } else { value });
+    let quantile = |(share, value)| {
+        (labels(&[("quantile", share)]), if count == 0 { f64::NAN } else { value })
+    };
     // Round to whole microseconds, because a sum that decreased through a rounding error would look like a counter reset.
     let sum = (stat.mean * count as f64 * 1e6).round() / 1e6;
     let totals = [("_sum".to_owned(), sum), ("_count".to_owned(), count as f64)];
-    [("0.5", stat.p50), ("0.9", stat.p90), ("0.99", stat.p99)].map(quantile).into_iter().chain(totals).collect()
+    [("0.5", stat.p50), ("0.9", stat.p90), ("0.99", stat.p99)]
+        .map(quantile)
+        .into_iter()
+        .chain(totals)
+        .collect()
 }

@@ -33,7 +33,8 @@ impl MetricsHistory {
     pub fn add(&mut self, world: &World) {
         let points: usize = self.series.iter().flat_map(BTreeMap::values).map(Vec::len).sum();
         // Thin out only at an even sample count, so that the new sample falls on the doubled interval.
-        if (self.sample_times.len() >= SAMPLES_MAX || points >= POINTS_MAX) && self.sample_times.len().is_multiple_of(2)
+        if (self.sample_times.len() >= SAMPLES_MAX || points >= POINTS_MAX)
+            && self.sample_times.len().is_multiple_of(2)
         {
             self.interval = Duration(self.interval.0.saturating_mul(2));
             let is_retained = |at: Time| at.0.is_multiple_of(self.interval.0);
@@ -59,13 +60,21 @@ impl MetricsHistory {
 
     /// Writes all samples as OpenMetrics text. `epoch` is the start of the run as Unix time in microseconds.
     pub fn write(&self, info_labels: &str, epoch: u64, out: &mut impl Write) -> io::Result<()> {
-        let info = BTreeMap::from([(info_labels.to_owned(), self.sample_times.iter().map(|at| (*at, 1.0)).collect())]);
-        for (family, series) in
-            FAMILIES.iter().zip(&self.series).chain([(&INFO, &info)]).filter(|(_, series)| !series.is_empty())
+        let info = BTreeMap::from([(
+            info_labels.to_owned(),
+            self.sample_times.iter().map(|at| (*at, 1.0)).collect(),
+        )]);
+        for (family, series) in FAMILIES
+            .iter()
+            .zip(&self.series)
+            .chain([(&INFO, &info)])
+            .filter(|(_, series)| !series.is_empty())
         {
             out.write_all(family.help_and_type(&format!("switchyard_{}", family.name)).as_bytes())?;
-            let mut lines: Vec<_> =
-                series.iter().flat_map(|(suffix, points)| points.iter().map(move |point| (suffix, point))).collect();
+            let mut lines: Vec<_> = series
+                .iter()
+                .flat_map(|(suffix, points)| points.iter().map(move |point| (suffix, point)))
+                .collect();
             if family.kind == "summary" {
                 // The quantiles, sum and count with one timestamp form one point, so they must be adjacent.
                 lines.sort_by_key(|(_, point)| point.0);

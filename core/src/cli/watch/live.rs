@@ -32,7 +32,8 @@ pub struct MetricsServer {
 
 impl MetricsServer {
     pub fn serve(address: SocketAddr, options: &Options, initial_text: String) -> Result<Self> {
-        let listener = TcpListener::bind(address).with_context(|| format!("--metrics: {address} cannot be used"))?;
+        let listener = TcpListener::bind(address)
+            .with_context(|| format!("--metrics: {address} cannot be used"))?;
         let latest = Arc::new(Mutex::new(initial_text));
         for _ in 0..SERVERS {
             let listener = listener.try_clone()?;
@@ -51,7 +52,13 @@ impl MetricsServer {
              static_configs: [{{targets: ['{address}']}}]}}]"
         ));
         let linger = Duration::from_micros(options.linger.0);
-        Ok(Self { latest, clock: Stopwatch::start(), speed: options.speed, linger, sample_count: 0 })
+        Ok(Self {
+            latest,
+            clock: Stopwatch::start(),
+            speed: options.speed,
+            linger,
+            sample_count: 0,
+        })
     }
 
     pub fn next_sample(&self) -> Time {
@@ -60,7 +67,10 @@ impl MetricsServer {
 
     /// Sleeps until real time, scaled by the speed, reaches the simulated time `at`.
     pub fn wait_for(&self, at: Time) {
-        thread::sleep(Duration::from_secs_f64(at.as_secs_f64() / self.speed).saturating_sub(self.clock.elapsed()));
+        thread::sleep(
+            Duration::from_secs_f64(at.as_secs_f64() / self.speed)
+                .saturating_sub(self.clock.elapsed()),
+        );
     }
 
     pub fn publish(&mut self, text: String) {
@@ -81,10 +91,14 @@ fn answer(mut stream: &TcpStream, latest: &Mutex<String>) -> io::Result<()> {
     // A connection that is closed with headers unread is reset, and the answer may be lost.
     while lines.next().transpose()?.is_some_and(|header| !header.is_empty()) {}
     let (status, body) = match request.split([' ', '?']).take(2).collect::<Vec<_>>()[..] {
-        ["GET", "/metrics"] => ("200 OK", latest.lock().unwrap_or_else(PoisonError::into_inner).clone()),
+        ["GET", "/metrics"] => {
+            ("200 OK", latest.lock().unwrap_or_else(PoisonError::into_inner).clone())
+        }
         _ => ("404 Not Found", "There is only GET /metrics.\n".to_owned()),
     };
     let headers = "Content-Type: text/plain; version=0.0.4; charset=utf-8\r\nConnection: close";
-    stream
-        .write_all(format!("HTTP/1.1 {status}\r\n{headers}\r\nContent-Length: {}\r\n\r\n{body}", body.len()).as_bytes())
+    stream.write_all(
+        format!("HTTP/1.1 {status}\r\n{headers}\r\nContent-Length: {}\r\n\r\n{body}", body.len())
+            .as_bytes(),
+    )
 }

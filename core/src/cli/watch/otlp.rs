@@ -61,8 +61,12 @@ impl Sink for Traces {
     fn emit(&mut self, event: Event, candidates: &[Candidate]) {
         self.task_tracker.follow(&event, candidates);
         if let EventKind::TaskArrived { task, .. } = event.kind {
-            self.request_by_task
-                .extend(event.cause.and_then(|cause| self.attempts.get(&cause)).map(|request| (task, *request)));
+            self.request_by_task.extend(
+                event
+                    .cause
+                    .and_then(|cause| self.attempts.get(&cause))
+                    .map(|request| (task, *request)),
+            );
         }
         let mut end = |request, failure| {
             self.requests.entry(request).and_modify(|entry| {
@@ -75,7 +79,9 @@ impl Sink for Traces {
                 self.requests.insert(request, Request { from: event.at, to: None, failure: None });
                 self.attempts.insert(event.seq, request);
             }
-            Some(Incident::RequestRetried { request, .. } | Incident::RequestHeld { request, .. }) => {
+            Some(
+                Incident::RequestRetried { request, .. } | Incident::RequestHeld { request, .. },
+            ) => {
                 self.attempts.insert(event.seq, request);
             }
             Some(Incident::AttemptFailed { request, task, .. }) => {
@@ -97,7 +103,12 @@ impl Traces {
     }
 
     /// Writes all spans as one JSON line. `epoch` is the start of the run as Unix time in microseconds.
-    pub fn write(mut self, run: (&Scenario, &World, Fingerprint), epoch: u64, out: &mut impl Write) -> io::Result<()> {
+    pub fn write(
+        mut self,
+        run: (&Scenario, &World, Fingerprint),
+        epoch: u64,
+        out: &mut impl Write,
+    ) -> io::Result<()> {
         let (scenario, world, fingerprint) = run;
         self.learn_names(world);
         self.tasks.extend(self.task_tracker.take_open());
@@ -112,10 +123,9 @@ impl Traces {
         write!(out, r#"{{"resourceSpans":[{{"resource":{{"attributes":{resource}}},"#)?;
         write!(out, r#""scopeSpans":[{{"scope":{{"name":"switchyard"}},"spans":["#)?;
         let requests = self.requests.iter().map(|(id, request)| request.span(*id));
-        let tasks = self
-            .tasks
-            .iter()
-            .flat_map(|history| spans(history, self.request_by_task.get(&history.task).copied(), world));
+        let tasks = self.tasks.iter().flat_map(|history| {
+            spans(history, self.request_by_task.get(&history.task).copied(), world)
+        });
         for (index, span) in requests.chain(tasks).enumerate() {
             // Mix in the epoch, so that the same run exported at another time gets different trace IDs.
             let json = span.json(fingerprint.value() ^ epoch, epoch, world.now());
@@ -136,7 +146,17 @@ impl Request {
         let Self { from, to, failure } = *self;
         let error = failure.map(|failure| json!(failure).as_str().unwrap_or("failed").to_owned());
         let attributes = vec![("switchyard.request", request.to_string().into())];
-        Span { root: id, id, parent: None, name: "request".to_owned(), kind: CLIENT, from, to, attributes, error }
+        Span {
+            root: id,
+            id,
+            parent: None,
+            name: "request".to_owned(),
+            kind: CLIENT,
+            from,
+            to,
+            attributes,
+            error,
+        }
     }
 }
 
@@ -165,7 +185,9 @@ fn spans(history: &Life, request: Option<RequestId>, world: &World) -> Vec<Span>
             ("switchyard.node", world.node_name(attempt.node).into()),
             ("switchyard.rule", attempt.rule().into()),
         ];
-        attributes.extend(attempt.started.map(|at| ("switchyard.queued_us", at.since(attempt.assigned).0.into())));
+        attributes.extend(
+            attempt.started.map(|at| ("switchyard.queued_us", at.since(attempt.assigned).0.into())),
+        );
         attributes.extend(reason.map(|reason| ("switchyard.requeued_for", reason.into())));
         spans.push(Span {
             root,

@@ -1,6 +1,8 @@
 //! Tests the guarantees that `switchyard node` owes its consensus replica and that random faults rarely exercise. Each test drives a Raft cluster step by step in virtual time.
 
-use super::process::{HANG_TIMEOUT, Process, command, destination, empty_folder, init, read, request, write};
+use super::process::{
+    HANG_TIMEOUT, Process, command, destination, empty_folder, init, read, request, write,
+};
 use serde_json::{Value, json};
 use std::collections::VecDeque;
 use std::process::Command;
@@ -76,8 +78,13 @@ impl Cluster {
     /// Returns a cluster in which [`LEADER`] has committed the value 1 for the key 1.
     fn with_leader(flags: &str) -> Self {
         let (sender, output) = mpsc::channel();
-        let mut cluster =
-            Self { command: command(&empty_folder(), flags), nodes: [None, None], sender, output, now: 0 };
+        let mut cluster = Self {
+            command: command(&empty_folder(), flags),
+            nodes: [None, None],
+            sender,
+            output,
+            now: 0,
+        };
         cluster.command.env("SWITCHYARD_SEED", "1").env("SWITCHYARD_NOW", "0");
         cluster.start(LEADER);
         cluster.start(FOLLOWER);

@@ -1,6 +1,8 @@
 //! The answers to valid and invalid requests, lines and flags.
 
-use super::process::{assert_contains, empty_folder, init, read, request, run_single, run_with_input};
+use super::process::{
+    assert_contains, empty_folder, init, read, request, run_single, run_with_input,
+};
 use serde_json::json;
 
 #[test]
@@ -10,7 +12,11 @@ fn each_request_gets_its_result_or_its_error_code() {
         (json!({"type": "write", "key": 1, "value": null}), "type", json!("write_ok")),
         (json!({"type": "cas", "key": 1, "from": 0, "to": 1}), "code", json!(22)),
         (json!({"type": "cas", "key": "1", "from": null, "to": 1}), "code", json!(20)),
-        (json!({"type": "cas", "key": 1, "from": null, "to": {"a": ["\n"]}}), "type", json!("cas_ok")),
+        (
+            json!({"type": "cas", "key": 1, "from": null, "to": {"a": ["\n"]}}),
+            "type",
+            json!("cas_ok"),
+        ),
         (read(1), "value", json!({"a": ["\n"]})),
         (json!({"type": "write", "key": 1}), "code", json!(12)),
         (json!({"type": "write", "key": 1, "value": "x".repeat(1_000)}), "code", json!(12)),
@@ -33,7 +39,8 @@ fn an_invalid_init_is_answered_with_the_reason() {
         ("", "a", vec!["a"; 10], "at most 9"),
         ("--protocol primary_backup", "a", vec!["a"], "nodes of primary_backup"),
     ] {
-        let line = request(0, 0, json!({"type": "init", "node_id": name, "node_ids": names})).to_string();
+        let line =
+            request(0, 0, json!({"type": "init", "node_id": name, "node_ids": names})).to_string();
         let run = run_with_input(&empty_folder(), flags, line.as_bytes());
         assert_contains(run.replies[0]["text"].as_str().unwrap(), reason);
     }

@@ -1,7 +1,9 @@
 //! Durability on the real clock: all nodes get SIGKILL while writes are in flight, and every acknowledged write must survive.
 
 use super::PROTOCOLS;
-use super::process::{HANG_TIMEOUT, Process, command, destination, empty_folder, init, read, request, write};
+use super::process::{
+    HANG_TIMEOUT, Process, command, destination, empty_folder, init, read, request, write,
+};
 use serde_json::Value;
 use std::path::Path;
 use std::sync::mpsc::{self, Receiver};
@@ -63,11 +65,20 @@ fn kill_repeatedly(protocol: &str, node_count: usize, kills: usize) {
     }
     let mut cluster = Cluster::start(&folder, protocol, node_count);
     for &key in &acknowledged {
-        assert_eq!(cluster.call(&read(key))["value"], key, "{protocol} lost a write; see {}", folder.display());
+        assert_eq!(
+            cluster.call(&read(key))["value"],
+            key,
+            "{protocol} lost a write; see {}",
+            folder.display()
+        );
     }
-    let torn = fs::read_to_string(folder.join("stderr")).unwrap().matches("dropped a torn record").count();
+    let torn =
+        fs::read_to_string(folder.join("stderr")).unwrap().matches("dropped a torn record").count();
     assert!(torn >= kills / 2, "{protocol} reported {torn} torn records");
-    println!("{protocol}: {kills} kills, {torn} torn records, {} acknowledged writes", acknowledged.len());
+    println!(
+        "{protocol}: {kills} kills, {torn} torn records, {} acknowledged writes",
+        acknowledged.len()
+    );
 }
 
 /// Appends the partial record that a power failure would leave. SIGKILL alone rarely interrupts a system call.
@@ -86,7 +97,8 @@ struct Cluster {
 impl Cluster {
     fn start(folder: &Path, protocol: &str, node_count: usize) -> Self {
         let (sender, output) = mpsc::channel();
-        let mut command = command(folder, &format!("--protocol {protocol} --set snapshot_entries=10"));
+        let mut command =
+            command(folder, &format!("--protocol {protocol} --set snapshot_entries=10"));
         let mut cluster = Self { nodes: Vec::new(), output };
         for index in 0..node_count {
             cluster.nodes.push(Process::start(&mut command, sender.clone()));

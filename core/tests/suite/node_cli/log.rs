@@ -2,7 +2,8 @@
 
 use super::PROTOCOLS;
 use super::process::{
-    HANG_TIMEOUT, Process, assert_contains, command, empty_folder, init, read, run_single, run_with_input, write,
+    HANG_TIMEOUT, Process, assert_contains, command, empty_folder, init, read, run_single,
+    run_with_input, write,
 };
 use std::fs;
 use std::sync::mpsc;
@@ -30,7 +31,10 @@ fn a_corrupt_record_is_reported_with_its_location_and_left_unchanged() {
         fs::write(&path, &damaged).unwrap();
         let run = run_single(&folder, "", &[read(1)]);
         assert_eq!(run.code, Some(1));
-        assert_contains(&run.stderr, &format!("n0.log is corrupt in line {line}, which begins at byte {offset}"));
+        assert_contains(
+            &run.stderr,
+            &format!("n0.log is corrupt in line {line}, which begins at byte {offset}"),
+        );
         assert!(run.replies.is_empty());
         assert_eq!(fs::read(&path).unwrap(), damaged);
     }
@@ -48,7 +52,8 @@ fn an_empty_log_is_not_taken_for_a_new_node() {
 fn logs_of_version_1_are_still_read() {
     for protocol in PROTOCOLS {
         let folder = empty_folder();
-        let log = format!("{}/tests/suite/node_cli/version-1/{protocol}.log", env!("CARGO_MANIFEST_DIR"));
+        let log =
+            format!("{}/tests/suite/node_cli/version-1/{protocol}.log", env!("CARGO_MANIFEST_DIR"));
         fs::copy(log, folder.join("n0.log")).unwrap();
         let flags = format!("--protocol {protocol}");
         if protocol == "primary_backup" {
@@ -76,8 +81,14 @@ fn a_log_of_a_later_version_is_refused() {
 fn a_log_of_another_protocol_or_cluster_is_refused() {
     let folder = empty_folder();
     run_single(&folder, "", &[]);
-    assert_contains(&run_single(&folder, "--protocol vr", &[]).stderr, r#"with the protocol "raft""#);
-    assert_contains(&run_with_input(&folder, "", init(0, 3).to_string().as_bytes()).stderr, r#"of ["n0"]"#);
+    assert_contains(
+        &run_single(&folder, "--protocol vr", &[]).stderr,
+        r#"with the protocol "raft""#,
+    );
+    assert_contains(
+        &run_with_input(&folder, "", init(0, 3).to_string().as_bytes()).stderr,
+        r#"of ["n0"]"#,
+    );
 }
 
 #[test]

@@ -16,7 +16,8 @@ pub const HANG_TIMEOUT: Duration = Duration::from_secs(120);
 
 /// Empties and returns the folder of the current test.
 pub fn empty_folder() -> PathBuf {
-    let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(thread::current().name().unwrap().replace("::", "/"));
+    let path = Path::new(env!("CARGO_TARGET_TMPDIR"))
+        .join(thread::current().name().unwrap().replace("::", "/"));
     let _ = fs::remove_dir_all(&path);
     fs::create_dir_all(&path).unwrap();
     path
@@ -34,7 +35,11 @@ pub fn request(node: usize, id: u64, mut body: Value) -> Value {
 }
 
 pub fn init(node: usize, node_count: usize) -> Value {
-    request(node, 0, json!({"type": "init", "node_id": NAMES[node], "node_ids": NAMES[..node_count]}))
+    request(
+        node,
+        0,
+        json!({"type": "init", "node_id": NAMES[node], "node_ids": NAMES[..node_count]}),
+    )
 }
 
 pub fn write(key: u64, value: u64) -> Value {
@@ -64,12 +69,17 @@ pub struct Finished {
 
 pub fn run_with_input(folder: &Path, flags: &str, input: &[u8]) -> Finished {
     fs::write(folder.join("input"), input).unwrap();
-    let output = command(folder, flags).stdin(File::open(folder.join("input")).unwrap()).output().unwrap();
+    let output =
+        command(folder, flags).stdin(File::open(folder.join("input")).unwrap()).output().unwrap();
     let body = |line: String| serde_json::from_str::<Value>(&line).unwrap()["body"].take();
     let mut replies: Vec<_> = output.stdout.lines().map(|line| body(line.unwrap())).collect();
     replies.retain(|body| body["in_reply_to"].is_u64());
     replies.sort_by_key(|reply| reply["in_reply_to"].as_u64());
-    Finished { code: output.status.code(), replies, stderr: String::from_utf8(output.stderr).unwrap() }
+    Finished {
+        code: output.status.code(),
+        replies,
+        stderr: String::from_utf8(output.stderr).unwrap(),
+    }
 }
 
 /// Runs a cluster of one node. Reply 0 answers `init`, and the others answer `bodies`.
@@ -85,17 +95,32 @@ pub struct Process(Child);
 impl Process {
     /// Starts a node whose messages go to `output`, and whose notes are appended to the file `stderr` in its folder.
     pub fn start(command: &mut Command, output: Sender<Value>) -> Self {
-        let notes = File::options().create(true).append(true).open(command.get_current_dir().unwrap().join("stderr"));
-        let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(notes.unwrap()).spawn().unwrap();
+        let notes = File::options()
+            .create(true)
+            .append(true)
+            .open(command.get_current_dir().unwrap().join("stderr"));
+        let mut child = command
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped())
+            .stderr(notes.unwrap())
+            .spawn()
+            .unwrap();
         let lines = BufReader::new(child.stdout.take().unwrap()).lines();
         // A kill can cut the last line short.
         let mut messages = lines.map_while(|line| serde_json::from_str(&line.ok()?).ok());
-        thread::Builder::new().spawn(move || messages.try_for_each(|message| output.send(message))).unwrap();
+        thread::Builder::new()
+            .spawn(move || messages.try_for_each(|message| output.send(message)))
+            .unwrap();
         Self(child)
     }
 
     pub fn send(&mut self, message: &Value) {
-        self.0.stdin.as_mut().unwrap().write_all(format!("{message}\n").as_bytes()).expect("the node is running");
+        self.0
+            .stdin
+            .as_mut()
+            .unwrap()
+            .write_all(format!("{message}\n").as_bytes())
+            .expect("the node is running");
     }
 }
 

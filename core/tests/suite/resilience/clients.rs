@@ -19,12 +19,13 @@ fn burst(requests: usize, policies: &str, rest: &str) -> Scenario {
 
 /// Runs `scenario` and describes when and how each request ended, and how much work was wasted.
 fn outcomes(scenario: &Scenario) -> String {
-    let descriptions = incidents(scenario).into_iter().filter_map(|(at, incident)| match incident {
-        Incident::RequestAnswered { .. } => Some(format!("{at} ok")),
-        Incident::RequestFailed { reason, .. } => Some(format!("{at} {reason:?}")),
-        Incident::WorkWasted { work, .. } => Some(format!("{work} wasted")),
-        _ => None,
-    });
+    let descriptions =
+        incidents(scenario).into_iter().filter_map(|(at, incident)| match incident {
+            Incident::RequestAnswered { .. } => Some(format!("{at} ok")),
+            Incident::RequestFailed { reason, .. } => Some(format!("{at} {reason:?}")),
+            Incident::WorkWasted { work, .. } => Some(format!("{work} wasted")),
+            _ => None,
+        });
     descriptions.collect::<Vec<_>>().join(", ")
 }
 
@@ -32,11 +33,26 @@ fn outcomes(scenario: &Scenario) -> String {
 fn request_outcomes_and_times_follow_the_policies() {
     for (requests, policies, rest, expected) in [
         (2, "client: {timeout: 100ms}", "", "100 ok, 100 Timeout, 100ms wasted"),
-        (3, "client: {timeout: 130ms, propagate: true}", "", "100 ok, 130 Timeout, 130 Timeout, 30ms wasted"),
+        (
+            3,
+            "client: {timeout: 130ms, propagate: true}",
+            "",
+            "100 ok, 130 Timeout, 130 Timeout, 30ms wasted",
+        ),
         (2, "client: {timeout: 130ms, cancel: true}", "", "100 ok, 130 Timeout, 30ms wasted"),
-        (1, "client: {timeout: 1s}", "script: [{at: 50ms, stall: {node: w1, for: 5s}}]", "1000 Timeout, 100ms wasted"),
+        (
+            1,
+            "client: {timeout: 1s}",
+            "script: [{at: 50ms, stall: {node: w1, for: 5s}}]",
+            "1000 Timeout, 100ms wasted",
+        ),
         (1, "retry: exponential", "errors: {rate: 1, fast: true}", "300 Error"),
-        (1, "retry: exponential, client: {deadline: 300ms}", "errors: {rate: 1, fast: true}", "100 Error"),
+        (
+            1,
+            "retry: exponential, client: {deadline: 300ms}",
+            "errors: {rate: 1, fast: true}",
+            "100 Error",
+        ),
         (
             1,
             "retry: fixed, client: {deadline: 250ms}",
@@ -44,18 +60,33 @@ fn request_outcomes_and_times_follow_the_policies() {
             "100ms wasted, 250 Deadline, 100ms wasted",
         ),
         (3, "", "errors: {overload: 2, fast: true}", "0 Error, 100 ok, 200 ok"),
-        (3, "guard: {bulkhead: {calls: 1, wait: 150ms}}", "", "100 ok, 150 ConcurrencyLimit, 200 ok"),
+        (
+            3,
+            "guard: {bulkhead: {calls: 1, wait: 150ms}}",
+            "",
+            "100 ok, 150 ConcurrencyLimit, 200 ok",
+        ),
         (
             2,
             "guard: {bulkhead: {calls: 1, wait: 1s}}",
             "script: [{at: 10ms, cancel: tasks}]",
             "10 Cancelled, 10 Cancelled, 10ms wasted",
         ),
-        (1, "retry: fixed, guard: {finagle_budget: {reserve: 0}}", "errors: {rate: 1, fast: true}", "100 BudgetSpent"),
+        (
+            1,
+            "retry: fixed, guard: {finagle_budget: {reserve: 0}}",
+            "errors: {rate: 1, fast: true}",
+            "100 BudgetSpent",
+        ),
         (3, "admit: {leaky_bucket: {rate: 2, queue: 1}}", "", "0 RateLimited, 100 ok, 600 ok"),
         (3, "client: {}, queue_limit: 1", "", "0 Shed, 100 ok, 200 ok"),
         (1, "retry: fixed", "script: [{at: 0, crash: w1}]", "200 Unreachable"),
-        (1, "retry: fixed", "script: [{at: 0, isolate: client/tasks}, {at: 150ms, heal: all}]", "300 ok"),
+        (
+            1,
+            "retry: fixed",
+            "script: [{at: 0, isolate: client/tasks}, {at: 150ms, heal: all}]",
+            "300 ok",
+        ),
         (1, "", "script: [{at: 0, set_client: {timeout: 10ms}}]", "10 Timeout, 100ms wasted"),
     ] {
         assert_eq!(outcomes(&burst(requests, policies, rest)), expected, "{policies} {rest}");
@@ -79,19 +110,25 @@ fn open_breaker_is_distinguished_from_an_unreachable_server() {
     let failures = session.view().metrics.clients().unwrap().failures.clone();
     let events: Vec<_> = failures
         .iter()
-        .map(|count| serde_json::to_value(&session.trace().get(count.last.unwrap()).unwrap().kind).unwrap())
+        .map(|count| {
+            serde_json::to_value(&session.trace().get(count.last.unwrap()).unwrap().kind).unwrap()
+        })
         .collect();
-    let brief = |event: &serde_json::Value| format!("{} {} {}", event["event"], event["reason"], event["attempts"]);
+    let brief = |event: &serde_json::Value| {
+        format!("{} {} {}", event["event"], event["reason"], event["attempts"])
+    };
     assert_eq!(
         events.iter().map(brief).collect::<Vec<_>>(),
         [r#""request_failed" "breaker_open" 0"#, r#""request_failed" "unreachable" 1"#]
     );
-    assert!(failures.iter().all(|count| chain(&session, count.last.unwrap()).unwrap().origin == Origin::Workload));
     assert!(
-        Failure::ALL
+        failures
             .iter()
-            .enumerate()
-            .all(|(index, (reason, key))| *reason as usize == index && serde_json::to_value(reason).unwrap() == *key)
+            .all(|count| chain(&session, count.last.unwrap()).unwrap().origin == Origin::Workload)
+    );
+    assert!(
+        Failure::ALL.iter().enumerate().all(|(index, (reason, key))| *reason as usize == index
+            && serde_json::to_value(reason).unwrap() == *key)
     );
 }
 
@@ -115,9 +152,11 @@ fn retry_policy_does_not_change_the_generated_requests() {
 
 #[test]
 fn the_lanes_of_every_built_in_scenario_race() {
-    let with_lanes = switchyard::builtin::SCENARIOS.iter().filter(|(_, text)| text.contains("\nlanes:"));
+    let with_lanes =
+        switchyard::builtin::SCENARIOS.iter().filter(|(_, text)| text.contains("\nlanes:"));
     for scenario in with_lanes.map(|(key, _)| built_in(key, &[("until", "8s")])) {
-        let settings: Vec<_> = scenario.lanes.iter().map(|lane| race::setting(lane).unwrap()).collect();
+        let settings: Vec<_> =
+            scenario.lanes.iter().map(|lane| race::setting(lane).unwrap()).collect();
         let mut race = Race::new(&scenario, &settings, 1).unwrap();
         while !race.advance(10_000).unwrap() {}
         let text = switchyard::export::race::text(&scenario, &race.table());
@@ -127,15 +166,15 @@ fn the_lanes_of_every_built_in_scenario_race() {
 
 #[test]
 fn a_loop_that_never_thinks_does_not_stop_the_clock() {
-    let text =
-        "until: 1s\nnodes: [{}]\nworkload: [{think: {fixed: 0}, service: {fixed: 1ms}}]\nscript: [{at: 0, crash: w1}]";
+    let text = "until: 1s\nnodes: [{}]\nworkload: [{think: {fixed: 0}, service: {fixed: 1ms}}]\nscript: [{at: 0, crash: w1}]";
     assert_eq!(final_metrics(&parse(text), ["failures.unreachable"]), [1_000.0]);
 }
 
 #[test]
 fn configuration_errors_report_their_location() {
-    let source =
-        |fields: &str| format!("workload: [{{service: {{fixed: 1s}}, think: {{fixed: 1s}}, limit: 1, {fields}}}]");
+    let source = |fields: &str| {
+        format!("workload: [{{service: {{fixed: 1s}}, think: {{fixed: 1s}}, limit: 1, {fields}}}]")
+    };
     let alarm = |fields: &str| format!("until: 1s\nalarms: [{{name: a, {fields}}}]");
     for (text, path, message) in [
         (source("calls: tasks"), "workload.0.calls", "form a cycle"),
@@ -144,14 +183,34 @@ fn configuration_errors_report_their_location() {
         (source("nodes: [w9]"), "workload.0.nodes", "no node"),
         (alarm("metric: waiting"), "alarms.0", "above or below"),
         (alarm("metric: burn_rate, above: 1"), "alarms.0.objective", "needs an objective"),
-        (alarm("metric: waiting, above: 1, then: [{at: 0, restart: w9}]"), "alarms.0.then.0.restart", "w9"),
-        ("policies: {guard: [bulkhead, {aimd: {min: 0}}]}".into(), "policies.guard.1.aimd.min", "from 1"),
-        ("policies: {detect: {swim: {indirect: 99}}}".into(), "policies.detect.swim.indirect", "0 to 16"),
-        ("policies: {detect: {hartbeat: 1s}}".into(), "policies.detect", "did you mean \"heartbeat\""),
+        (
+            alarm("metric: waiting, above: 1, then: [{at: 0, restart: w9}]"),
+            "alarms.0.then.0.restart",
+            "w9",
+        ),
+        (
+            "policies: {guard: [bulkhead, {aimd: {min: 0}}]}".into(),
+            "policies.guard.1.aimd.min",
+            "from 1",
+        ),
+        (
+            "policies: {detect: {swim: {indirect: 99}}}".into(),
+            "policies.detect.swim.indirect",
+            "0 to 16",
+        ),
+        (
+            "policies: {detect: {hartbeat: 1s}}".into(),
+            "policies.detect",
+            "did you mean \"heartbeat\"",
+        ),
         ("policies: {detect: swim}".into(), "until", "never stop"),
         ("policies: {standby: hot}".into(), "policies.standby", "without redundancy"),
         ("script: [{at: 1s, set_errors: {rate: 2}}]".into(), "script.0.set_errors.rate", "0 to 1"),
-        ("until: 1s\nredundancy: {needed: 2, mttf: 1h, repair: 1h}".into(), "redundancy.needed", "1 to 1"),
+        (
+            "until: 1s\nredundancy: {needed: 2, mttf: 1h, repair: 1h}".into(),
+            "redundancy.needed",
+            "1 to 1",
+        ),
     ] {
         let error = Scenario::parse(&format!("version: 1\nnodes: [{{}}]\n{text}")).unwrap_err();
         assert!(error.path == path, "{text}: {error}");

@@ -24,15 +24,25 @@ fn verdicts(scenario: &Scenario) -> Vec<String> {
 
 #[test]
 fn fixed_timeout_detector_matches_its_shorthand() {
-    let events =
-        |detect| trace(&built_in("detect-timeout", &[("policies.detect", detect)])).iter().cloned().collect::<Vec<_>>();
-    assert!(events("{heartbeat: 1s, timeout: 1300ms}") == events("{fixed_timeout: {timeout: 1300ms}}"));
+    let events = |detect| {
+        trace(&built_in("detect-timeout", &[("policies.detect", detect)]))
+            .iter()
+            .cloned()
+            .collect::<Vec<_>>()
+    };
+    assert!(
+        events("{heartbeat: 1s, timeout: 1300ms}") == events("{fixed_timeout: {timeout: 1300ms}}")
+    );
 }
 
 #[test]
 fn each_detector_marks_a_worker_down_and_up_again() {
     for entry in Detection::TABLE {
-        for [fault, end] in [["crash: w2", "restart: w2"], ["pause: w2", "resume: w2"], ["isolate: w2", "heal: all"]] {
+        for [fault, end] in [
+            ["crash: w2", "restart: w2"],
+            ["pause: w2", "resume: w2"],
+            ["isolate: w2", "heal: all"],
+        ] {
             let scenario = cluster(entry.key, &format!("{{at: 5s, {fault}}}, {{at: 40s, {end}}}"));
             assert_eq!(verdicts(&scenario), ["w2 down", "w2 up"], "{} {fault}", entry.key);
         }
@@ -43,8 +53,17 @@ fn each_detector_marks_a_worker_down_and_up_again() {
 fn any_detector_takes_over_from_any_other() {
     for from in Detection::TABLE {
         for to in Detection::TABLE {
-            let script = format!("{{at: 2s, crash: w1}}, {{at: 30s, set_detect: {}}}, {{at: 33s, crash: w2}}", to.key);
-            assert_eq!(verdicts(&cluster(from.key, &script)), ["w1 down", "w2 down"], "{} to {}", from.key, to.key);
+            let script = format!(
+                "{{at: 2s, crash: w1}}, {{at: 30s, set_detect: {}}}, {{at: 33s, crash: w2}}",
+                to.key
+            );
+            assert_eq!(
+                verdicts(&cluster(from.key, &script)),
+                ["w1 down", "w2 down"],
+                "{} to {}",
+                from.key,
+                to.key
+            );
         }
     }
 }

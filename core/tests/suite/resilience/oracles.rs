@@ -4,8 +4,10 @@ use super::solve;
 use serde_json::{Value, json};
 
 fn cases() -> Vec<(String, Value)> {
-    let documents = serde_json::Deserializer::from_str(include_str!("../../../../tests/oracles/resilience.json"))
-        .into_iter::<Value>();
+    let documents = serde_json::Deserializer::from_str(include_str!(
+        "../../../../tests/oracles/resilience.json"
+    ))
+    .into_iter::<Value>();
     let document_cases = |document: Value| {
         document["cases"]
             .as_array()
@@ -23,7 +25,8 @@ fn is_equal(expected: &Value, actual: &Value, tolerance: f64) -> bool {
             a.len() == b.len() && a.iter().zip(b).all(|(a, b)| is_equal(a, b, tolerance))
         }
         (Value::Object(a), Value::Object(b)) => {
-            a.len() == b.len() && a.iter().all(|(key, a)| b.get(key).is_some_and(|b| is_equal(a, b, tolerance)))
+            a.len() == b.len()
+                && a.iter().all(|(key, a)| b.get(key).is_some_and(|b| is_equal(a, b, tolerance)))
         }
         (Value::Number(a), Value::Number(b)) if a.is_f64() => {
             (a.as_f64().unwrap() - b.as_f64().unwrap()).abs() <= tolerance
@@ -40,8 +43,15 @@ fn every_case_has_its_answer() {
         let answer = solve(&kind, &case);
         for (key, expected) in expected_answer.as_object().unwrap() {
             // The failure detection answers are published to only four decimals.
-            let tolerance = if kind.starts_with("failure_detection") && key != "availability" { 6e-5 } else { 1e-6 };
-            assert!(is_equal(expected, &answer[key], tolerance), "{kind} {case}: {key} is not {expected} in {answer}");
+            let tolerance = if kind.starts_with("failure_detection") && key != "availability" {
+                6e-5
+            } else {
+                1e-6
+            };
+            assert!(
+                is_equal(expected, &answer[key], tolerance),
+                "{kind} {case}: {key} is not {expected} in {answer}"
+            );
         }
     }
 }
@@ -49,13 +59,21 @@ fn every_case_has_its_answer() {
 /// Returns the JSON pointer of every value inside `value`, visiting only the first two entries of each array.
 fn json_pointers(value: &Value, path: &str) -> Vec<String> {
     let inner: Vec<_> = match value {
-        Value::Object(map) => map.iter().map(|(key, value)| (format!("{path}/{key}"), value)).collect(),
-        Value::Array(list) => {
-            list.iter().take(2).enumerate().map(|(index, value)| (format!("{path}/{index}"), value)).collect()
+        Value::Object(map) => {
+            map.iter().map(|(key, value)| (format!("{path}/{key}"), value)).collect()
         }
+        Value::Array(list) => list
+            .iter()
+            .take(2)
+            .enumerate()
+            .map(|(index, value)| (format!("{path}/{index}"), value))
+            .collect(),
         _ => Vec::new(),
     };
-    inner.into_iter().flat_map(|(path, value)| json_pointers(value, &path).into_iter().chain([path])).collect()
+    inner
+        .into_iter()
+        .flat_map(|(path, value)| json_pointers(value, &path).into_iter().chain([path]))
+        .collect()
 }
 
 #[test]
@@ -63,11 +81,16 @@ fn unusual_value_anywhere_yields_an_answer_or_an_error_with_a_path() {
     for (kind, mut case) in cases() {
         case["then"].take();
         for pointer in json_pointers(&case, "") {
-            for unusual_value in [json!(0), json!(-1), json!(1e12), json!(1e300), json!("x"), json!([])] {
+            for unusual_value in
+                [json!(0), json!(-1), json!(1e12), json!(1e300), json!("x"), json!([])]
+            {
                 let mut case = case.clone();
                 *case.pointer_mut(&pointer).unwrap() = unusual_value;
                 let error = solve(&kind, &case)["error"].take();
-                assert!(error.is_null() || error["path"].as_str().unwrap().starts_with("cases[0]"), "{case}: {error}");
+                assert!(
+                    error.is_null() || error["path"].as_str().unwrap().starts_with("cases[0]"),
+                    "{case}: {error}"
+                );
             }
         }
     }

@@ -21,8 +21,11 @@ fn assert_near(label: &str, actual: f64, expected: f64, relative_tolerance: f64)
 #[test]
 fn one_retry_sustains_the_outage_and_every_mitigation_except_jitter_ends_it() {
     let scenario = built_in("metastable", &[("until", "116s")]);
-    let lanes =
-        scenario.lanes.iter().map(String::as_str).chain(["retry=none", "client.propagate=true", "client.cancel=true"]);
+    let lanes = scenario.lanes.iter().map(String::as_str).chain([
+        "retry=none",
+        "client.propagate=true",
+        "client.cancel=true",
+    ]);
     let expected = [
         (0, 109, 111),
         (0, 109, 111),
@@ -37,8 +40,9 @@ fn one_retry_sustains_the_outage_and_every_mitigation_except_jitter_ends_it() {
     assert_eq!(lanes.clone().count(), expected.len());
     for (lane, (recovered, min_outage, max_outage)) in lanes.zip(expected) {
         let overrides = race::setting(lane).unwrap().sets;
-        let scenario =
-            scenario.with(&overrides.iter().map(|(path, value)| (&**path, &**value)).collect::<Vec<_>>()).unwrap();
+        let scenario = scenario
+            .with(&overrides.iter().map(|(path, value)| (&**path, &**value)).collect::<Vec<_>>())
+            .unwrap();
         let runs: Vec<_> = (1..=10)
             .map(|seed| {
                 final_metrics(
@@ -47,7 +51,8 @@ fn one_retry_sustains_the_outage_and_every_mitigation_except_jitter_ends_it() {
                 )
             })
             .collect();
-        let [outage, goodput] = [1, 2].map(|metric_index| runs.iter().map(|run| run[metric_index]).sum::<f64>() / 10.0);
+        let [outage, goodput] =
+            [1, 2].map(|metric_index| runs.iter().map(|run| run[metric_index]).sum::<f64>() / 10.0);
         let recovered_count = runs.iter().filter(|run| run[0] >= 5.0).count();
         println!("{lane}: {recovered_count} recovered, {outage} s of outage, goodput {goodput:.1}");
         assert!(recovered_count == recovered, "{lane}");
@@ -59,7 +64,10 @@ fn one_retry_sustains_the_outage_and_every_mitigation_except_jitter_ends_it() {
 #[test]
 fn short_stall_or_low_load_recovers_unaided() {
     for set in [("script.0.stall.for", "300ms"), ("workload.0.arrivals.poisson.rate", "40")] {
-        assert!(final_metrics(&built_in("metastable", &[set]), ["clients.calm"])[0] > 20.0, "{set:?}");
+        assert!(
+            final_metrics(&built_in("metastable", &[set]), ["clients.calm"])[0] > 20.0,
+            "{set:?}"
+        );
     }
 }
 
@@ -74,7 +82,12 @@ fn closed_loops_meet_mean_value_analysis() {
   - {{class: disk, service: {{exponential: {{mean: 100ms}}}}, nodes: [w2]}}",
             100_000.0 / expected
         ));
-        assert_near(&format!("{clients} clients"), final_metrics(&scenario, ["clients.goodput"])[0], expected, 0.01);
+        assert_near(
+            &format!("{clients} clients"),
+            final_metrics(&scenario, ["clients.goodput"])[0],
+            expected,
+            0.01,
+        );
     }
 }
 
@@ -87,9 +100,12 @@ fn hedging_at_the_p95_costs_a_twentieth_and_cuts_the_p99() {
         ("pareto: {scale: 1s, shape: 1.5}", 7.37, 21.54, 9.61),
     ] {
         let run = |retry: &str| {
-            let workload = format!("[{{arrivals: {{poisson: {{rate: 1}}}}, service: {{{service}}}, limit: 100000}}]");
-            let scenario =
-                parse(&format!("nodes: [{{count: 2, cpu: 100}}]\nworkload: {workload}\npolicies: {{retry: {retry}}}"));
+            let workload = format!(
+                "[{{arrivals: {{poisson: {{rate: 1}}}}, service: {{{service}}}, limit: 100000}}]"
+            );
+            let scenario = parse(&format!(
+                "nodes: [{{count: 2, cpu: 100}}]\nworkload: {workload}\npolicies: {{retry: {retry}}}"
+            ));
             final_metrics(&scenario, ["clients.latency.p99", "clients.amplification"])
         };
         let [p99, attempts] = run(&format!("{{hedge: {{delay: {p95}s}}}}"));
@@ -124,11 +140,19 @@ fn swim_suspects_after_e_over_e_minus_1_periods_at_a_constant_load() {
         assert_eq!(messages, 2.0, "{members} members");
         assert_eq!(false_alarms, 0.0, "{members} members");
         let crashed = members.div_ceil(100);
-        let script: Vec<_> = (1..=crashed).map(|node| format!("{{at: 1s, crash: w{node}}}")).collect();
-        let scenario = parse(&format!("{}\nscript: [{}]", fault_free.replace("20.1s", "10s"), script.join(", ")));
+        let script: Vec<_> =
+            (1..=crashed).map(|node| format!("{{at: 1s, crash: w{node}}}")).collect();
+        let scenario = parse(&format!(
+            "{}\nscript: [{}]",
+            fault_free.replace("20.1s", "10s"),
+            script.join(", ")
+        ));
         let seeds = 600 / crashed;
         let sum: f64 = (0..seeds)
-            .map(|seed| final_metrics(&Scenario { seed, ..scenario.clone() }, ["detector.time_to_suspect"])[0])
+            .map(|seed| {
+                final_metrics(&Scenario { seed, ..scenario.clone() }, ["detector.time_to_suspect"])
+                    [0]
+            })
             .sum();
         let expected = solve("failure_detection/swim", &json!({"n": members}))["first_detection_expected_periods"]
             .as_f64()
@@ -169,12 +193,17 @@ fn measured_downtime_meets_the_formula() {
         ("{count: 5}", "needed: 4, fails_while_down: false", "active_active"),
         ("{count: 3}", "needed: 1, common_cause: 0.1", "hot"),
         (zones, "needed: 2, crews: 4, zone_mttf: 200h", "active_active"),
-        ("{count: 3, region: eu}, {region: us}", "needed: 2, crews: 4, region_mttf: 400h", "active_active"),
+        (
+            "{count: 3, region: eu}, {region: us}",
+            "needed: 2, crews: 4, region_mttf: 400h",
+            "active_active",
+        ),
     ] {
         let scenario = parse(&format!(
             "until: 80000d\nnodes: [{nodes}]\nredundancy: {{mttf: 60h, repair: 4h, {redundancy}}}\npolicies: {{standby: {standby}}}"
         ));
-        let [measured, formula] = final_metrics(&scenario, ["availability.measured", "availability.formula"]);
+        let [measured, formula] =
+            final_metrics(&scenario, ["availability.measured", "availability.formula"]);
         assert_near(&format!("{redundancy}, {standby}"), 1.0 - measured, 1.0 - formula, 0.1);
     }
 }

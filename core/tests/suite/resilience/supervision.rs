@@ -15,19 +15,27 @@ fn each_healing_rule_improves_its_scenario() {
         ("predicted-failure", "tally.requeued"),
         ("canary", "all.turnaround.p99"),
     ] {
-        let [[with_rule], [without_rule]] =
-            [&[][..], &[("policies.heal", "none")]].map(|overrides| final_metrics(&built_in(key, overrides), [metric]));
-        assert!(with_rule < 0.7 * without_rule, "{key}: {with_rule} with the rule, {without_rule} without");
+        let [[with_rule], [without_rule]] = [&[][..], &[("policies.heal", "none")]]
+            .map(|overrides| final_metrics(&built_in(key, overrides), [metric]));
+        assert!(
+            with_rule < 0.7 * without_rule,
+            "{key}: {with_rule} with the rule, {without_rule} without"
+        );
     }
 }
 
 #[test]
 fn budgets_keep_healing_from_doing_harm() {
-    let storm = built_in("restart-storm", &[("policies.heal", "{restart: {base: 500ms, cap: 500ms, restarts: 1000}}")]);
+    let storm = built_in(
+        "restart-storm",
+        &[("policies.heal", "{restart: {base: 500ms, cap: 500ms, restarts: 1000}}")],
+    );
     assert!(final_metrics(&storm, ["healing.restarts"])[0] > 24.0);
-    let limited = |percent| built_in("half-ejected", &[("policies.heal.consecutive_errors.max_percent", percent)]);
-    let [few, half, all] =
-        ["20", "50", "100"].map(|percent| final_metrics(&limited(percent), ["clients.failed", "failures.ejected"]));
+    let limited = |percent| {
+        built_in("half-ejected", &[("policies.heal.consecutive_errors.max_percent", percent)])
+    };
+    let [few, half, all] = ["20", "50", "100"]
+        .map(|percent| final_metrics(&limited(percent), ["clients.failed", "failures.ejected"]));
     assert!(4.0 * few[0] < half[0], "{few:?} {half:?} {all:?}");
     assert!(half[1] == 0.0, "{few:?} {half:?} {all:?}");
     assert!(all[1] > 200.0, "{few:?} {half:?} {all:?}");
@@ -35,7 +43,10 @@ fn budgets_keep_healing_from_doing_harm() {
 
 #[test]
 fn good_canary_is_promoted_after_its_trial() {
-    let trace = trace(&built_in("canary", &[("policies.balance", "round_robin"), ("script.0.set_balance", "greedy")]));
+    let trace = trace(&built_in(
+        "canary",
+        &[("policies.balance", "round_robin"), ("script.0.set_balance", "greedy")],
+    ));
     let changed = trace.iter().find(|event| matches!(event.kind, EventKind::PolicyChanged { .. }));
     assert_eq!(changed.map(|event| event.at.as_secs_f64()), Some(15.0));
 }
@@ -46,7 +57,10 @@ fn a_replacement_serves_the_layer_of_the_worker_that_it_replaces() {
         "until: 20s\nnodes: [{count: 2}]\nworkload: [{tasks: [{work: 2s}], nodes: [w2]}]
 policies: {detect: fixed_timeout, heal: {replace: {after: 1s}}}\nscript: [{at: 1s, crash: w2}]",
     );
-    assert_eq!(final_metrics(&scenario, ["workers.w1.finished", "workers.w3.finished"]), [0.0, 1.0]);
+    assert_eq!(
+        final_metrics(&scenario, ["workers.w1.finished", "workers.w3.finished"]),
+        [0.0, 1.0]
+    );
 }
 
 /// Ten requests per second fail from 20 s to 40 s, each after a retry. At 27 s, 70 of 269 requests have failed, a ratio just above 0.26.
@@ -68,9 +82,9 @@ fn alarms_fire_and_resolve_at_the_right_second() {
 policies: {{retry: {{fixed: {{attempts: 2, base: 0}}}}}}\nalarms: [{{name: a, metric: {rule}}}]
 script: [{{at: 20s, set_errors: {{rate: 1}}}}, {{at: 40s, set_errors: {{}}}}]"
         ));
-        let changes = incidents(&scenario)
-            .into_iter()
-            .filter(|(_, incident)| matches!(incident, Incident::AlarmFired { .. } | Incident::AlarmResolved { .. }));
+        let changes = incidents(&scenario).into_iter().filter(|(_, incident)| {
+            matches!(incident, Incident::AlarmFired { .. } | Incident::AlarmResolved { .. })
+        });
         assert_eq!(changes.map(|(at, _)| at / 1_000).collect::<Vec<_>>(), expected, "{rule}");
     }
 }
@@ -86,7 +100,8 @@ fn alarms_are_exported_as_prometheus_rules() {
     );
     let burn = |window| {
         let rate = |series| format!("sum(rate({series}[{window}]) or irate({series}[5m]))");
-        let [failed, all] = ["switchyard_requests_total{outcome='failed'}", "switchyard_requests_total"].map(rate);
+        let [failed, all] =
+            ["switchyard_requests_total{outcome='failed'}", "switchyard_requests_total"].map(rate);
         format!("{failed} / {all} / (1 - 0.99) > 6")
     };
     assert_eq!(rule(1)["expr"], format!("{} and {}", burn("1m"), burn("5s")));

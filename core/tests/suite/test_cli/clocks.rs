@@ -7,9 +7,14 @@ use switchyard_support::scope::{cases, has_program};
 fn assert_styles_pass(file: &str, styles: &[&str]) {
     let folder = Folder::new();
     for style in styles {
-        let flags = format!("-w g-set --node-count {} --time-limit 1 --strict {style}", cases(1, 3));
+        let flags =
+            format!("-w g-set --node-count {} --time-limit 1 --strict {style}", cases(1, 3));
         let mut command = folder.test(&format!("{FIXTURES}/{file}"), &flags);
-        expect(command.arg("--log-net-send"), 0, &["gossip", "Valid: ", "Virtual time, seed 0: 11.0 s"]);
+        expect(
+            command.arg("--log-net-send"),
+            0,
+            &["gossip", "Valid: ", "Virtual time, seed 0: 11.0 s"],
+        );
     }
 }
 
@@ -34,11 +39,16 @@ fn a_seed_gives_the_same_history_under_faults_and_behind_a_shell() {
     }
     let folder = Folder::new();
     let history = |seed: u64| {
-        let faults =
-            "--nemesis partition,pause,one-way,loss,duplicate --nemesis-interval 1 --latency 50 --latency-dist uniform";
-        let mut command =
-            folder.test("/bin/sh", &format!("-w g-set --node-count 2 --time-limit 5 {faults} --seed {seed}"));
-        expect(command.args(["--", "-c", "\"$0/styles.py\" threads; exit", FIXTURES]), 0, &["Virtual time"]);
+        let faults = "--nemesis partition,pause,one-way,loss,duplicate --nemesis-interval 1 --latency 50 --latency-dist uniform";
+        let mut command = folder.test(
+            "/bin/sh",
+            &format!("-w g-set --node-count 2 --time-limit 5 {faults} --seed {seed}"),
+        );
+        expect(
+            command.args(["--", "-c", "\"$0/styles.py\" threads; exit", FIXTURES]),
+            0,
+            &["Virtual time"],
+        );
         folder.read("history.edn")
     };
     let first = history(1);
@@ -54,7 +64,8 @@ fn fallback_to_real_time_reports_its_reason() {
         (r#"{"idle":null}"#, "because 2 runs of seed 0 part at message 3: in one, at"),
         (r#"{"clock":"real","why":"it is late"}"#, "because n0 asks for real time: it is late"),
     ] {
-        let mut command = folder.test(&format!("{FIXTURES}/bad.sh"), "-w unique-ids --node-count 1 --time-limit 0.1");
+        let mut command = folder
+            .test(&format!("{FIXTURES}/bad.sh"), "-w unique-ids --node-count 1 --time-limit 0.1");
         command.arg(format!("{answer}; [ -z \"$SWITCHYARD_SEED\" ] || echo '{control}'"));
         expect(&mut command, 0, &[reason, "Real time"]);
     }

@@ -15,14 +15,20 @@ fn table(rows: usize, program: impl Fn(&str) -> String) {
     let table = fs::read_to_string(format!("{EXAMPLES}/examples.md")).unwrap();
     for row in table.lines().skip(2).take(rows) {
         let cells: Vec<_> = row.split('`').skip(1).step_by(2).collect();
-        let [workload, correct_node, faulty_node, flags, _, expected_reason] = cells[..] else { panic!("{row}") };
+        let [workload, correct_node, faulty_node, flags, _, expected_reason] = cells[..] else {
+            panic!("{row}")
+        };
         let flags = |limit| format!("-w {workload} {flags} {}", cases(limit, ""));
         expect(
             folder.test(&program(correct_node), &flags("--time-limit 1")).arg("--strict"),
             0,
             &["Valid: ", "Virtual time"],
         );
-        expect(&mut folder.test(&program(faulty_node), &flags("--time-limit 1.5")), 1, &["Invalid: ", expected_reason]);
+        expect(
+            &mut folder.test(&program(faulty_node), &flags("--time-limit 1.5")),
+            1,
+            &["Invalid: ", expected_reason],
+        );
         assert!(folder.read("results.edn").ends_with(":valid? false}\n"));
     }
 }
@@ -46,13 +52,20 @@ fn a_node_in_rust_falls_back_to_real_time_and_passes() {
     let folder = Folder::new();
     expect(
         Command::new("rustc")
-            .args(["--edition=2021", "-Dwarnings", &format!("{EXAMPLES}/rust/node.rs"), "--out-dir"])
+            .args([
+                "--edition=2021",
+                "-Dwarnings",
+                &format!("{EXAMPLES}/rust/node.rs"),
+                "--out-dir",
+            ])
             .arg(&folder.0),
         0,
         &[],
     );
-    let flags = cases("-w echo --node-count 2 --time-limit 0.5", "--challenge 3c --time-limit 5 --strict");
-    let expected = ["because n0 does not ask for virtual time", "Valid: ", "cannot be repeated exactly"];
+    let flags =
+        cases("-w echo --node-count 2 --time-limit 0.5", "--challenge 3c --time-limit 5 --strict");
+    let expected =
+        ["because n0 does not ask for virtual time", "Valid: ", "cannot be repeated exactly"];
     expect(&mut folder.test("./node", flags), 0, &expected);
 }
 
@@ -64,12 +77,24 @@ fn a_hunt_shrinks_flooding_to_1_cut_and_1_value_which_can_be_replayed_and_drawn(
     let folder = Folder::new();
     let flood = python("broadcast_flood");
     let flags = cases("--challenge 3c --node-count 2 --time-limit 2", "--challenge 3c");
-    expect(folder.test(&flood, flags).arg("--hunt=20"), 1, &["Shrunk to 1 fault and 1 operation", "never learned"]);
+    expect(
+        folder.test(&flood, flags).arg("--hunt=20"),
+        1,
+        &["Shrunk to 1 fault and 1 operation", "never learned"],
+    );
     let history = folder.read("history.edn");
-    expect(folder.test(&flood, flags).arg("--replay=store/latest/script.json"), 1, &["never learned"]);
+    expect(
+        folder.test(&flood, flags).arg("--replay=store/latest/script.json"),
+        1,
+        &["never learned"],
+    );
     assert_eq!(folder.read("history.edn"), history);
     assert!(folder.read("messages.svg").contains(" lacks 0"));
-    expect(&mut folder.switchyard("draw store/latest/recording.json"), 0, &["<svg", "never learned"]);
+    expect(
+        &mut folder.switchyard("draw store/latest/recording.json"),
+        0,
+        &["<svg", "never learned"],
+    );
 }
 
 #[test]
@@ -84,7 +109,11 @@ fn the_exit_code_follows_maelstrom_unless_strict_is_given() {
         "calls":[{"at":"1s","worker":1,"operation":{"broadcast":7}}]}"#;
     fs::write(folder.0.join("kill.json"), script).unwrap();
     let mut command = folder.test(&flood, "-w broadcast --node-count 2 --replay kill.json");
-    expect(&mut command, 0, &["Valid: ", "Strictly, invalid: n0 forgot 7: it got it at 1 s, and was killed at 2 s."]);
+    expect(
+        &mut command,
+        0,
+        &["Valid: ", "Strictly, invalid: n0 forgot 7: it got it at 1 s, and was killed at 2 s."],
+    );
     expect(command.arg("--strict"), 1, &["Invalid: n0 forgot 7", "By Maelstrom's rules, valid"]);
     expect(&mut folder.test(&flood, "--challenge 3a --rate 0"), 2, &["Unknown: "]);
 }
@@ -102,10 +131,18 @@ fn grade_takes_programs_and_a_challenge() {
         &["1 of 2 passed", "Crashed: n0 answered topology"],
     );
     if is_all() {
-        for (challenge, node) in
-            [("2", "unique_ids"), ("3d", "broadcast"), ("4", "counter"), ("5b", "kafka"), ("6c", "txn_available")]
-        {
-            expect(folder.switchyard("grade --seed 0").args([challenge, &python(node)]), 0, &["1 of 1 passed"]);
+        for (challenge, node) in [
+            ("2", "unique_ids"),
+            ("3d", "broadcast"),
+            ("4", "counter"),
+            ("5b", "kafka"),
+            ("6c", "txn_available"),
+        ] {
+            expect(
+                folder.switchyard("grade --seed 0").args([challenge, &python(node)]),
+                0,
+                &["1 of 1 passed"],
+            );
         }
     }
 }

@@ -9,7 +9,8 @@ const MESSAGE: &str = r#"{"src":"n0","dest":"n0","body":{}}"#;
 
 /// Returns a test command whose node runs the shell `script` on its first request.
 fn misbehaving_test(folder: &Folder, clock: &str, script: &str) -> Command {
-    let mut command = folder.test(&format!("{FIXTURES}/bad.sh"), &format!("-w echo --node-count 1 --clock {clock}"));
+    let mut command = folder
+        .test(&format!("{FIXTURES}/bad.sh"), &format!("-w echo --node-count 1 --clock {clock}"));
     command.arg(script);
     command
 }
@@ -42,7 +43,11 @@ fn exit_or_invalid_line_is_reported_with_node_line_and_log() {
             "the line: {",
         ),
         (r#"echo '{"type":1,"body":{}}'"#, r#"the field "type" outside its body"#, "the line: {"),
-        ("tr '\\0' x </dev/zero", "n0 printed more than 4 MB without ending the line", "the line: xxx"),
+        (
+            "tr '\\0' x </dev/zero",
+            "n0 printed more than 4 MB without ending the line",
+            "the line: xxx",
+        ),
     ] {
         for clock in ["virtual", "real"] {
             expect(&mut misbehaving_test(&folder, clock, script), 255, &[message, line, LOG]);
@@ -59,7 +64,11 @@ fn a_flood_of_messages_ends_the_run_and_one_of_the_log_is_cut_off() {
         255,
         &["n0 floods the network", MESSAGE, LOG],
     );
-    expect(&mut misbehaving_test(&folder, "virtual", "yes | head -c 40000000 >&2; exit"), 255, &["n0 floods its log"]);
+    expect(
+        &mut misbehaving_test(&folder, "virtual", "yes | head -c 40000000 >&2; exit"),
+        255,
+        &["n0 floods its log"],
+    );
     assert!(folder.read("node-logs/n0.log").len() < 33_000_000);
     fs::remove_dir_all(folder.0).unwrap();
 }
@@ -67,8 +76,13 @@ fn a_flood_of_messages_ends_the_run_and_one_of_the_log_is_cut_off() {
 #[test]
 fn hanging_node_times_out() {
     let folder = Folder::new();
-    let expected = ["because n0 did not become idle within", "error: n0 did not answer init within"];
-    expect(&mut folder.test("/bin/sleep", "600 -w echo --node-count 1 --hang-timeout 0.1"), 255, &expected);
+    let expected =
+        ["because n0 did not become idle within", "error: n0 did not answer init within"];
+    expect(
+        &mut folder.test("/bin/sleep", "600 -w echo --node-count 1 --hang-timeout 0.1"),
+        255,
+        &expected,
+    );
     let trickle = format!("while echo '{MESSAGE}'; do sleep 0.1; done");
     expect(
         misbehaving_test(&folder, "virtual", &trickle).arg("--hang-timeout=0.5"),
@@ -76,7 +90,11 @@ fn hanging_node_times_out() {
         &["n0 did not become idle within"],
     );
     let silent = r#"while echo '{"idle":null}'; do read -r _; done"#;
-    expect(&mut misbehaving_test(&folder, "virtual", silent), 1, &["n0 has hung or fallen silent", "Please echo", LOG]);
+    expect(
+        &mut misbehaving_test(&folder, "virtual", silent),
+        1,
+        &["n0 has hung or fallen silent", "Please echo", LOG],
+    );
 }
 
 /// The node sends the signal itself, once it has a child and a daemon.
@@ -88,10 +106,13 @@ fn no_process_outlives_a_crash_or_ctrl_c() {
     let folder = Folder::new();
     let spawn_descendants = r#"trap '' INT TERM; sleep 600 &
         echo $$ $! $(setsid sh -c 'sleep 600 >&2 & echo $!') >"$FOLDER/ids""#;
-    for (ending, signal) in
-        [("echo bad", None), ("kill -INT $PPID", Some(libc::SIGINT)), ("kill $PPID", Some(libc::SIGTERM))]
-    {
-        let mut command = misbehaving_test(&folder, "real", &format!("{spawn_descendants}; {ending}; wait"));
+    for (ending, signal) in [
+        ("echo bad", None),
+        ("kill -INT $PPID", Some(libc::SIGINT)),
+        ("kill $PPID", Some(libc::SIGTERM)),
+    ] {
+        let mut command =
+            misbehaving_test(&folder, "real", &format!("{spawn_descendants}; {ending}; wait"));
         #[allow(unsafe_code)] // a shell's background job inherits Ctrl-C as ignored
         // SAFETY: `signal` may be called between `fork` and `exec`.
         unsafe {
@@ -102,7 +123,8 @@ fn no_process_outlives_a_crash_or_ctrl_c() {
         }
         assert_eq!(command.output().unwrap().status.signal(), signal);
         let ids = fs::read_to_string(folder.0.join("ids")).unwrap();
-        let alive: Vec<_> = ids.split_whitespace().map(|id| fs::exists(format!("/proc/{id}")).unwrap()).collect();
+        let alive: Vec<_> =
+            ids.split_whitespace().map(|id| fs::exists(format!("/proc/{id}")).unwrap()).collect();
         assert_eq!(alive, [false; 3], "{ending}");
     }
 }

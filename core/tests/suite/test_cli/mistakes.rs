@@ -13,14 +13,19 @@ fn a_mistake_is_named() {
     let node = format!("{FIXTURES}/mistakes.py");
     for (flags, code, expected) in [
         ("no-reply-id -w echo --node-count 1 --time-limit 1", 1, "in_reply_to"),
-        ("skips -w broadcast --node-count 3 --time-limit 1 --rate 20 --strict", 1, "n0 never learned"),
+        (
+            "skips -w broadcast --node-count 3 --time-limit 1 --rate 20 --strict",
+            1,
+            "n0 never learned",
+        ),
         // A node that keeps its state in a file is correct as long as no other run shares its folder.
         ("file -w g-counter --node-count 1 --time-limit 1 --rate 20", 0, "Virtual time"),
     ] {
         expect(&mut folder.test(&node, flags), code, &[expected]);
     }
     // A node that never flushes is stopped only by a timeout, so keep that short.
-    let mut unflushed = folder.switchyard("test -w echo --node-count 1 --time-limit 1 --hang-timeout 2 no-flush --bin");
+    let mut unflushed = folder
+        .switchyard("test -w echo --node-count 1 --time-limit 1 --hang-timeout 2 no-flush --bin");
     expect(unflushed.arg(&node).env_remove("PYTHONUNBUFFERED"), 255, &["flush"]);
 }
 
@@ -31,7 +36,11 @@ fn a_wrong_node_fails_each_challenge() {
     }
     let folder = Folder::new();
     let skipping_node = format!("{FIXTURES}/mistakes.py");
-    expect(folder.switchyard("grade 3b --seed 0").arg(&skipping_node), 3, &["FAIL", "n0 never learned"]);
+    expect(
+        folder.switchyard("grade 3b --seed 0").arg(&skipping_node),
+        3,
+        &["FAIL", "n0 never learned"],
+    );
     let faulty_nodes = [
         ("1", "echo_wrong"),
         ("2", "unique_ids_wrong"),
@@ -49,7 +58,9 @@ fn a_wrong_node_fails_each_challenge() {
     ];
     for (challenge, node) in faulty_nodes.into_iter().take(cases(1, usize::MAX)) {
         expect(
-            folder.switchyard("grade --seed 0").args([challenge, &format!("{EXAMPLES}/python/{node}.py")]),
+            folder
+                .switchyard("grade --seed 0")
+                .args([challenge, &format!("{EXAMPLES}/python/{node}.py")]),
             3,
             &["FAIL"],
         );
@@ -58,7 +69,9 @@ fn a_wrong_node_fails_each_challenge() {
 
 #[test]
 fn a_node_in_go_repeats_its_history_and_is_shrunk_to_1_fault() {
-    if needed("go", Command::new("go").arg("version").output().ok()).is_none() || !has_program("node") {
+    if needed("go", Command::new("go").arg("version").output().ok()).is_none()
+        || !has_program("node")
+    {
         return;
     }
     let folder = Folder::new();
@@ -70,10 +83,18 @@ fn a_node_in_go_repeats_its_history_and_is_shrunk_to_1_fault() {
     expect(build.envs([("GOOS", "wasip1"), ("GOARCH", "wasm")]), 0, &[]);
     let flags = cases("--challenge 3c --node-count 2 --time-limit 2", "--challenge 3c");
     let history = |_| {
-        expect(folder.test("node.wasm", flags).args(["--seed=1", "retry"]), 0, &["Valid: ", "Virtual time"]);
+        expect(
+            folder.test("node.wasm", flags).args(["--seed=1", "retry"]),
+            0,
+            &["Valid: ", "Virtual time"],
+        );
         folder.read("history.edn")
     };
     let histories: Vec<_> = (0..cases(2, 10)).map(history).collect();
     assert!(histories.iter().all(|history| *history == histories[0]));
-    expect(folder.test("node.wasm", flags).arg("--hunt=20"), 1, &["Shrunk to 1 fault", "never learned"]);
+    expect(
+        folder.test("node.wasm", flags).arg("--hunt=20"),
+        1,
+        &["Shrunk to 1 fault", "never learned"],
+    );
 }

@@ -50,14 +50,20 @@ impl LogChecker {
     /// # Errors
     /// Returns an error if the step violated an invariant.
     #[inline]
-    pub fn check_replica<P: Protocol>(&mut self, id: ReplicaId, replica: &P) -> Result<(), Violation> {
+    pub fn check_replica<P: Protocol>(
+        &mut self,
+        id: ReplicaId,
+        replica: &P,
+    ) -> Result<(), Violation> {
         let status = replica.status();
-        let snapshot = ReplicaSnapshot { status, last_term: replica.term_at(status.last).unwrap_or_default() };
+        let snapshot =
+            ReplicaSnapshot { status, last_term: replica.term_at(status.last).unwrap_or_default() };
         // Most messages change neither a role nor a log.
         if self.replicas.get(usize::from(id.0)) != Some(&snapshot) {
             return self.check_change(id, replica, snapshot);
         }
-        let violation = |invariant| Violation { invariant, replica: id, term: status.term, index: Index::ZERO };
+        let violation =
+            |invariant| Violation { invariant, replica: id, term: status.term, index: Index::ZERO };
         replica.broken().map_or(Ok(()), |invariant| Err(violation(invariant)))
     }
 
@@ -73,7 +79,8 @@ impl LogChecker {
         if self.replicas.len() <= position {
             self.replicas.resize(position + 1, ReplicaSnapshot::default());
         }
-        let violation = |invariant, index| Violation { invariant, replica: id, term: status.term, index };
+        let violation =
+            |invariant, index| Violation { invariant, replica: id, term: status.term, index };
         let before = std::mem::replace(&mut self.replicas[position], snapshot);
         let old_status = before.status;
         let last = before.status.last;
@@ -86,8 +93,10 @@ impl LogChecker {
         }
         if is_leader && !was_leader {
             let has_led = self.leaders.last() == Some(&(status.term, id));
-            self.record_leader(id, status.term).map_err(|()| violation(Invariant::ElectionSafety, Index::ZERO))?;
-            let leaders = self.replicas.iter().filter(|snapshot| snapshot.status.role == Role::Leader);
+            self.record_leader(id, status.term)
+                .map_err(|()| violation(Invariant::ElectionSafety, Index::ZERO))?;
+            let leaders =
+                self.replicas.iter().filter(|snapshot| snapshot.status.role == Role::Leader);
             if replica.lease().is_some() && leaders.count() > 1 {
                 return Err(violation(Invariant::OneLease, Index::ZERO));
             }
@@ -117,14 +126,17 @@ impl LogChecker {
 
     /// Retracts commits after a crash lost writes that were not durable. A replica that is a quorum by itself had counted them as committed, but nothing after `applied` was acknowledged.
     pub fn withdraw(&mut self, applied: Index) {
-        let last_committed = self.replicas.iter().map(|snapshot| snapshot.status.commit).fold(applied, Index::max);
+        let last_committed =
+            self.replicas.iter().map(|snapshot| snapshot.status.commit).fold(applied, Index::max);
         self.committed.truncate(last_committed.next().since(self.committed_first) as usize);
     }
 
     fn record_leader(&mut self, id: ReplicaId, term: Term) -> Result<(), ()> {
         let position = self.leaders.partition_point(|(leader_term, _)| *leader_term < term);
         match self.leaders.get(position) {
-            Some((leader_term, leader)) if *leader_term == term => return if *leader == id { Ok(()) } else { Err(()) },
+            Some((leader_term, leader)) if *leader_term == term => {
+                return if *leader == id { Ok(()) } else { Err(()) };
+            }
             _ => self.leaders.insert(position, (term, id)),
         }
         if self.leaders.len() > LEADERS_MAX {
@@ -137,12 +149,18 @@ impl LogChecker {
     fn is_complete(&self, replica: &impl Protocol, status: &Status, has_led: bool) -> bool {
         let Some(last) = self.committed.last() else { return true };
         let index = self.committed_first.plus(self.committed.len() - 1);
-        let is_later = self.committed_in > status.term || self.committed_in == status.term && !has_led;
+        let is_later =
+            self.committed_in > status.term || self.committed_in == status.term && !has_led;
         is_later || index <= status.base || replica.term_at(index) == Some(last.term)
     }
 
     /// Records the entries after `from` and compares those seen before. Returns the index of a mismatch as the error.
-    fn check_log_matching(&mut self, replica: &impl Protocol, from: Index, last: Index) -> Result<(), Index> {
+    fn check_log_matching(
+        &mut self,
+        replica: &impl Protocol,
+        from: Index,
+        last: Index,
+    ) -> Result<(), Index> {
         let mut index = from.max(Index(last.0.saturating_sub(ENTRIES_MAX as u64)));
         let mut previous = replica.term_at(index);
         while index < last {
@@ -157,7 +175,9 @@ impl LogChecker {
                 hash: hash_of(&(digest(&entry.payload), previous.replace(entry.term))),
             };
             match self.entries.last() {
-                Some(&(last, _)) if last >= index => self.compare(index, entry_digest, last.since(index) as usize)?,
+                Some(&(last, _)) if last >= index => {
+                    self.compare(index, entry_digest, last.since(index) as usize)?
+                }
                 _ => self.entries.push((index, entry_digest)),
             }
         }
@@ -169,8 +189,17 @@ impl LogChecker {
 
     /// Compares an entry with the recorded one of the same index and term, or records it. As long as no index has two terms, the recorded entry is `offset_from_end` positions before the last.
     #[inline]
-    fn compare(&mut self, index: Index, entry_digest: EntryDigest, offset_from_end: usize) -> Result<(), Index> {
-        if self.entries.len().checked_sub(offset_from_end + 1).and_then(|position| self.entries.get(position))
+    fn compare(
+        &mut self,
+        index: Index,
+        entry_digest: EntryDigest,
+        offset_from_end: usize,
+    ) -> Result<(), Index> {
+        if self
+            .entries
+            .len()
+            .checked_sub(offset_from_end + 1)
+            .and_then(|position| self.entries.get(position))
             == Some(&(index, entry_digest))
         {
             Ok(())
@@ -181,7 +210,10 @@ impl LogChecker {
 
     #[cold]
     fn search_and_compare(&mut self, index: Index, entry_digest: EntryDigest) -> Result<(), Index> {
-        match self.entries.binary_search_by_key(&(index, entry_digest.term), |(at, other)| (*at, other.term)) {
+        match self
+            .entries
+            .binary_search_by_key(&(index, entry_digest.term), |(at, other)| (*at, other.term))
+        {
             Ok(position) if self.entries[position].1 != entry_digest => return Err(index),
             Ok(_) => {}
             Err(position) => self.entries.insert(position, (index, entry_digest)),
@@ -190,7 +222,12 @@ impl LogChecker {
     }
 
     /// Records the entries that `replica` committed after index `before`, and compares those that others committed too.
-    fn check_commits(&mut self, replica: &impl Protocol, before: Index, status: &Status) -> Result<(), Index> {
+    fn check_commits(
+        &mut self,
+        replica: &impl Protocol,
+        before: Index,
+        status: &Status,
+    ) -> Result<(), Index> {
         let mut index = self.committed_first.max(status.base.next()).max(before.next());
         while index <= status.commit {
             let Some(entry) = replica.entry(index) else { break };
@@ -249,14 +286,22 @@ mod tests {
         };
         storage.log.append(Index::ZERO, log.iter().map(entry).collect());
         let voters = (0..3).map(ReplicaId).fold(ReplicaSet::EMPTY, ReplicaSet::with);
-        let boot =
-            Boot { id: ReplicaId(id), params: Params::paper(), membership: Membership::from_voters(voters), storage };
+        let boot = Boot {
+            id: ReplicaId(id),
+            params: Params::paper(),
+            membership: Membership::from_voters(voters),
+            storage,
+        };
         let role = if is_leader {
             SettingRole::Leader { matched: Vec::new(), next: Vec::new() }
         } else {
             SettingRole::Follower { leader: None }
         };
-        Raft::in_setting(boot, Setting { role, commit_index: Index(commit) }, &mut Outbox::default())
+        Raft::in_setting(
+            boot,
+            Setting { role, commit_index: Index(commit) },
+            &mut Outbox::default(),
+        )
     }
 
     /// Checks the replica states in order, and returns the invariant that the last one violates. The others must pass.
@@ -290,35 +335,54 @@ mod tests {
 
     #[test]
     fn a_leader_that_cuts_its_log_is_found() {
-        let states = [(0, replica(0, 2, true, &[(1, 1), (2, 2)], 0)), (0, replica(0, 2, true, &[(1, 1)], 0))];
+        let states = [
+            (0, replica(0, 2, true, &[(1, 1), (2, 2)], 0)),
+            (0, replica(0, 2, true, &[(1, 1)], 0)),
+        ];
         assert_eq!(last_violation(&states), Some(Invariant::LeaderAppendOnly));
     }
 
     #[test]
     fn logs_that_differ_at_the_same_term_and_before_it_are_found() {
-        let same_index = [(0, replica(0, 1, false, &[(1, 1)], 0)), (1, replica(1, 1, false, &[(1, 2)], 0))];
+        let same_index =
+            [(0, replica(0, 1, false, &[(1, 1)], 0)), (1, replica(1, 1, false, &[(1, 2)], 0))];
         assert_eq!(last_violation(&same_index), Some(Invariant::LogMatching));
-        let before = [(0, replica(0, 3, false, &[(1, 1), (3, 3)], 0)), (1, replica(1, 3, false, &[(2, 1), (3, 3)], 0))];
+        let before = [
+            (0, replica(0, 3, false, &[(1, 1), (3, 3)], 0)),
+            (1, replica(1, 3, false, &[(2, 1), (3, 3)], 0)),
+        ];
         assert_eq!(last_violation(&before), Some(Invariant::LogMatching));
     }
 
     #[test]
     fn a_leader_without_what_is_committed_is_found() {
-        let states = [(0, replica(0, 1, true, &[(1, 1), (1, 2)], 2)), (1, replica(1, 2, true, &[(1, 1)], 1))];
+        let states = [
+            (0, replica(0, 1, true, &[(1, 1), (1, 2)], 2)),
+            (1, replica(1, 2, true, &[(1, 1)], 1)),
+        ];
         assert_eq!(last_violation(&states), Some(Invariant::LeaderCompleteness));
     }
 
     #[test]
     fn different_commits_at_one_index_are_found() {
-        let states = [(0, replica(0, 2, false, &[(1, 1), (1, 2)], 2)), (1, replica(1, 2, false, &[(1, 1), (2, 3)], 2))];
+        let states = [
+            (0, replica(0, 2, false, &[(1, 1), (1, 2)], 2)),
+            (1, replica(1, 2, false, &[(1, 1), (2, 3)], 2)),
+        ];
         assert_eq!(last_violation(&states), Some(Invariant::StateMachineSafety));
     }
 
     #[test]
     fn replica_may_have_a_shorter_log_after_a_crash() {
         let mut checker = LogChecker::default();
-        assert_eq!(checker.check_replica(ReplicaId(0), &replica(0, 2, true, &[(1, 1), (2, 2)], 1)), Ok(()));
+        assert_eq!(
+            checker.check_replica(ReplicaId(0), &replica(0, 2, true, &[(1, 1), (2, 2)], 1)),
+            Ok(())
+        );
         checker.crashed(ReplicaId(0));
-        assert_eq!(checker.check_replica(ReplicaId(0), &replica(0, 2, false, &[(1, 1)], 0)), Ok(()));
+        assert_eq!(
+            checker.check_replica(ReplicaId(0), &replica(0, 2, false, &[(1, 1)], 0)),
+            Ok(())
+        );
     }
 }

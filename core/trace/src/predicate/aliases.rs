@@ -44,7 +44,8 @@ const COLUMNS: [(&str, &str); 12] = [
 /// Returns the released key of a metric: `control.offices` for `control.leaders_elected`, and `all.wait.mean` for `wait_mean`. Any other name is returned unchanged.
 pub fn released_name(name: &str) -> String {
     // A dotted name is not a column, though it may begin with a task class such as `clients_eu`.
-    let column_key = |(prefix, key): &(&str, &str)| Some(format!("{key}{}", name.strip_prefix(prefix)?));
+    let column_key =
+        |(prefix, key): &(&str, &str)| Some(format!("{key}{}", name.strip_prefix(prefix)?));
     let key = COLUMNS.iter().filter(|_| !name.contains('.')).find_map(column_key);
     rename_ending(&rename_group(key.as_deref().unwrap_or(name), PLAIN, RELEASED), PLAIN, RELEASED)
 }
@@ -55,7 +56,8 @@ pub fn plain_name(key: &str) -> String {
 }
 
 fn rename_group(name: &str, from: usize, to: usize) -> String {
-    let renamed = GROUPS.iter().find_map(|pair| Some(pair[to].to_owned() + name.strip_prefix(pair[from])?));
+    let renamed =
+        GROUPS.iter().find_map(|pair| Some(pair[to].to_owned() + name.strip_prefix(pair[from])?));
     renamed.unwrap_or_else(|| name.to_owned())
 }
 
@@ -74,7 +76,8 @@ mod tests {
 
     #[test]
     fn race_column_maps_to_its_metric_key() {
-        let keys = ["wait_mean", "clients_goodput", "clients_eu.late", "cost_used"].map(released_name);
+        let keys =
+            ["wait_mean", "clients_goodput", "clients_eu.late", "cost_used"].map(released_name);
         assert_eq!(keys, ["all.wait.mean", "clients.goodput", "clients_eu.late", "cost_used"]);
     }
 
@@ -89,7 +92,10 @@ mod tests {
             ("data.moved", "data.moved"),
             ("healing.withheld", "healing.withheld"),
         ] {
-            assert_eq!([released_name(plain), released_name(key), plain_name(key)], [key, key, plain]);
+            assert_eq!(
+                [released_name(plain), released_name(key), plain_name(key)],
+                [key, key, plain]
+            );
         }
     }
 }

@@ -81,17 +81,25 @@ impl EventCategories {
     /// Returns the categories of `event`. A late completion has two.
     pub fn from_event(event: &Event) -> Self {
         let kinds: &[EventCategory] = match &event.kind {
-            EventKind::Consensus { .. } | EventKind::Protocol { .. } => match event.kind.milestone() {
-                Some(Milestone::Became(Role::Candidate, _)) => &[EventCategory::Election],
-                Some(Milestone::Became(Role::Leader, _)) => &[EventCategory::LeaderChange],
-                Some(Milestone::Committed) => &[EventCategory::Commit],
-                _ => &[],
-            },
-            EventKind::TaskCompleted { late: true, .. } => &[EventCategory::Completion, EventCategory::DeadlineMiss],
+            EventKind::Consensus { .. } | EventKind::Protocol { .. } => {
+                match event.kind.milestone() {
+                    Some(Milestone::Became(Role::Candidate, _)) => &[EventCategory::Election],
+                    Some(Milestone::Became(Role::Leader, _)) => &[EventCategory::LeaderChange],
+                    Some(Milestone::Committed) => &[EventCategory::Commit],
+                    _ => &[],
+                }
+            }
+            EventKind::TaskCompleted { late: true, .. } => {
+                &[EventCategory::Completion, EventCategory::DeadlineMiss]
+            }
             EventKind::TaskCompleted { late: false, .. } => &[EventCategory::Completion],
-            EventKind::MessageDropped { .. } | EventKind::TaskRejected { .. } => &[EventCategory::Drop],
+            EventKind::MessageDropped { .. } | EventKind::TaskRejected { .. } => {
+                &[EventCategory::Drop]
+            }
             EventKind::Broken { .. } => &[EventCategory::Violation],
-            EventKind::NodeCrashed { .. } | EventKind::ReplicaCrashed { .. } => &[EventCategory::Crash],
+            EventKind::NodeCrashed { .. } | EventKind::ReplicaCrashed { .. } => {
+                &[EventCategory::Crash]
+            }
             _ => &[],
         };
         Self(kinds.iter().fold(0, |bits, kind| bits | kind.bit()))

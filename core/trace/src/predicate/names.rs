@@ -26,7 +26,11 @@ pub type MetricValidator<'a> = Box<dyn Fn(&str) -> Result<(), String> + 'a>;
 impl Names<'_> {
     /// Adds the names of further workers and control nodes, skipping duplicates.
     #[must_use]
-    pub fn and(mut self, workers: impl IntoIterator<Item = String>, control: impl IntoIterator<Item = String>) -> Self {
+    pub fn and(
+        mut self,
+        workers: impl IntoIterator<Item = String>,
+        control: impl IntoIterator<Item = String>,
+    ) -> Self {
         let add_unique = |valid_names: &mut Vec<String>, name: String| {
             if !valid_names.contains(&name) {
                 valid_names.push(name);
@@ -69,27 +73,43 @@ impl Names<'_> {
         }
     }
 
-    fn check_node(&self, name: &Name, valid_names: &[String], node_kind: &str) -> Result<(), ParseError> {
+    fn check_node(
+        &self,
+        name: &Name,
+        valid_names: &[String],
+        node_kind: &str,
+    ) -> Result<(), ParseError> {
         if valid_names.contains(&name.text) {
             return Ok(());
         }
-        let valid_names: Vec<_> = valid_names.iter().map(String::as_str).take(SUGGESTIONS_MAX).collect();
+        let valid_names: Vec<_> =
+            valid_names.iter().map(String::as_str).take(SUGGESTIONS_MAX).collect();
         let alternatives = if valid_names.is_empty() {
             "there is none".to_owned()
         } else {
             format!("expected one of {}{}", valid_names.join(", "), hint(&name.text, &valid_names))
         };
-        Err(error_at(name, format!("there is no {node_kind} {:?}: {alternatives}", short(&name.text))))
+        Err(error_at(
+            name,
+            format!("there is no {node_kind} {:?}: {alternatives}", short(&name.text)),
+        ))
     }
 
     fn check_task(&self, name: &Name) -> Result<(), ParseError> {
-        let numbered = name.text.strip_prefix('T').is_some_and(|number| number.parse::<u32>().is_ok_and(|n| n > 0));
+        let numbered = name
+            .text
+            .strip_prefix('T')
+            .is_some_and(|number| number.parse::<u32>().is_ok_and(|n| n > 0));
         if numbered || self.tasks.contains(&name.text) {
             return Ok(());
         }
-        let valid_names: Vec<_> = self.tasks.iter().map(String::as_str).take(SUGGESTIONS_MAX).collect();
+        let valid_names: Vec<_> =
+            self.tasks.iter().map(String::as_str).take(SUGGESTIONS_MAX).collect();
         let suggestion = hint(&name.text, &valid_names);
-        let message = format!("there is no task {:?}: expected a name such as T7{suggestion}", short(&name.text));
+        let message = format!(
+            "there is no task {:?}: expected a name such as T7{suggestion}",
+            short(&name.text)
+        );
         Err(error_at(name, message))
     }
 }

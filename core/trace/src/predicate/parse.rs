@@ -23,7 +23,8 @@ use switchyard_base::hint::{hint, short};
 /// The maximum nesting depth of conditions.
 const DEPTH_MAX: usize = 64;
 
-const NUMBERS: [&str; 11] = ["zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten"];
+const NUMBERS: [&str; 11] =
+    ["zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten"];
 
 type ParseResult<T> = Result<T, ParseError>;
 
@@ -36,7 +37,12 @@ pub(super) fn quantity(text: &str) -> ParseResult<Quantity> {
 }
 
 fn parse_all<T>(text: &str, rule: impl FnOnce(&mut Parser) -> ParseResult<T>) -> ParseResult<T> {
-    let mut parser = Parser { tokens: tokens(text)?, next: 0, end: text.trim_end().chars().count() + 1, depth: 0 };
+    let mut parser = Parser {
+        tokens: tokens(text)?,
+        next: 0,
+        end: text.trim_end().chars().count() + 1,
+        depth: 0,
+    };
     let parsed = rule(&mut parser)?;
     match parser.tokens.get(parser.next) {
         None => Ok(parsed),
@@ -132,7 +138,9 @@ impl Parser {
             self.number().map(|number| (operator.unwrap_or(Comparison::AtLeast), number))
         };
         let (Some((operator, number)), Some(kind)) = (count, self.node_count()) else {
-            if operator.is_some() || count.is_some_and(|(_, number)| number == 0.0 && self.tokens[start].is("no")) {
+            if operator.is_some()
+                || count.is_some_and(|(_, number)| number == 0.0 && self.tokens[start].is("no"))
+            {
                 return Err(self.unexpected("a count, such as 2 leaders or 3 workers down"));
             }
             self.next = start;
@@ -144,8 +152,9 @@ impl Parser {
     fn state_or_comparison(&mut self) -> ParseResult<Condition> {
         // A name followed by a state tests that node's state.
         let start = self.next;
-        let is_worker_count =
-            ["worker", "workers"].iter().any(|kind| self.tokens.get(start).is_some_and(|token| token.is(kind)));
+        let is_worker_count = ["worker", "workers"]
+            .iter()
+            .any(|kind| self.tokens.get(start).is_some_and(|token| token.is(kind)));
         if !is_worker_count && let Some(name) = self.any_name() {
             let has_is = self.take("is");
             let is_not = has_is && self.take("not");
@@ -218,9 +227,15 @@ impl Parser {
         } else if self.take("followers") || self.take("follower") {
             NodeState::Follower
         } else if self.take("workers") || self.take("worker") {
-            return Some(Quantity::Count(NodeGroup::Workers, self.take_keyword(&NodeState::KEYWORDS)));
+            return Some(Quantity::Count(
+                NodeGroup::Workers,
+                self.take_keyword(&NodeState::KEYWORDS),
+            ));
         } else if self.take_phrase(["control", "nodes"]) || self.take_phrase(["control", "node"]) {
-            return Some(Quantity::Count(NodeGroup::Control, self.take_keyword(&NodeState::KEYWORDS)));
+            return Some(Quantity::Count(
+                NodeGroup::Control,
+                self.take_keyword(&NodeState::KEYWORDS),
+            ));
         } else {
             return None;
         };
@@ -245,7 +260,11 @@ impl Parser {
         Some(*meaning)
     }
 
-    fn expect_keyword<T: Copy>(&mut self, expected: &str, keywords: &[(&str, T)]) -> ParseResult<T> {
+    fn expect_keyword<T: Copy>(
+        &mut self,
+        expected: &str,
+        keywords: &[(&str, T)],
+    ) -> ParseResult<T> {
         self.take_keyword(keywords).ok_or_else(|| {
             let alternatives: Vec<_> = keywords.iter().map(|(word, _)| *word).collect();
             let suggestion = match self.tokens.get(self.next).map(|token| &token.kind) {
@@ -315,6 +334,9 @@ impl Token {
     }
 }
 
-fn combine(mut conditions: Vec<Condition>, connective: fn(Vec<Condition>) -> Condition) -> Condition {
+fn combine(
+    mut conditions: Vec<Condition>,
+    connective: fn(Vec<Condition>) -> Condition,
+) -> Condition {
     if conditions.len() == 1 { conditions.remove(0) } else { connective(conditions) }
 }

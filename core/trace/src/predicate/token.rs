@@ -39,8 +39,16 @@ const SYMBOLS: [(&str, &str); 14] = [
 ];
 
 /// The unit suffixes of numbers, with their scale factors.
-pub(super) const UNITS: [(&str, f64); 8] =
-    [("s", 1.0), ("ms", 1e-3), ("us", 1e-6), ("µs", 1e-6), ("m", 60.0), ("min", 60.0), ("h", 3_600.0), ("%", 0.01)];
+pub(super) const UNITS: [(&str, f64); 8] = [
+    ("s", 1.0),
+    ("ms", 1e-3),
+    ("us", 1e-6),
+    ("µs", 1e-6),
+    ("m", 60.0),
+    ("min", 60.0),
+    ("h", 3_600.0),
+    ("%", 0.01),
+];
 
 pub(super) fn tokens(text: &str) -> Result<Vec<Token>, ParseError> {
     let chars: Vec<char> = text.chars().collect();
@@ -51,8 +59,11 @@ pub(super) fn tokens(text: &str) -> Result<Vec<Token>, ParseError> {
             index += 1;
             continue;
         }
-        let (kind, length) =
-            token(&chars[index..]).map_err(|message| ParseError { at: index + 1, length: 1, message })?;
+        let (kind, length) = token(&chars[index..]).map_err(|message| ParseError {
+            at: index + 1,
+            length: 1,
+            message,
+        })?;
         tokens.push(Token { kind, at: index + 1, length });
         index += length;
     }
@@ -78,14 +89,17 @@ fn token(rest: &[char]) -> Result<(TokenKind, usize), String> {
     }
     let length = rest.iter().take_while(|c| is_word_char(c)).count();
     let word: String = rest[..length].iter().collect();
-    let is_number =
-        first.is_ascii_digit() || ((first == '.' || first == '-') && rest.get(1).is_some_and(char::is_ascii_digit));
+    let is_number = first.is_ascii_digit()
+        || ((first == '.' || first == '-') && rest.get(1).is_some_and(char::is_ascii_digit));
     if !is_number {
         return Ok((TokenKind::Word(word), length));
     }
     match number(&word) {
         Some(value) => Ok((TokenKind::Number(value), length)),
-        None => Err(format!("{:?} is no number: expected one such as 10, 0.5, 250ms or 90%", short(&word))),
+        None => Err(format!(
+            "{:?} is no number: expected one such as 10, 0.5, 250ms or 90%",
+            short(&word)
+        )),
     }
 }
 

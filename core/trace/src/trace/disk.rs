@@ -46,7 +46,9 @@ impl DiskEvent {
     /// Returns the task that the event concerns, if any.
     pub fn task(&self) -> Option<TaskId> {
         match *self {
-            Self::ResultDiscarded { task, .. } | Self::WrongResultAccepted { task, .. } => Some(task),
+            Self::ResultDiscarded { task, .. } | Self::WrongResultAccepted { task, .. } => {
+                Some(task)
+            }
             _ => None,
         }
     }

@@ -54,7 +54,12 @@ impl Chunk {
 impl Trace {
     /// Creates an empty trace that retains the newest `capacity` events.
     pub fn new(capacity: usize) -> Self {
-        Self { full: VecDeque::new(), open: Chunk::default(), skipped: 0, capacity: capacity.max(1) }
+        Self {
+            full: VecDeque::new(),
+            open: Chunk::default(),
+            skipped: 0,
+            capacity: capacity.max(1),
+        }
     }
 
     /// Returns the sequence number of the oldest retained event.
@@ -196,7 +201,8 @@ mod tests {
     /// Emits the events in `seqs`. Event n has n modulo 4 candidates.
     fn fill(trace: &mut Trace, seqs: std::ops::Range<u64>) {
         for seq in seqs {
-            let candidates: Vec<_> = (0..seq % 4).map(|score| Candidate::node(NodeId(9), score as i64)).collect();
+            let candidates: Vec<_> =
+                (0..seq % 4).map(|score| Candidate::node(NodeId(9), score as i64)).collect();
             trace.emit(event(seq), &candidates);
         }
     }

@@ -54,9 +54,11 @@ impl Unit {
             Share => (value * 100.0, " %"),
             Count | Money | Number => (value, ""),
         };
-        let rounded =
-            |decimals: usize| format!("{value:.decimals$}").trim_end_matches('0').trim_end_matches('.').to_owned();
-        Some(rounded(decimals)).filter(|text| text.contains('.')).unwrap_or_else(|| rounded(6)) + unit
+        let rounded = |decimals: usize| {
+            format!("{value:.decimals$}").trim_end_matches('0').trim_end_matches('.').to_owned()
+        };
+        Some(rounded(decimals)).filter(|text| text.contains('.')).unwrap_or_else(|| rounded(6))
+            + unit
     }
 }
 
@@ -260,8 +262,13 @@ mod tests {
 
     #[test]
     fn every_listed_key_has_a_label_and_is_accepted_under_its_plain_name() {
-        let groups = RESILIENCE_METRICS.iter().chain(&ELASTIC_METRICS).chain(&BATCH_METRICS).chain(&DISK_METRICS);
-        let grouped = groups.flat_map(|(group, names)| names.iter().map(move |name| format!("{group}.{name}")));
+        let groups = RESILIENCE_METRICS
+            .iter()
+            .chain(&ELASTIC_METRICS)
+            .chain(&BATCH_METRICS)
+            .chain(&DISK_METRICS);
+        let grouped = groups
+            .flat_map(|(group, names)| names.iter().map(move |name| format!("{group}.{name}")));
         for key in RUN_METRICS.iter().map(|key| (*key).to_owned()).chain(grouped) {
             assert!(describe(&key).is_some(), "{key}");
             let text = format!("version: 1\nnodes: [{{}}]\nexpect: {{{}: 1}}", plain_name(&key));

@@ -114,7 +114,9 @@ impl Command {
             | Self::Requeue { .. }
             | Self::NodeDown { .. }
             | Self::NodeUp { .. } => true,
-            Self::Container(ContainerCommand::Displace { .. } | ContainerCommand::MoveShard { .. }) => true,
+            Self::Container(
+                ContainerCommand::Displace { .. } | ContainerCommand::MoveShard { .. },
+            ) => true,
             Self::Container(command) => command.is_decided(),
             _ => false,
         }
@@ -159,8 +161,13 @@ pub struct Record {
     pub remaining: Duration,
 }
 
-pub(super) const UNKNOWN: Record =
-    Record { status: None, node: None, attempt: 0, work: Duration::ZERO, remaining: Duration::ZERO };
+pub(super) const UNKNOWN: Record = Record {
+    status: None,
+    node: None,
+    attempt: 0,
+    work: Duration::ZERO,
+    remaining: Duration::ZERO,
+};
 
 /// The ledger's record of a node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]

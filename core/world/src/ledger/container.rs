@@ -122,7 +122,9 @@ impl Containers {
     pub(super) fn restart_bound_containers(&mut self, node: NodeId) {
         let services = &self.services;
         let stays_bound = |record: &ContainerRecord| {
-            record.holds() == Some(node) && record.stop.is_none() && services[record.service.index()].stays
+            record.holds() == Some(node)
+                && record.stop.is_none()
+                && services[record.service.index()].stays
         };
         for record in self.records.values_mut().filter(|record| stays_bound(record)) {
             record.status = ContainerStatus::Placed;
@@ -166,25 +168,39 @@ impl Containers {
     }
 
     /// Classifies a report from `node` as new, already recorded or stale.
-    pub fn classify_report(&self, container: ContainerId, node: NodeId, attempt: u32, serial: u32) -> ReportOrder {
+    pub fn classify_report(
+        &self,
+        container: ContainerId,
+        node: NodeId,
+        attempt: u32,
+        serial: u32,
+    ) -> ReportOrder {
         match self.records.get(&container) {
             Some(record) if record.attempt == attempt && record.node == Some(node) => {
-                if serial >= record.next_serial {
-                    ReportOrder::News
-                } else {
-                    ReportOrder::Known
-                }
+                if serial >= record.next_serial { ReportOrder::News } else { ReportOrder::Known }
             }
             _ => ReportOrder::Stale,
         }
     }
 
     /// The older name of [`Self::classify_report`].
-    pub fn standing(&self, container: ContainerId, node: NodeId, attempt: u32, serial: u32) -> ReportOrder {
+    pub fn standing(
+        &self,
+        container: ContainerId,
+        node: NodeId,
+        attempt: u32,
+        serial: u32,
+    ) -> ReportOrder {
         self.classify_report(container, node, attempt, serial)
     }
 
-    fn create(&mut self, container: ContainerId, service: ServiceId, replica: u16, version: u16) -> Outcome {
+    fn create(
+        &mut self,
+        container: ContainerId,
+        service: ServiceId,
+        replica: u16,
+        version: u16,
+    ) -> Outcome {
         let Some(record) = self.services.get_mut(service.index()) else { return Outcome::Ignored };
         if container.0 != self.created || self.down {
             return Outcome::Ignored;
@@ -211,7 +227,9 @@ impl Containers {
 
     fn bind_to_node(&mut self, container: ContainerId, node: NodeId) -> Outcome {
         let is_pending = |record: &&mut ContainerRecord| record.status == ContainerStatus::Pending;
-        let Some(record) = self.records.get_mut(&container).filter(is_pending) else { return Outcome::Ignored };
+        let Some(record) = self.records.get_mut(&container).filter(is_pending) else {
+            return Outcome::Ignored;
+        };
         record.status = ContainerStatus::Placed;
         record.node = Some(node);
         record.attempt += 1;
@@ -220,11 +238,19 @@ impl Containers {
         Outcome::Applied { attempt: record.attempt }
     }
 
-    fn report(&mut self, container: ContainerId, node: NodeId, attempt: u32, report: ContainerReport) -> Outcome {
+    fn report(
+        &mut self,
+        container: ContainerId,
+        node: NodeId,
+        attempt: u32,
+        report: ContainerReport,
+    ) -> Outcome {
         match self.classify_report(container, node, attempt, report.serial) {
             ReportOrder::Known => return Outcome::Ignored,
             ReportOrder::Stale => {
-                return Outcome::Fenced { current: self.get(container).map_or(0, |record| record.attempt) };
+                return Outcome::Fenced {
+                    current: self.get(container).map_or(0, |record| record.attempt),
+                };
             }
             ReportOrder::News => {}
         }
@@ -237,7 +263,8 @@ impl Containers {
             Some(_) => {}
             None => {
                 record.status = report.status;
-                record.started |= matches!(report.status, ContainerStatus::Started | ContainerStatus::Ready);
+                record.started |=
+                    matches!(report.status, ContainerStatus::Started | ContainerStatus::Ready);
                 record.started |= report.status == ContainerStatus::Completed;
                 if report.status == ContainerStatus::Pending {
                     record.node = None; // it ended unexpectedly
@@ -262,15 +289,20 @@ impl Containers {
     }
 
     fn displace(&mut self, container: ContainerId, node: NodeId, attempt: u32) -> Outcome {
-        let is_current = |record: &&mut ContainerRecord| record.attempt == attempt && record.holds() == Some(node);
-        let Some(record) = self.records.get_mut(&container).filter(is_current) else { return Outcome::Ignored };
+        let is_current = |record: &&mut ContainerRecord| {
+            record.attempt == attempt && record.holds() == Some(node)
+        };
+        let Some(record) = self.records.get_mut(&container).filter(is_current) else {
+            return Outcome::Ignored;
+        };
         record.stop = record.stop.or(Some(StopReason::Evicted));
         self.finish_stop(container);
         Outcome::Applied { attempt }
     }
 
     fn stop(&mut self, container: ContainerId, reason: StopReason) -> Outcome {
-        let Some(record) = self.records.get_mut(&container).filter(|record| record.is_wanted()) else {
+        let Some(record) = self.records.get_mut(&container).filter(|record| record.is_wanted())
+        else {
             return Outcome::Ignored;
         };
         if reason.is_rescheduled() && record.stop.is_some() {
@@ -285,7 +317,11 @@ impl Containers {
         Outcome::Applied { attempt }
     }
 
-    fn update_service(&mut self, service: ServiceId, change: impl FnOnce(&mut ServiceRecord) -> bool) -> Outcome {
+    fn update_service(
+        &mut self,
+        service: ServiceId,
+        change: impl FnOnce(&mut ServiceRecord) -> bool,
+    ) -> Outcome {
         if self.services.get_mut(service.index()).is_some_and(change) {
             Outcome::Applied { attempt: 0 }
         } else {
@@ -324,7 +360,10 @@ impl Ledger {
     #[cold]
     pub(super) fn serves_requests(&self, node: NodeId) -> bool {
         self.node(node).serves()
-            && self.containers().iter().any(|(_, record)| record.node == Some(node) && record.is_ready())
+            && self
+                .containers()
+                .iter()
+                .any(|(_, record)| record.node == Some(node) && record.is_ready())
     }
 
     /// Initialises an empty ledger with the services of a scenario.
@@ -333,14 +372,20 @@ impl Ledger {
     }
 
     /// Records a container that existed before the run: ready on `node`, or pending if `node` is `None`.
-    pub(crate) fn adopt(&mut self, service: ServiceId, replica: u16, node: Option<NodeId>) -> ContainerId {
+    pub(crate) fn adopt(
+        &mut self,
+        service: ServiceId,
+        replica: u16,
+        node: Option<NodeId>,
+    ) -> ContainerId {
         self.containers.adopt(service, replica, node)
     }
 
     /// Returns whether `container` can be placed on `node` now.
     fn can_place(&self, container: ContainerId, node: NodeId) -> bool {
         let record = self.containers.get(container);
-        let ignores_cordon = record.is_some_and(|record| self.containers.services[record.service.index()].everywhere);
+        let ignores_cordon = record
+            .is_some_and(|record| self.containers.services[record.service.index()].everywhere);
         let node = self.node(node);
         if ignores_cordon { node.serves() } else { node.accepts() }
     }
@@ -359,31 +404,42 @@ impl Ledger {
             }
             ContainerCommand::Place { container, node } => containers.bind_to_node(container, node),
             ContainerCommand::Report { container, node, attempt, status, restarts, serial } => {
-                containers.report(container, node, attempt, ContainerReport { status, restarts, serial })
+                containers.report(
+                    container,
+                    node,
+                    attempt,
+                    ContainerReport { status, restarts, serial },
+                )
             }
             ContainerCommand::Displace { container, node, attempt, .. } => {
                 containers.displace(container, node, attempt)
             }
             ContainerCommand::Stop { container, reason } => containers.stop(container, reason),
-            ContainerCommand::Scale { service, replicas, order } => containers.update_service(service, |record| {
-                let is_newer = order > record.scale_order;
-                if is_newer {
-                    record.scale_order = order;
-                    record.replicas = replicas;
-                }
-                is_newer
-            }),
-            ContainerCommand::Update { service, version, order } => containers.update_service(service, |record| {
-                let is_newer = order > record.update_order;
-                if is_newer {
-                    record.update_order = order;
-                    record.version = version;
-                }
-                is_newer
-            }),
-            ContainerCommand::Settle { service, version } => containers.update_service(service, |record| {
-                record.version == version && record.settled.replace(version) != Some(version)
-            }),
+            ContainerCommand::Scale { service, replicas, order } => {
+                containers.update_service(service, |record| {
+                    let is_newer = order > record.scale_order;
+                    if is_newer {
+                        record.scale_order = order;
+                        record.replicas = replicas;
+                    }
+                    is_newer
+                })
+            }
+            ContainerCommand::Update { service, version, order } => {
+                containers.update_service(service, |record| {
+                    let is_newer = order > record.update_order;
+                    if is_newer {
+                        record.update_order = order;
+                        record.version = version;
+                    }
+                    is_newer
+                })
+            }
+            ContainerCommand::Settle { service, version } => {
+                containers.update_service(service, |record| {
+                    record.version == version && record.settled.replace(version) != Some(version)
+                })
+            }
             ContainerCommand::Cordon { node, drain, order } => self.update_node(node, |record| {
                 if order <= record.ordered || record.removed {
                     return false;
@@ -392,29 +448,39 @@ impl Ledger {
                 record.drained = false;
                 std::mem::replace(&mut record.cordoned, drain) != drain
             }),
-            ContainerCommand::Drained { node } => {
-                self.update_node(node, |record| record.cordoned && !std::mem::replace(&mut record.drained, true))
-            }
+            ContainerCommand::Drained { node } => self.update_node(node, |record| {
+                record.cordoned && !std::mem::replace(&mut record.drained, true)
+            }),
             ContainerCommand::Power { up, order } => containers.set_running(up, order),
             ContainerCommand::Fit { service, replicas } => containers
-                .update_service(service, |record| std::mem::replace(&mut record.replicas, replicas) != replicas),
-            ContainerCommand::MoveShard { shard, from, to, boot } => self.move_shard(shard, from, to, boot),
-            ContainerCommand::Fail { service, .. } => {
-                containers.update_service(service, |record| !std::mem::replace(&mut record.failed, true))
+                .update_service(service, |record| {
+                    std::mem::replace(&mut record.replicas, replicas) != replicas
+                }),
+            ContainerCommand::MoveShard { shard, from, to, boot } => {
+                self.move_shard(shard, from, to, boot)
             }
+            ContainerCommand::Fail { service, .. } => containers
+                .update_service(service, |record| !std::mem::replace(&mut record.failed, true)),
         }
     }
 
     /// Returns whether `change` was recorded before, so that it changes nothing and may be acknowledged.
     pub(super) fn is_container_command_recorded(&self, change: &ContainerCommand) -> bool {
-        let service = |service: ServiceId| self.containers.services.get(service.index()).copied().unwrap_or_default();
+        let service = |service: ServiceId| {
+            self.containers.services.get(service.index()).copied().unwrap_or_default()
+        };
         match *change {
             ContainerCommand::Report { container, node, attempt, serial, .. } => {
-                self.containers.classify_report(container, node, attempt, serial) != ReportOrder::News
+                self.containers.classify_report(container, node, attempt, serial)
+                    != ReportOrder::News
             }
             ContainerCommand::Scale { service: id, order, .. } => service(id).scale_order >= order,
-            ContainerCommand::Update { service: id, order, .. } => service(id).update_order >= order,
-            ContainerCommand::Cordon { node, order, .. } => self.node(node).ordered >= order || self.node(node).removed,
+            ContainerCommand::Update { service: id, order, .. } => {
+                service(id).update_order >= order
+            }
+            ContainerCommand::Cordon { node, order, .. } => {
+                self.node(node).ordered >= order || self.node(node).removed
+            }
             ContainerCommand::Power { order, .. } => self.containers.power_order >= order,
             _ => false,
         }

@@ -95,7 +95,9 @@ impl Records {
 
     /// Returns the index of the chunk that holds the shared record of `task`, and the record's index in that chunk.
     fn locate(&self, task: TaskId) -> Option<(usize, usize)> {
-        let before_end = (self.forgotten..self.recent_start).contains(&task.0).then(|| self.recent_start - task.0)?;
+        let before_end = (self.forgotten..self.recent_start)
+            .contains(&task.0)
+            .then(|| self.recent_start - task.0)?;
         let index = self.chunks.len() * CHUNK - before_end as usize;
         Some((index / CHUNK, index % CHUNK))
     }
@@ -113,8 +115,9 @@ impl Records {
     #[cold]
     fn share(&mut self) {
         while self.recent.len() > RECENT_MAX {
-            self.chunks
-                .push(Arc::new(std::array::from_fn(|_| self.recent.advance().map_or(UNKNOWN, |record| *record))));
+            self.chunks.push(Arc::new(std::array::from_fn(|_| {
+                self.recent.advance().map_or(UNKNOWN, |record| *record)
+            })));
             self.recent_start += CHUNK as u32;
         }
     }
@@ -122,7 +125,9 @@ impl Records {
     /// Does the work of [`Self::forget_while`] on the shared records, and returns whether none of them is left.
     #[cold]
     fn forget_shared_while(&mut self, min_len: usize, can_forget: fn(&Record) -> bool) -> bool {
-        while self.len() > min_len && self.get_shared(TaskId(self.forgotten)).is_some_and(can_forget) {
+        while self.len() > min_len
+            && self.get_shared(TaskId(self.forgotten)).is_some_and(can_forget)
+        {
             self.forgotten += 1;
             if ((self.recent_start - self.forgotten) as usize).is_multiple_of(CHUNK) {
                 self.chunks.advance();
@@ -171,9 +176,11 @@ mod tests {
         let copy = records.clone();
         records.entry(TaskId(500)).unwrap().attempt = 7;
         assert_eq!(attempts(&copy), (100..5_000).zip(100..).collect::<Vec<_>>());
-        let read = [99, 100, 500, 4_999, 5_000].map(|task| records.get(TaskId(task)).map(|record| record.attempt));
+        let read = [99, 100, 500, 4_999, 5_000]
+            .map(|task| records.get(TaskId(task)).map(|record| record.attempt));
         assert_eq!(read, [None, Some(100), Some(7), Some(4_999), None]);
-        let unshared = records.chunks.iter().zip(copy.chunks.iter()).filter(|(a, b)| !Arc::ptr_eq(a, b));
+        let unshared =
+            records.chunks.iter().zip(copy.chunks.iter()).filter(|(a, b)| !Arc::ptr_eq(a, b));
         assert_eq!(unshared.count(), 1);
     }
 
@@ -182,7 +189,10 @@ mod tests {
         let mut records = numbered(5_000);
         for min_len in [4_000, 3_001, 3, 2] {
             records.forget_while(min_len as usize, |_| true);
-            assert_eq!(attempts(&records), (5_000 - min_len..5_000).zip(5_000 - min_len..).collect::<Vec<_>>());
+            assert_eq!(
+                attempts(&records),
+                (5_000 - min_len..5_000).zip(5_000 - min_len..).collect::<Vec<_>>()
+            );
             assert!(records.is_next(TaskId(5_000)));
             assert!(records.is_forgotten(TaskId(4_999 - min_len)));
         }

@@ -51,7 +51,13 @@ impl Ledger {
 
     /// Replaces `from` with `to` as a holder of `shard`. `boot` is the boot count of `to` when it received its copy.
     #[inline(never)]
-    pub(super) fn move_shard(&mut self, shard: u32, from: NodeId, to: NodeId, boot: u32) -> Outcome {
+    pub(super) fn move_shard(
+        &mut self,
+        shard: u32,
+        from: NodeId,
+        to: NodeId,
+        boot: u32,
+    ) -> Outcome {
         let holders = self.shards.holders(shard);
         let target = self.node(to);
         match holders.iter().position(|holder| *holder == from) {

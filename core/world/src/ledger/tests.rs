@@ -51,7 +51,11 @@ fn repeated_request_gets_the_original_reply() {
     assert_eq!(ledger.admit(stamp), Admission::Duplicate(&Index(5)));
     // Duplicates are detected per session, not per task: another client may use the same serial number for its own command.
     let other = Stamp { session: SessionId(2), ..stamp };
-    assert_eq!(ledger.record(other, Index(10), &submit), Outcome::Expired, "its session is not open");
+    assert_eq!(
+        ledger.record(other, Index(10), &submit),
+        Outcome::Expired,
+        "its session is not open"
+    );
     ledger.apply(&Command::Register { session: SessionId(2) });
     let second = Command::Submit { task: TaskId(1), work: Duration::SECOND };
     assert_eq!(ledger.record(other, Index(12), &second), Outcome::Applied { attempt: 0 });
@@ -65,7 +69,10 @@ fn every_replica_evicts_the_same_session() {
     for ledger in &mut copies {
         let stamp = Stamp { session: SessionId(1), serial: 1, unanswered: 1 };
         ledger.record(stamp, Index(1), &Command::Submit { task: TASK, work: Duration::SECOND });
-        assert_eq!(ledger.apply(&Command::Register { session: SessionId(3) }), Outcome::Applied { attempt: 0 });
+        assert_eq!(
+            ledger.apply(&Command::Register { session: SessionId(3) }),
+            Outcome::Applied { attempt: 0 }
+        );
         assert_eq!(ledger.apply(&Command::Register { session: SessionId(3) }), Outcome::Ignored);
         let evicted = Stamp { session: SessionId(2), serial: 1, unanswered: 1 };
         assert_eq!(ledger.admit(evicted), Admission::Unknown);

@@ -40,7 +40,10 @@ impl Histogram {
         let doublings = bucket / SUB_BUCKETS;
         match doublings {
             0 => bucket as u64,
-            _ => (((bucket % SUB_BUCKETS + SUB_BUCKETS) as u64) << (doublings - 1)) + ((1 << (doublings - 1)) - 1),
+            _ => {
+                (((bucket % SUB_BUCKETS + SUB_BUCKETS) as u64) << (doublings - 1))
+                    + ((1 << (doublings - 1)) - 1)
+            }
         }
     }
 
@@ -65,7 +68,10 @@ mod tests {
             let bucket = Histogram::bucket(value);
             assert!(value <= Histogram::upper_bound(bucket), "{value}");
             assert!(bucket == 0 || value > Histogram::upper_bound(bucket - 1), "{value}");
-            assert!(Histogram::upper_bound(bucket) as f64 <= value as f64 * (1.0 + 1.0 / 64.0) + 1.0, "{value}");
+            assert!(
+                Histogram::upper_bound(bucket) as f64 <= value as f64 * (1.0 + 1.0 / 64.0) + 1.0,
+                "{value}"
+            );
         }
     }
 }

@@ -40,7 +40,13 @@ struct Bucket {
 impl Default for Tails {
     fn default() -> Self {
         let width = Duration(super::FIRST_WIDTH.0 * WIDTH_FACTOR);
-        Self { buckets: Vec::new(), open: Vec::new(), end: Time::ZERO + width, width, bars: Vec::new() }
+        Self {
+            buckets: Vec::new(),
+            open: Vec::new(),
+            end: Time::ZERO + width,
+            width,
+            bars: Vec::new(),
+        }
     }
 }
 
@@ -64,7 +70,8 @@ impl Tails {
             let begin = self.end;
             if self.buckets.len() == LATENCY_BUCKETS {
                 self.width = self.width + self.width;
-                self.buckets = self.buckets.chunks(2).map(|pair| pair[0].joined(&pair[1])).collect();
+                self.buckets =
+                    self.buckets.chunks(2).map(|pair| pair[0].joined(&pair[1])).collect();
             }
             self.end = begin + self.width;
         }
@@ -77,11 +84,15 @@ impl Tails {
         if now.0 > tails.end.0 - tails.width.0 {
             tails.buckets.push(Bucket::from_counts(&tails.open));
         }
-        let percentile_series =
-            |n: usize| tails.buckets.iter().map(|bucket| (bucket.percentiles[n] as f64 / 1e6) as f32).collect();
+        let percentile_series = |n: usize| {
+            tails.buckets.iter().map(|bucket| (bucket.percentiles[n] as f64 / 1e6) as f32).collect()
+        };
         let bars = tails.bars.iter().enumerate().filter(|(_, count)| **count > 0);
         let bars = bars.map(|(bar, count)| {
-            (Histogram::upper_bound(bar * BUCKETS_PER_BAR + BUCKETS_PER_BAR - 1) as f64 / 1e6, *count)
+            (
+                Histogram::upper_bound(bar * BUCKETS_PER_BAR + BUCKETS_PER_BAR - 1) as f64 / 1e6,
+                *count,
+            )
         });
         Latency {
             width: tails.width,
@@ -96,7 +107,8 @@ impl Tails {
 impl Bucket {
     /// Creates a bucket from the number of values in each bin.
     fn from_counts(counts: &[u32]) -> Self {
-        let bins = (0..).zip(counts).filter(|(_, count)| **count > 0).map(|(bin, count)| (bin, *count));
+        let bins =
+            (0..).zip(counts).filter(|(_, count)| **count > 0).map(|(bin, count)| (bin, *count));
         let bins: Bins = bins.collect();
         let total: u64 = bins.iter().map(|(_, count)| u64::from(*count)).sum();
         let percentile = |percent: u64| {
@@ -106,7 +118,9 @@ impl Bucket {
                 seen += u64::from(*count);
                 seen >= rank
             });
-            bin.map_or(0, |(bin, _)| Histogram::upper_bound(usize::from(*bin) * BUCKETS_PER_BIN + BUCKETS_PER_BIN - 1))
+            bin.map_or(0, |(bin, _)| {
+                Histogram::upper_bound(usize::from(*bin) * BUCKETS_PER_BIN + BUCKETS_PER_BIN - 1)
+            })
         };
         let percentiles = [50, 95, 99].map(percentile);
         Self { bins, percentiles }
@@ -154,8 +168,11 @@ mod tests {
         for (index, found) in latency.p95.iter().enumerate() {
             let from = index as u64 * latency.width.0;
             let to = (index as u64 + 1) * latency.width.0;
-            let mut values: Vec<u64> =
-                all.iter().filter(|sample| sample.0 >= from && sample.0 < to).map(|sample| sample.1).collect();
+            let mut values: Vec<u64> = all
+                .iter()
+                .filter(|sample| sample.0 >= from && sample.0 < to)
+                .map(|sample| sample.1)
+                .collect();
             values.sort_unstable();
             let exact = values[nearest_rank(values.len() as u64, 95) as usize - 1] as f64 / 1e6;
             assert!(f64::from(*found) >= exact * 0.999, "{exact} {found}");

@@ -43,7 +43,8 @@ impl TrendBuilder {
         while now.0 / width.0 >= BUCKETS {
             width.0 *= 2;
             for line in &mut *lines {
-                *line = line.chunks(2).map(|pair| pair.iter().copied().fold(0.0, self.merge)).collect();
+                *line =
+                    line.chunks(2).map(|pair| pair.iter().copied().fold(0.0, self.merge)).collect();
             }
         }
         let bucket = (now.0 / width.0) as usize;
@@ -60,6 +61,9 @@ mod tests {
     fn nothing_is_lost_when_buckets_are_joined() {
         let mut counts = TrendBuilder::new(1, Duration(1), |a, b| a + b);
         (0..1_000).for_each(|now| counts.add(Time(now), 0, 1.0));
-        assert_eq!(counts.until(Time(1_000)), Trend { width: Duration(8), lines: vec![vec![8.0; 125]] });
+        assert_eq!(
+            counts.until(Time(1_000)),
+            Trend { width: Duration(8), lines: vec![vec![8.0; 125]] }
+        );
     }
 }

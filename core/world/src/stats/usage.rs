@@ -58,7 +58,10 @@ impl Usage {
             let begin = self.end;
             if self.buckets.len() == SERIES_BUCKETS {
                 self.width = self.width + self.width;
-                let sum = |a: &Meters, b: &Meters| Meters { used: a.used + b.used, owned: a.owned + b.owned };
+                let sum = |a: &Meters, b: &Meters| Meters {
+                    used: a.used + b.used,
+                    owned: a.owned + b.owned,
+                };
                 self.buckets = self.buckets.chunks(2).map(|pair| sum(&pair[0], &pair[1])).collect();
             }
             self.end = begin + self.width;
@@ -83,7 +86,10 @@ mod tests {
 
     /// Returns the readings for two processors, one of which is in use from 15 ms on.
     fn half_busy(at: Time) -> Meters {
-        Meters { used: u128::from(at.0.saturating_sub(15_000)) * 1_000, owned: u128::from(at.0) * 2_000 }
+        Meters {
+            used: u128::from(at.0.saturating_sub(15_000)) * 1_000,
+            owned: u128::from(at.0) * 2_000,
+        }
     }
 
     #[test]

@@ -22,7 +22,10 @@ pub struct ElasticView {
 impl super::Metrics {
     /// Returns the 99th percentile to show next to the bill: that of the clients' latency if any request was answered, and otherwise that of the turnaround time.
     pub fn p99(&self) -> Option<f64> {
-        let client_p99 = self.clients().filter(|clients| clients.answered > 0).map(|clients| clients.latency.p99);
+        let client_p99 = self
+            .clients()
+            .filter(|clients| clients.answered > 0)
+            .map(|clients| clients.latency.p99);
         client_p99.or((self.all.tasks > 0).then_some(self.all.turnaround.p99))
     }
 }

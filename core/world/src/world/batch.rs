@@ -93,7 +93,11 @@ impl Batch {
 impl World {
     /// Sets up the batch jobs. Must be called after the control plane is created. `seed` is the seed for generating tasks.
     #[inline(never)]
-    pub(super) fn init_batch(&mut self, spec: &Shared<scenario::Batch>, seed: u64) -> Result<(), String> {
+    pub(super) fn init_batch(
+        &mut self,
+        spec: &Shared<scenario::Batch>,
+        seed: u64,
+    ) -> Result<(), String> {
         let plan = BatchPlan::new(spec.clone(), &self.setup, self.workers.len(), seed)?;
         self.batch = Some(Arc::new(Batch {
             tasks: Vec::new(),

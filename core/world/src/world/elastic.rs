@@ -52,7 +52,11 @@ pub(super) struct Elastic {
 /// Borrows a world's `Elastic` state mutably. The state exists whenever this module's code runs. Unlike a method, a macro borrows only that field.
 macro_rules! state {
     ($world:ident) => {
-        $world.resilience.as_mut().and_then(|resilience| resilience.elastic.as_deref_mut()).expect("hooks test for it")
+        $world
+            .resilience
+            .as_mut()
+            .and_then(|resilience| resilience.elastic.as_deref_mut())
+            .expect("hooks test for it")
     };
 }
 use state;
@@ -73,7 +77,9 @@ impl World {
                 .services
                 .iter()
                 .enumerate()
-                .filter_map(|(index, scaler)| self.scaler(scaler, additions.scale_up_percents(index)))
+                .filter_map(|(index, scaler)| {
+                    self.scaler(scaler, additions.scale_up_percents(index))
+                })
                 .collect(),
             pools: pools::Pools::new(scenario.seed),
             store: scenario.data.clone().map(|data| self.init_store(data, scenario)),
@@ -92,7 +98,10 @@ impl World {
     }
 
     fn elastic(&self) -> &Elastic {
-        self.resilience.as_ref().and_then(|resilience| resilience.elastic.as_deref()).expect("hooks test for it")
+        self.resilience
+            .as_ref()
+            .and_then(|resilience| resilience.elastic.as_deref())
+            .expect("hooks test for it")
     }
 
     /// Returns whether the run has autoscalers, sharded data, or containers that serve a task class.
@@ -127,7 +136,9 @@ impl World {
                 self.sync_endpoints();
             }
             Command::Container(
-                ContainerCommand::Report { .. } | ContainerCommand::Stop { .. } | ContainerCommand::Displace { .. },
+                ContainerCommand::Report { .. }
+                | ContainerCommand::Stop { .. }
+                | ContainerCommand::Displace { .. },
             )
             | Command::NodeDown { .. }
             | Command::NodeUp { .. } => self.sync_endpoints(),
@@ -165,6 +176,7 @@ impl Elastic {
     /// Returns the approximate size of a clone in bytes.
     pub fn size_bytes(&self) -> usize {
         const SCALER_BYTES: usize = 6_144;
-        self.scalers.len() * SCALER_BYTES + self.store.as_ref().map_or(0, store::ShardStore::size_bytes)
+        self.scalers.len() * SCALER_BYTES
+            + self.store.as_ref().map_or(0, store::ShardStore::size_bytes)
     }
 }

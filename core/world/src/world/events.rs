@@ -27,7 +27,9 @@ impl World {
         cause: Option<Seq>,
         kind: EventKind,
     ) -> Option<Seq> {
-        let Some(fingerprint) = sink.fingerprint() else { return self.emit(sink, site, cause, kind) };
+        let Some(fingerprint) = sink.fingerprint() else {
+            return self.emit(sink, site, cause, kind);
+        };
         let mut hash = *fingerprint;
         hash.hash_head(self.next_seq, self.now, site, cause);
         hash.hash_kind(kind);
@@ -38,8 +40,16 @@ impl World {
 
     /// Emits a consensus protocol's `note` about a decision, with the fast path of [`Self::emit_routine`]. Protocols produce notes only if the sink is on.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub(super) fn emit_note(&mut self, sink: &mut AnySink<'_>, site: Site, cause: Option<Seq>, note: &AnyNote) -> Seq {
-        let Some(fingerprint) = sink.fingerprint() else { return self.emit_to_sink(sink, site, cause, (*note).into()) };
+    pub(super) fn emit_note(
+        &mut self,
+        sink: &mut AnySink<'_>,
+        site: Site,
+        cause: Option<Seq>,
+        note: &AnyNote,
+    ) -> Seq {
+        let Some(fingerprint) = sink.fingerprint() else {
+            return self.emit_to_sink(sink, site, cause, (*note).into());
+        };
         fingerprint.hash_head(self.next_seq, self.now, site, cause);
         fingerprint.hash_note(note);
         fingerprint.hash_candidates(&self.candidates);
@@ -47,7 +57,13 @@ impl World {
     }
 
     #[cfg_attr(inline_hot_paths, inline(always))]
-    fn emit_to_sink(&mut self, sink: &mut AnySink<'_>, site: Site, cause: Option<Seq>, kind: EventKind) -> Seq {
+    fn emit_to_sink(
+        &mut self,
+        sink: &mut AnySink<'_>,
+        site: Site,
+        cause: Option<Seq>,
+        kind: EventKind,
+    ) -> Seq {
         sink.emit(Event { seq: self.next_seq, at: self.now, site, cause, kind }, &self.candidates);
         self.count_event()
     }

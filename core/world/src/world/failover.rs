@@ -38,7 +38,9 @@ impl Failovers {
 
     /// Records `latest` as the node that last began to serve, and returns the leader of the highest term.
     fn observe_leader(&mut self, latest: (ReplicaId, Term), now: Time) -> (ReplicaId, Term) {
-        if let Some(current) = self.leader.filter(|current| *current == latest || current.1 > latest.1) {
+        if let Some(current) =
+            self.leader.filter(|current| *current == latest || current.1 > latest.1)
+        {
             return current;
         }
         if let Some(failed_at) = self.failed_at.take() {
@@ -55,9 +57,14 @@ impl World {
 
     /// Begins or ends a failover. `working` holds the serving leaders that reach a quorum.
     pub(super) fn track_failover(&mut self, working: ReplicaSet) {
-        let Some((plane, latest)) = self.replicated_plane.as_mut().zip(self.counts.last_leadership) else { return };
+        let Some((plane, latest)) = self.replicated_plane.as_mut().zip(self.counts.last_leadership)
+        else {
+            return;
+        };
         // A primary enters a new view whenever its backup changes, which does not make it its own successor.
-        if plane.params.waits_for_all() && plane.failovers.leader.is_some_and(|(leader, _)| leader == latest.0) {
+        if plane.params.waits_for_all()
+            && plane.failovers.leader.is_some_and(|(leader, _)| leader == latest.0)
+        {
             plane.failovers.leader = Some(latest);
         }
         let (leader, term) = plane.failovers.observe_leader(latest, self.now);

@@ -75,14 +75,17 @@ impl World {
     /// Returns only [`Progress::unavailable_us`], in constant time.
     pub fn unavailable(&self) -> Duration {
         Duration(
-            self.replicated_plane.as_ref().map_or(0, |_| self.now.0 - self.counts.can_commit.total_until(self.now).0),
+            self.replicated_plane
+                .as_ref()
+                .map_or(0, |_| self.now.0 - self.counts.can_commit.total_until(self.now).0),
         )
     }
 
     fn unfinished(&self) -> Option<Unfinished> {
         // The jobs that periodic tasks release as the run ends belong to the next hyperperiod.
         let is_in_next_hyperperiod = |task: &Task| {
-            task.arrival == self.until() && task.attributes.period.and(task.attributes.deadline).is_some()
+            task.arrival == self.until()
+                && task.attributes.period.and(task.attributes.deadline).is_some()
         };
         let open_tasks = || self.tasks.open().filter(|(_, task)| !is_in_next_hyperperiod(task));
         let (first, oldest) = open_tasks().next().or_else(|| self.tasks.open().next())?;
@@ -90,7 +93,8 @@ impl World {
         let bound = self.progress_bound(&survey);
         // Once the simulation is quiescent, the clock stops and every wait lasts forever.
         let is_over = !self.must_decide() && self.can_stop();
-        let is_overdue = |since: Time| is_over || self.now.since(since.max(self.counts.last_change_at)) > bound;
+        let is_overdue =
+            |since: Time| is_over || self.now.since(since.max(self.counts.last_change_at)) > bound;
         let [mut blocked, mut undispatched, mut overdue] = [None; 3];
         let mut tasks = 0;
         let mut dependents = 0;
@@ -101,7 +105,9 @@ impl World {
                 Wait::Dispatch(since) if is_overdue(since) => {
                     add_to_group(&mut undispatched, survey.dispatch_cause(since), since, id)
                 }
-                Wait::Due(cause, since) if is_overdue(since) => add_to_group(&mut overdue, cause, since, id),
+                Wait::Due(cause, since) if is_overdue(since) => {
+                    add_to_group(&mut overdue, cause, since, id)
+                }
                 Wait::Dependency => dependents += 1,
                 _ => {}
             }
@@ -111,10 +117,14 @@ impl World {
             blocked.tasks += undispatched.take().map_or(0, |undispatched| undispatched.tasks);
         }
         let late = overdue
-            .map(|group| Group { tasks: group.tasks + undispatched.map_or(0, |waiting| waiting.tasks), ..group })
+            .map(|group| Group {
+                tasks: group.tasks + undispatched.map_or(0, |waiting| waiting.tasks),
+                ..group
+            })
             .or(undispatched);
         let fault = late.and_then(|_| self.active_fault());
-        let stuck = late.map(|group| Group { cause: fault.unwrap_or(group.cause), ..group }).or(blocked);
+        let stuck =
+            late.map(|group| Group { cause: fault.unwrap_or(group.cause), ..group }).or(blocked);
         let Group { cause, since, first, .. } = stuck.unwrap_or_else(|| Group {
             cause: self.busy_cause(&survey, bound),
             tasks: 0,
@@ -123,7 +133,8 @@ impl World {
         });
         let mut unfinished = Unfinished {
             tasks,
-            stuck: stuck.map_or(0, |group| group.tasks + if survey.is_busy { 0 } else { dependents }),
+            stuck: stuck
+                .map_or(0, |group| group.tasks + if survey.is_busy { 0 } else { dependents }),
             since,
             cause,
             subject: self.subject_of(cause, first).unwrap_or_default(),
@@ -165,7 +176,9 @@ impl World {
     /// Returns the name of the worker or service that `cause` refers to, if any.
     fn subject_of(&self, cause: Cause, task: TaskId) -> Option<String> {
         match cause {
-            Cause::Unnoticed | Cause::Undetected => Some(self.node_name(self.ledger().get(task)?.node?)),
+            Cause::Unnoticed | Cause::Undetected => {
+                Some(self.node_name(self.ledger().get(task)?.node?))
+            }
             Cause::NoContainer => Some(self.serving_nodes(task)?.0.to_owned()),
             _ => None,
         }
@@ -174,10 +187,12 @@ impl World {
     /// Returns the time within which a task must make progress. It allows for several elections, failure detections and round trips, since each may be repeated and each may draw from the tail of its distribution.
     fn progress_bound(&self, survey: &LivenessSurvey) -> Duration {
         let policies = &self.active_policies.policies;
-        let election = self.replicated_plane.as_ref().map_or(0, |plane| plane.params.patience()[1].0);
+        let election =
+            self.replicated_plane.as_ref().map_or(0, |plane| plane.params.patience()[1].0);
         let timeout = policies.detect.as_ref().map_or(0, |detect| detect.timeout.0);
         let periods = policies.detector.iter().flat_map(|detector| &detector.values().0);
-        let periods = periods.map(|value| if let Value::Duration(length) = value { length.0 } else { 0 });
+        let periods =
+            periods.map(|value| if let Value::Duration(length) = value { length.0 } else { 0 });
         let locality = self.setup.locality_wait.0;
         let rejoin = if survey.has_false_alarm { self.time_to_rejoin().0 } else { 0 };
         let terms = [
@@ -188,6 +203,8 @@ impl World {
             (20, self.round_trip().0),
             (2, locality),
         ];
-        Duration(terms.iter().fold(SLACK.0, |sum, (factor, length)| sum.saturating_add(length.saturating_mul(*factor))))
+        Duration(terms.iter().fold(SLACK.0, |sum, (factor, length)| {
+            sum.saturating_add(length.saturating_mul(*factor))
+        }))
     }
 }

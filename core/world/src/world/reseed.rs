@@ -10,12 +10,18 @@ impl World {
         let sources = self.sources.iter_mut().flat_map(|source| source.streams());
         let packets = self.replicated_plane.iter_mut().map(|plane| &mut plane.packets.rng);
         let controls = self.control_nodes.iter_mut().flat_map(|node| {
-            node.replica.iter_mut().map(|replica| &mut replica.rng).chain([&mut node.dispatcher.rng.common])
+            node.replica
+                .iter_mut()
+                .map(|replica| &mut replica.rng)
+                .chain([&mut node.dispatcher.rng.common])
         });
-        for (index, rng) in (0..).zip(network.into_iter().chain(sources).chain(packets).chain(controls)) {
+        for (index, rng) in
+            (0..).zip(network.into_iter().chain(sources).chain(packets).chain(controls))
+        {
             *rng = Rng::at(seed, [index, 0]);
         }
-        for (index, rng) in (0..).zip(self.control_nodes.iter_mut().flat_map(|node| &mut node.dispatcher.rng.by_class))
+        for (index, rng) in (0..)
+            .zip(self.control_nodes.iter_mut().flat_map(|node| &mut node.dispatcher.rng.by_class))
         {
             *rng = Rng::at(seed, [index, 1]);
         }

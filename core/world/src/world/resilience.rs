@@ -120,7 +120,9 @@ impl World {
     #[inline(never)]
     pub(super) fn on_resilience_timer(&mut self, timer: Timer, sink: &mut AnySink<'_>) {
         match timer {
-            Timer::ThinkEnd(source, number) => self.on_think_end(callers::ClientId { source, number }, sink),
+            Timer::ThinkEnd(source, number) => {
+                self.on_think_end(callers::ClientId { source, number }, sink)
+            }
             Timer::Attempt(request) => self.try_attempt(request, sink),
             Timer::GiveUp(request, reason) => self.give_up(request, reason, sink),
             Timer::Timeout(task) => self.on_timeout(task, sink),
@@ -144,7 +146,12 @@ impl World {
 
     /// Reacts to `command` being applied for the first time. `cause` is the event emitted for it.
     #[inline(never)]
-    pub(super) fn on_recorded(&mut self, command: Command, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    pub(super) fn on_recorded(
+        &mut self,
+        command: Command,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
         if self.is_elastic() {
             self.note_elastic(command);
         }
@@ -158,15 +165,20 @@ impl World {
                 self.count_declared_dead(node);
                 self.signal_healers(Signal::Down(node), cause, sink);
             }
-            Command::NodeUp { node } | Command::Join { node, .. } | Command::RemoveNode { node } => {
-                self.signal_healers(Signal::Up(node), cause, sink)
-            }
+            Command::NodeUp { node }
+            | Command::Join { node, .. }
+            | Command::RemoveNode { node } => self.signal_healers(Signal::Up(node), cause, sink),
             _ => {}
         }
     }
 
     /// Reacts to a worker crashing, freezing, leaving or coming back.
-    pub(super) fn on_health_changed(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    pub(super) fn on_health_changed(
+        &mut self,
+        node: NodeId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
         self.counts.last_change_at = self.now;
         if self.resilience.is_some() {
             self.note_health(node);
@@ -203,13 +215,20 @@ impl World {
         cause: Option<Seq>,
         incident: Incident,
     ) -> Option<Seq> {
-        if sink.on { self.emit(sink, site, cause, EventKind::Resilience(Box::new(incident))) } else { None }
+        if sink.on {
+            self.emit(sink, site, cause, EventKind::Resilience(Box::new(incident)))
+        } else {
+            None
+        }
     }
 
     /// Sets a timer, unless `at` is beyond the longest possible run. At equal times, answers come before timeouts.
     pub(super) fn set_timer_at(&mut self, at: Time, timer: Timer) -> TimerId {
-        let rank =
-            if matches!(timer, Timer::Answer(_) | Timer::CallNextLayer(_)) { Rank::Completion } else { Rank::Timer };
+        let rank = if matches!(timer, Timer::Answer(_) | Timer::CallNextLayer(_)) {
+            Rank::Completion
+        } else {
+            Rank::Timer
+        };
         if at.0 >= switchyard_base::clock::LONGEST {
             TimerId::NONE
         } else {
@@ -221,7 +240,10 @@ impl World {
     pub(super) fn serving_control(&self) -> Option<ReplicaId> {
         let control = if self.replicated_plane.is_some() { self.leader()? } else { ReplicaId(0) };
         let node = &self.control_nodes[control.index()];
-        node.replica.as_ref().is_none_or(|replica| node.serving && replica.is_healthy()).then_some(control)
+        node.replica
+            .as_ref()
+            .is_none_or(|replica| node.serving && replica.is_healthy())
+            .then_some(control)
     }
 
     /// Builds an action that applies `input` to worker `node`.
@@ -235,7 +257,8 @@ impl Resilience {
     #[inline(never)]
     pub fn size_bytes(&self, workers: usize) -> usize {
         let clients: usize = self.client_groups.iter().map(|group| group.clients.len()).sum();
-        let tables = self.detection.as_ref().map_or(0, |_| workers * workers.clamp(500, 1_000) * 16);
+        let tables =
+            self.detection.as_ref().map_or(0, |_| workers * workers.clamp(500, 1_000) * 16);
         (self.requests.len() + self.attempts.len() + clients) * 256
             + tables
             + self.elastic.as_deref().map_or(0, Elastic::size_bytes)

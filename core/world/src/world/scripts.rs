@@ -37,7 +37,11 @@ pub(super) struct Scripts {
 }
 
 /// Passes the names of the classes and tenants to a policy's script.
-pub(super) fn share_names<F: Family>(policy: &mut Policy<F>, classes: &[String], tenants: &[String]) {
+pub(super) fn share_names<F: Family>(
+    policy: &mut Policy<F>,
+    classes: &[String],
+    tenants: &[String],
+) {
     if let Some(script) = policy.script_slot_mut() {
         *script = script.with_names(classes, tenants);
     }
@@ -65,12 +69,15 @@ impl World {
     /// # Errors
     /// Returns an error if there is a [`World::script_fault`].
     pub fn check_scripts(&self) -> Result<(), Problem> {
-        self.script_fault().map_or(Ok(()), |halt| Err(Problem { path: String::new(), message: halt.to_string() }))
+        self.script_fault()
+            .map_or(Ok(()), |halt| Err(Problem { path: String::new(), message: halt.to_string() }))
     }
 
     /// Returns the first 1,000 lines that scripts have written with `print` and `debug`. They are not part of the trace.
     pub fn script_output(&self) -> &[PrintedLine] {
-        self.scripts.as_ref().map_or(&[], |scripts| &scripts.printed[..scripts.printed.len().min(PRINTED_MAX)])
+        self.scripts
+            .as_ref()
+            .map_or(&[], |scripts| &scripts.printed[..scripts.printed.len().min(PRINTED_MAX)])
     }
 
     /// Returns whether scripts have written more than [`World::script_output`] keeps.
@@ -84,13 +91,19 @@ impl World {
     }
 
     #[inline(never)]
-    pub(super) fn run_metered(&mut self, until: Time, max_steps: u64, sink: &mut AnySink<'_>) -> u64 {
+    pub(super) fn run_metered(
+        &mut self,
+        until: Time,
+        max_steps: u64,
+        sink: &mut AnySink<'_>,
+    ) -> u64 {
         let Some(mut scripts) = self.scripts.take() else { return 0 };
         let start = self.steps;
         while self.steps - start < max_steps && scripts.halt.is_none() {
             let arrivals = self.counts.arrived - scripts.arrived_count;
             meter::start(
-                (OPERATIONS_PER_INSTANT + OPERATIONS_PER_ARRIVAL * arrivals).saturating_sub(scripts.operation_count),
+                (OPERATIONS_PER_INSTANT + OPERATIONS_PER_ARRIVAL * arrivals)
+                    .saturating_sub(scripts.operation_count),
             );
             // `self.scripts` has been taken, so `run_steps` runs an ordinary step and does not recurse.
             let arrived_before = self.counts.arrived;
@@ -125,27 +138,38 @@ impl World {
             .cloned()
             .unwrap_or_default()
             .with_names(&self.setup.classes, &self.setup.tenants);
-        let task = Self::with_view_budget(|| self.next_item()).map(|item| records::task(&script, &item, item.mark));
+        let task = Self::with_view_budget(|| self.next_item())
+            .map(|item| records::task(&script, &item, item.mark));
         let node = self.dispatcher().nodes.iter().find(|node| node.up).map(records::node);
-        let current_records: Vec<_> = task.into_iter().chain(node).chain(self.script_metrics()).collect();
+        let current_records: Vec<_> =
+            task.into_iter().chain(node).chain(self.script_metrics()).collect();
         let value = |name: &str| match name.split_once('.') {
             None => (name == "now").then(|| records::seconds(self.now.0)),
             Some((_, "turn")) if self.active_policies.policies.queue.script().is_none() => None,
             Some((record_name, field)) => current_records.iter().find_map(|datum| {
                 let Datum::Record(record, fields) = datum else { return None };
-                let index =
-                    record.fields().iter().position(|candidate| *candidate == field && record.name() == record_name)?;
+                let index = record
+                    .fields()
+                    .iter()
+                    .position(|candidate| *candidate == field && record.name() == record_name)?;
                 fields.get(index).cloned()
             }),
         };
-        role.names().filter_map(|name| Some((name.name, records::format_field(&value(name.name)?)))).collect()
+        role.names()
+            .filter_map(|name| Some((name.name, records::format_field(&value(name.name)?))))
+            .collect()
     }
 
     fn next_item(&self) -> Option<Item> {
         let first = |queue: &dyn QueueDiscipline| queue.first(self.now, 1).pop();
-        let running = || self.workers.iter().find_map(|worker| worker.current_items(self.now).next());
-        let waiting =
-            || self.workers.iter().flat_map(|worker| worker.servers()).find_map(|server| first(&*server.queue));
+        let running =
+            || self.workers.iter().find_map(|worker| worker.current_items(self.now).next());
+        let waiting = || {
+            self.workers
+                .iter()
+                .flat_map(|worker| worker.servers())
+                .find_map(|server| first(&*server.queue))
+        };
         first(&*self.dispatcher().central_queue).or_else(waiting).or_else(running)
     }
 }

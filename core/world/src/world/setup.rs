@@ -14,7 +14,9 @@ use switchyard_base::order::sort_by_key;
 use switchyard_policies::balance::geoproximity::{EARTH_KM, central_angle};
 use switchyard_policies::place::TaskGraphInfo;
 use switchyard_policies::predict::Features;
-use switchyard_scenario::{Additions, Arrivals, Batch, IoBurst, Policies, Scenario, Source, TaskSpec, TaskTraits};
+use switchyard_scenario::{
+    Additions, Arrivals, Batch, IoBurst, Policies, Scenario, Source, TaskSpec, TaskTraits,
+};
 
 pub(in crate::world) struct Setup {
     pub until: Time,
@@ -134,9 +136,16 @@ impl Setup {
             vertex_demand: Vec::new(),
             vertex_fetch_time: Vec::new(),
             bandwidth: scenario.network.bandwidth.map(|rate| (rate * 1_000.0 + 0.5) as u64),
-            latency: scenario.network.latency.as_ref().map_or(Duration::ZERO, |latency| latency.mean()),
+            latency: scenario
+                .network
+                .latency
+                .as_ref()
+                .map_or(Duration::ZERO, |latency| latency.mean()),
             loss: scenario.network.loss,
-            locality_wait: scenario.batch.as_ref().map_or(Duration::ZERO, |batch| batch.locality_wait),
+            locality_wait: scenario
+                .batch
+                .as_ref()
+                .map_or(Duration::ZERO, |batch| batch.locality_wait),
         };
         setup.read_regions(scenario);
         for source in &scenario.workload {
@@ -154,8 +163,9 @@ impl Setup {
                 predictor.predict(&listed.attributes.features(class)).unwrap_or(listed.work)
             };
             setup.vertex_work = (0..setup.vertices.len()).map(work).collect();
-            setup.vertex_demand =
-                (0..setup.vertices.len()).map(|vertex| setup.listed_task(vertex).1.attributes.demand).collect();
+            setup.vertex_demand = (0..setup.vertices.len())
+                .map(|vertex| setup.listed_task(vertex).1.attributes.demand)
+                .collect();
             let fetch = |vertex| setup.transfer_time(setup.listed_task(vertex).1.output);
             setup.vertex_fetch_time = (0..setup.vertices.len()).map(fetch).collect();
         }
@@ -178,7 +188,8 @@ impl Setup {
 
     /// Returns the great-circle distance between two regions, if the scenario gives their coordinates.
     pub fn kilometres(&self, a: RegionId, b: RegionId) -> Option<f64> {
-        let coordinates = |region: RegionId| self.coordinates.get(region.index()).copied().flatten();
+        let coordinates =
+            |region: RegionId| self.coordinates.get(region.index()).copied().flatten();
         Some(central_angle(coordinates(a)?, coordinates(b)?) * EARTH_KM)
     }
 
@@ -195,7 +206,11 @@ impl Setup {
     }
 
     /// Converts `overrides` to the simulation's units, taking missing values from `defaults`. Tenants must already be registered.
-    pub fn task_attributes(&self, overrides: TaskTraits<'_>, defaults: TaskAttributes) -> TaskAttributes {
+    pub fn task_attributes(
+        &self,
+        overrides: TaskTraits<'_>,
+        defaults: TaskAttributes,
+    ) -> TaskAttributes {
         let tenant = overrides.tenant.and_then(|name| self.tenant_ids.get(name).copied());
         TaskAttributes {
             priority: overrides.priority.unwrap_or(defaults.priority),
@@ -224,16 +239,19 @@ impl Setup {
 
     fn read_regions(&mut self, scenario: &Scenario) {
         let network = &scenario.network;
-        let named = network.regions.iter().flat_map(|(a, row)| std::iter::once(a).chain(row.keys()));
-        let nodes = scenario.nodes.iter().filter_map(|node| node.region.as_ref()).chain(&network.control);
+        let named =
+            network.regions.iter().flat_map(|(a, row)| std::iter::once(a).chain(row.keys()));
+        let nodes =
+            scenario.nodes.iter().filter_map(|node| node.region.as_ref()).chain(&network.control);
         for name in network.region.iter().chain(named).chain(nodes) {
             intern(&mut self.regions, name);
         }
         for name in scenario.pools().iter().filter_map(|pool| pool.node.region.as_ref()) {
             intern(&mut self.regions, name);
         }
-        let coordinates =
-            |name: &String| network.places.get(name).map(|location| [location.latitude, location.longitude]);
+        let coordinates = |name: &String| {
+            network.places.get(name).map(|location| [location.latitude, location.longitude])
+        };
         self.coordinates = self.regions.iter().map(coordinates).collect();
         let count = self.regions.len();
         self.control_region = self.region(network.region.as_deref());
@@ -270,7 +288,8 @@ impl Setup {
     }
 
     fn vertex_sources(&self) -> Vec<(u16, u32)> {
-        let mut vertices = vec![(0, 0); self.sources.iter().map(|source| source.listed_tasks.len()).sum()];
+        let mut vertices =
+            vec![(0, 0); self.sources.iter().map(|source| source.listed_tasks.len()).sum()];
         for (number, source) in self.sources.iter().enumerate() {
             for (index, task) in source.listed_tasks.iter().enumerate() {
                 vertices[task.vertex as usize] = (number as u16, index as u32);
@@ -286,26 +305,40 @@ impl Setup {
         (listed.class, listed)
     }
 
-    fn add_source(&mut self, source: &Source, additions: &Additions) -> Result<SourceSetup, String> {
+    fn add_source(
+        &mut self,
+        source: &Source,
+        additions: &Additions,
+    ) -> Result<SourceSetup, String> {
         let class = ClassId(intern(&mut self.classes, &source.class));
         for class_name in source.tasks.iter().filter_map(|task| task.class.as_ref()) {
             intern(&mut self.classes, class_name);
         }
-        for tenant in std::iter::once(&source.tenant).chain(source.tasks.iter().map(|task| &task.tenant)).flatten() {
+        for tenant in std::iter::once(&source.tenant)
+            .chain(source.tasks.iter().map(|task| &task.tenant))
+            .flatten()
+        {
             if !self.tenant_ids.contains_key(tenant) {
-                let id = u16::try_from(self.tenants.len()).map_err(|_| "more than 65535 tenants".to_owned())?;
+                let id = u16::try_from(self.tenants.len())
+                    .map_err(|_| "more than 65535 tenants".to_owned())?;
                 self.tenant_ids.insert(tenant.clone(), TenantId(id));
                 self.tenants.push(tenant.clone());
             }
         }
-        for key in std::iter::once(&source.key).chain(source.tasks.iter().map(|task| &task.key)).flatten() {
+        for key in
+            std::iter::once(&source.key).chain(source.tasks.iter().map(|task| &task.key)).flatten()
+        {
             Arc::make_mut(&mut self.keys).intern(key);
         }
         let mut attributes = self.task_attributes(source.traits(), TaskAttributes::NONE);
         if let Some(Arrivals::Deterministic { every }) = source.arrivals {
             attributes.period = attributes.period.or(Some(every));
         }
-        let service = match additions.workload.get(self.sources.len()).and_then(|extra| extra.service.as_ref()) {
+        let service = match additions
+            .workload
+            .get(self.sources.len())
+            .and_then(|extra| extra.service.as_ref())
+        {
             Some(time) => Some(time.sampler().map_err(|(_, message)| message)?),
             None => source.service.as_ref().map(Sampler::new).transpose()?,
         };
@@ -317,12 +350,21 @@ impl Setup {
                 start: source.start,
                 end: source.end.unwrap_or(Time::NEVER),
             }),
-            (Some(_), None) => return Err(format!("class {}: arrivals need a service distribution", source.class)),
+            (Some(_), None) => {
+                return Err(format!(
+                    "class {}: arrivals need a service distribution",
+                    source.class
+                ));
+            }
             (None, _) => None,
         };
         let mut plans = BTreeMap::new();
-        for (index, extra) in
-            additions.workload.get(self.sources.len()).iter().flat_map(|extra| &extra.tasks).enumerate()
+        for (index, extra) in additions
+            .workload
+            .get(self.sources.len())
+            .iter()
+            .flat_map(|extra| &extra.tasks)
+            .enumerate()
         {
             if !extra.io_bursts.is_empty() {
                 plans.insert(index, IoPlan::Bursts(self.bursts.len()));
@@ -330,10 +372,14 @@ impl Setup {
             }
         }
         let class_of = |task: &TaskSpec| {
-            let index = task.class.as_ref().and_then(|name| self.classes.iter().position(|existing| existing == name));
+            let index = task
+                .class
+                .as_ref()
+                .and_then(|name| self.classes.iter().position(|existing| existing == name));
             index.map_or(class, |index| ClassId(index as u16))
         };
-        let first_vertex = self.sources.iter().map(|source| source.listed_tasks.len()).sum::<usize>();
+        let first_vertex =
+            self.sources.iter().map(|source| source.listed_tasks.len()).sum::<usize>();
         let listed_tasks = source.tasks.iter().enumerate().map(|(index, task)| ListedTask {
             vertex: (first_vertex + index) as u32,
             name: task.name.clone(),
@@ -342,7 +388,10 @@ impl Setup {
             work: task.work,
             attributes: self.task_attributes(
                 task.traits(),
-                TaskAttributes { io: plans.get(&index).copied().unwrap_or(attributes.io), ..attributes },
+                TaskAttributes {
+                    io: plans.get(&index).copied().unwrap_or(attributes.io),
+                    ..attributes
+                },
             ),
             output: (task.output * 1_000.0 + 0.5) as u64,
         });

@@ -160,7 +160,9 @@ impl World {
             Timer::ResendReports(node) => self.on_resend_reports(node, sink),
             Timer::ReturnRefused(node) => self.request_fit_check(node),
             Timer::ScriptStep(index) => self.on_script_step(index as usize, sink),
-            Timer::BeginStage(_) | Timer::Reschedule | Timer::Speculate => self.on_batch_timer(timer, sink),
+            Timer::BeginStage(_) | Timer::Reschedule | Timer::Speculate => {
+                self.on_batch_timer(timer, sink)
+            }
             Timer::ScaleService(_)
             | Timer::ScaleNodes
             | Timer::Provisioned

@@ -9,7 +9,11 @@ use switchyard_world::world::World;
 const TEN_A_SECOND: &str = "arrivals: {deterministic: {every: 100ms}}";
 
 fn config(yaml: &str) -> RunConfig {
-    RunConfig::parse(&format!("{{version: 1, until: 20s, {}}}", yaml.replace("TEN_A_SECOND", TEN_A_SECOND))).unwrap()
+    RunConfig::parse(&format!(
+        "{{version: 1, until: 20s, {}}}",
+        yaml.replace("TEN_A_SECOND", TEN_A_SECOND)
+    ))
+    .unwrap()
 }
 
 fn run(yaml: &str) -> World {
@@ -22,7 +26,10 @@ fn run(yaml: &str) -> World {
 fn assert_metric(yaml: &str, name: &str, expected: f64) {
     let world = run(yaml);
     let value = measured(&world.view(), &world, name);
-    assert!(value.is_some_and(|value| (value - expected).abs() < 1e-9), "{name} is {value:?}, not {expected}: {yaml}");
+    assert!(
+        value.is_some_and(|value| (value - expected).abs() < 1e-9),
+        "{name} is {value:?}, not {expected}: {yaml}"
+    );
 }
 
 /// The first request is 1 s old in the second from 1 to 2 s.
@@ -87,18 +94,26 @@ fn a_tier_at_twice_its_capacity_succeeds_half_of_the_time() {
 
 #[test]
 fn requests_that_share_an_overloaded_processor_are_a_backlog() {
-    let yaml =
-        "nodes: [{}], policies: {queue: processor_sharing}, workload: [{TEN_A_SECOND, service: 200ms, timeout: 1h}]";
+    let yaml = "nodes: [{}], policies: {queue: processor_sharing}, workload: [{TEN_A_SECOND, service: 200ms, timeout: 1h}]";
     let answered = run(yaml).metrics().clients().unwrap().answered;
     assert_metric(yaml, "clients.success", answered as f64 / 190.0);
 }
 
 #[test]
 fn requests_in_flight_in_a_stable_system_are_not_failures() {
-    assert_metric("nodes: [{cpu: 60}], workload: [{TEN_A_SECOND, service: 5s, timeout: 1h}]", "clients.success", 1.0);
+    assert_metric(
+        "nodes: [{cpu: 60}], workload: [{TEN_A_SECOND, service: 5s, timeout: 1h}]",
+        "clients.success",
+        1.0,
+    );
     for seed in 0..30 {
-        let source = "{arrivals: {poisson: {rate: 8}}, service: {exponential: {mean: 100ms}}, timeout: 1h}";
-        assert_metric(&format!("seed: {seed}, nodes: [{{}}], workload: [{source}]"), "clients.success", 1.0);
+        let source =
+            "{arrivals: {poisson: {rate: 8}}, service: {exponential: {mean: 100ms}}, timeout: 1h}";
+        assert_metric(
+            &format!("seed: {seed}, nodes: [{{}}], workload: [{source}]"),
+            "clients.success",
+            1.0,
+        );
     }
 }
 
@@ -115,8 +130,7 @@ fn the_warm_up_is_left_out_of_the_rates() {
 
 #[test]
 fn an_outage_that_begins_in_the_warm_up_counts_after_it() {
-    let yaml =
-        "warm_up: 10s, nodes: [{}], workload: [{clients: 2, think: 1s, service: 10ms}], script: [{at: 3s, pause: w1}]";
+    let yaml = "warm_up: 10s, nodes: [{}], workload: [{clients: 2, think: 1s, service: 10ms}], script: [{at: 3s, pause: w1}]";
     assert_metric(yaml, "clients.outage", 10.0);
     assert_metric(yaml, "clients.success", 0.0);
 }

@@ -8,7 +8,8 @@ use switchyard_world::view::{ContainerStatus, View};
 use switchyard_world::world::World;
 
 fn run(text: &str) -> (World, Trace) {
-    let scenario = Scenario::parse(&format!("version: 1\n{text}")).unwrap_or_else(|error| panic!("{error}\n{text}"));
+    let scenario = Scenario::parse(&format!("version: 1\n{text}"))
+        .unwrap_or_else(|error| panic!("{error}\n{text}"));
     let mut world = World::new(&scenario).unwrap();
     let mut trace = Trace::new(1_000_000);
     world.run(Time::NEVER, &mut trace);
@@ -17,12 +18,18 @@ fn run(text: &str) -> (World, Trace) {
 
 /// Returns the name of each container's node, keyed by container name.
 fn container_nodes(view: &View) -> BTreeMap<&str, &str> {
-    let name = |node: Option<switchyard_base::ids::NodeId>| node.map_or("", |node| &view.workers[node.index()].name);
+    let name = |node: Option<switchyard_base::ids::NodeId>| {
+        node.map_or("", |node| &view.workers[node.index()].name)
+    };
     view.containers.iter().map(|container| (&*container.name, name(container.node))).collect()
 }
 
 fn event_times(trace: &Trace, predicate: impl Fn(&EventKind) -> bool) -> Vec<f64> {
-    trace.iter().filter(|event| predicate(&event.kind)).map(|event| event.at.as_secs_f64()).collect()
+    trace
+        .iter()
+        .filter(|event| predicate(&event.kind))
+        .map(|event| event.at.as_secs_f64())
+        .collect()
 }
 
 const NODE_LOSS_SCENARIO: &str = "
@@ -36,24 +43,35 @@ services:
 #[test]
 fn containers_of_a_lost_node_are_replaced_after_their_delay() {
     for control in ["", "control: raft\n"] {
-        let text =
-            |until: u32| format!("{NODE_LOSS_SCENARIO}{control}until: {until}s\nscript: [{{at: 60s, crash: w1}}]\n");
+        let text = |until: u32| {
+            format!(
+                "{NODE_LOSS_SCENARIO}{control}until: {until}s\nscript: [{{at: 60s, crash: w1}}]\n"
+            )
+        };
         let (world, trace) = run(&text(300));
         let view = world.view();
         assert_eq!(
-            view.services.iter().map(|service| (service.containers, service.ready)).collect::<Vec<_>>(),
+            view.services
+                .iter()
+                .map(|service| (service.containers, service.ready))
+                .collect::<Vec<_>>(),
             [(3, 2), (1, 0)]
         );
-        let lost = view.containers.iter().filter(|container| container.status == ContainerStatus::Lost);
+        let lost =
+            view.containers.iter().filter(|container| container.status == ContainerStatus::Lost);
         assert_eq!(lost.count(), 2);
         let down = event_times(&trace, |kind| matches!(kind, EventKind::NodeDown { .. }))[0];
         let (world, trace) = run(&text(500));
         let view = world.view();
         assert_eq!(
-            view.services.iter().map(|service| (service.containers, service.ready)).collect::<Vec<_>>(),
+            view.services
+                .iter()
+                .map(|service| (service.containers, service.ready))
+                .collect::<Vec<_>>(),
             [(3, 3), (1, 0)]
         );
-        let moved = event_times(&trace, |kind| matches!(kind, EventKind::ContainerDisplaced { .. }));
+        let moved =
+            event_times(&trace, |kind| matches!(kind, EventKind::ContainerDisplaced { .. }));
         assert_eq!(moved.len(), 1);
         assert!((moved[0] - down - 300.0).abs() < 0.1, "{moved:?} {down}");
         assert_eq!(container_nodes(&view)["bare-1"], "w1");
@@ -69,17 +87,28 @@ fn containers_stay_on_a_node_that_returns_before_eviction() {
         ("{at: 60s, crash: w1}, {at: 61s, restart: w1}", 6),
     ] {
         for control in ["", "control: raft\n"] {
-            let (world, trace) = run(&format!("{NODE_LOSS_SCENARIO}{control}until: 900s\nscript: [{script}]\n"));
+            let (world, trace) =
+                run(&format!("{NODE_LOSS_SCENARIO}{control}until: 900s\nscript: [{script}]\n"));
             let view = world.view();
             assert_eq!(
                 view.services.iter().map(|service| service.ready).collect::<Vec<_>>(),
                 [3, 1],
                 "{script} {control}"
             );
-            assert_eq!(event_times(&trace, |kind| matches!(kind, EventKind::ContainerDisplaced { .. })), [0.0; 0]);
-            assert_eq!(event_times(&trace, |kind| matches!(kind, EventKind::ContainerStarted { .. })).len(), starts);
+            assert_eq!(
+                event_times(&trace, |kind| matches!(kind, EventKind::ContainerDisplaced { .. })),
+                [0.0; 0]
+            );
+            assert_eq!(
+                event_times(&trace, |kind| matches!(kind, EventKind::ContainerStarted { .. }))
+                    .len(),
+                starts
+            );
             let placements = container_nodes(&view);
-            assert_eq!(["web-1", "web-2", "web-3", "bare-1"].map(|name| placements[name]), ["w1", "w2", "w3", "w1"]);
+            assert_eq!(
+                ["web-1", "web-2", "web-3", "bare-1"].map(|name| placements[name]),
+                ["w1", "w2", "w3", "w1"]
+            );
         }
     }
 }
@@ -113,7 +142,9 @@ fn a_daemon_has_one_container_on_each_node_that_takes_it() {
     let placements = container_nodes(&view);
     assert_eq!(placements["agent-1"], "a");
     assert_eq!(placements["agent-2"], "b");
-    for (setting, ready) in [("tolerations: [{operator: exists}]", 3), ("node_selector: {disk: ssd}", 1)] {
+    for (setting, ready) in
+        [("tolerations: [{operator: exists}]", 3), ("node_selector: {disk: ssd}", 1)]
+    {
         let (world, _) = run(&DAEMON.replace("eviction_delay: 0", setting));
         assert_eq!(world.view().services[0].desired, ready, "{setting}");
         assert_eq!(world.view().services[0].ready, ready, "{setting}");
@@ -127,7 +158,11 @@ fn a_daemon_follows_the_nodes_and_is_left_alone_by_a_drain() {
         let (world, trace) = run(&format!("{DAEMON}{control}{script}"));
         let view = world.view();
         let placements = container_nodes(&view);
-        assert_eq!(placements.iter().filter(|(name, _)| name.starts_with("agent")).count(), 2, "{placements:?}");
+        assert_eq!(
+            placements.iter().filter(|(name, _)| name.starts_with("agent")).count(),
+            2,
+            "{placements:?}"
+        );
         assert_eq!(placements["agent-1"], "a");
         assert_eq!(placements["agent-4"], "d");
         assert_eq!(view.services[0].desired, 2);
@@ -186,8 +221,11 @@ services:
 ");
     let view = world.view();
     assert_eq!(view.services.iter().map(|service| service.ready).collect::<Vec<_>>(), [3, 2, 0]);
-    assert!(view.containers.iter().all(|container| !container.name.starts_with("train")
-        || [None, Some("b")].contains(&container.node.map(|node| &*view.workers[node.index()].name))));
+    assert!(view.containers.iter().all(|container| {
+        !container.name.starts_with("train")
+            || [None, Some("b")]
+                .contains(&container.node.map(|node| &*view.workers[node.index()].name))
+    }));
 }
 
 #[test]
@@ -206,11 +244,17 @@ fn initially_placed_containers_keep_running() {
         assert_eq!(placements["agent-2"], "b");
         assert_eq!(placements["job-1"], "a");
         assert_eq!(
-            view.services.iter().map(|service| (service.ready, service.completed)).collect::<Vec<_>>(),
+            view.services
+                .iter()
+                .map(|service| (service.ready, service.completed))
+                .collect::<Vec<_>>(),
             [(4, 0), (2, 0), (0, 1)]
         );
         // Containers that were already running are not started again, so only the other three start.
-        assert_eq!(event_times(&trace, |kind| matches!(kind, EventKind::ContainerStarted { .. })).len(), 3);
+        assert_eq!(
+            event_times(&trace, |kind| matches!(kind, EventKind::ContainerStarted { .. })).len(),
+            3
+        );
         let done = event_times(&trace, |kind| matches!(kind, EventKind::ContainerExited { .. }));
         assert_eq!(done, [20.0]);
     }
@@ -229,8 +273,14 @@ fn versions_are_spread_apart_from_each_other() {
     assert_eq!(run(&text("")).0.view().services[0].ready, 2);
     assert_eq!(run(&text("")).0.view().services[0].updated, 2);
     let view = run(&text(", match_label_keys: [pod-template-hash]")).0.view();
-    assert!((view.services[0].ready, view.services[0].updated, view.services[0].containers) == (2, 2, 2));
-    assert_eq!(container_nodes(&view).into_values().collect::<std::collections::BTreeSet<_>>().len(), 2);
+    assert!(
+        (view.services[0].ready, view.services[0].updated, view.services[0].containers)
+            == (2, 2, 2)
+    );
+    assert_eq!(
+        container_nodes(&view).into_values().collect::<std::collections::BTreeSet<_>>().len(),
+        2
+    );
 }
 
 #[test]
@@ -247,7 +297,11 @@ fn soft_spreads_over_a_label_that_no_node_has_leave_the_others_in_force() {
     let nodes = |optional| {
         let (world, _) = run(&text(optional));
         let view = world.view();
-        container_nodes(&view).into_values().map(str::to_owned).collect::<std::collections::BTreeSet<_>>().len()
+        container_nodes(&view)
+            .into_values()
+            .map(str::to_owned)
+            .collect::<std::collections::BTreeSet<_>>()
+            .len()
     };
     assert_eq!(nodes(true), 3);
     assert_eq!(nodes(false), 1);

@@ -6,7 +6,8 @@ use switchyard_world::expect::{claims, metric_value};
 use switchyard_world::world::World;
 
 /// A scenario fragment that lets `web` serve the class `a`, without any scaling within a test.
-const WEB_SERVES_CLASS_A: &str = "autoscale: {services: [{service: web, class: a, max: 9, target: 70, every: 1h}]},";
+const WEB_SERVES_CLASS_A: &str =
+    "autoscale: {services: [{service: web, class: a, max: 9, target: 70, every: 1h}]},";
 
 fn run(parts: &[&str]) -> (Scenario, World) {
     let scenario = Scenario::parse(&format!("{{version: 1, {}}}", parts.concat())).unwrap();
@@ -40,7 +41,10 @@ fn services_share_a_processor_by_their_requests_and_one_misses_its_deadline() {
         services: [{name: x, requests: {cpu: 0.25}}, {name: y, requests: {cpu: 0.75}}],
         autoscale: {services: [{service: x, class: a, max: 1, target: 70}, {service: y, class: b, max: 1, target: 70}]},
         workload: [{class: a, deadline: 5s, tasks: [{work: 3s}]}, {class: b, deadline: 5s, tasks: [{work: 3s}]}]";
-    check(&[text], &[("classes.a.turnaround.max", 6.0), ("classes.b.turnaround.max", 4.0), ("missed", 1.0)]);
+    check(
+        &[text],
+        &[("classes.a.turnaround.max", 6.0), ("classes.b.turnaround.max", 4.0), ("missed", 1.0)],
+    );
 }
 
 /// The slices begin at 0, 1.5, 3 and 4.5 s, so the requests wait 2 and 3.5 s.
@@ -49,7 +53,10 @@ fn context_switches_in_a_replica_on_a_slow_node() {
     let text = "until: 10s, nodes: [{speed: 0.5}], services: [{name: web, requests: {cpu: 1}}],
         policies: {queue: {round_robin: {quantum: 1s, context_switch: 500ms}}},
         workload: [{class: a, tasks: [{work: 1s}, {work: 1s}]}]";
-    check(&[WEB_SERVES_CLASS_A, text], &[("all.wait.mean", 2.75), ("all.response.max", 1.5), ("makespan", 5.5)]);
+    check(
+        &[WEB_SERVES_CLASS_A, text],
+        &[("all.wait.mean", 2.75), ("all.response.max", 1.5), ("makespan", 5.5)],
+    );
 }
 
 /// Each replica runs 1 request and lets 1 wait. The plain task has a queue of its own.
@@ -74,7 +81,11 @@ fn round_robin_takes_turns_among_replicas_and_among_the_nodes_that_they_call() {
                    {class: db, service: {fixed: 50ms}, nodes: [db1, db2]}]";
     check(
         &[WEB_SERVES_CLASS_A, text],
-        &[("workers.w1.finished", 8.0), ("workers.db1.finished", 6.0), ("clients.latency.max", 0.15)],
+        &[
+            ("workers.w1.finished", 8.0),
+            ("workers.db1.finished", 6.0),
+            ("clients.latency.max", 0.15),
+        ],
     );
 }
 
@@ -104,7 +115,10 @@ fn a_request_returns_from_io_and_preempts_another() {
     let text = "until: 10s, nodes: [{}], services: [{name: web, requests: {cpu: 1}}],
         policies: {queue: {priority: {preemptive: true}}},
         workload: [{class: a, tasks: [{work: 2s, io: {every: 1s, length: 3s}}, {work: 4s, priority: 1}]}]";
-    check(&[WEB_SERVES_CLASS_A, text], &[("mean_waiting", 0.2), ("mean_in_system", 1.1), ("tasks.preempted", 1.0)]);
+    check(
+        &[WEB_SERVES_CLASS_A, text],
+        &[("mean_waiting", 0.2), ("mean_in_system", 1.1), ("tasks.preempted", 1.0)],
+    );
 }
 
 /// 8 wide tasks go to 2 nodes and 8 narrow ones to 4. They use 2.4 of 5 × 20 + 10 processor seconds.
@@ -113,7 +127,10 @@ fn tasks_of_two_widths_take_turns_and_a_removed_node_counts_for_its_time() {
     let text = "until: 20s, nodes: [{count: 2, cpu: 2}, {count: 2}], script: [{at: 10s, remove_node: w4}],
         workload: [{class: a, cpu: 2, limit: 8, arrivals: {deterministic: {every: 1s}}, service: {fixed: 100ms}},
                    {class: b, limit: 8, arrivals: {deterministic: {every: 1s}}, service: {fixed: 100ms}}]";
-    check(&[text], &[("workers.w1.finished", 6.0), ("workers.w3.finished", 2.0), ("utilisation", 2.4 / 110.0)]);
+    check(
+        &[text],
+        &[("workers.w1.finished", 6.0), ("workers.w3.finished", 2.0), ("utilisation", 2.4 / 110.0)],
+    );
 }
 
 /// The disruption budget blocks the drains. The removed replica finishes 1 request and hands 1 over, so the requests take 2, 2, 4 and 6 s.
@@ -132,7 +149,10 @@ fn earliest_deadline_first_in_a_throttled_replica() {
     let text =
         "until: 10s, nodes: [{}], services: [{name: web, limits: {cpu: 0.5}, placed_on: [w1]}], policies: {queue: edf},
         workload: [{class: a, tasks: [{work: 1s, deadline: 7s}, {work: 2s, deadline: 4s}, {work: 1s, deadline: 5s}]}]";
-    check(&[WEB_SERVES_CLASS_A, text], &[("missed", 2.0), ("all.max_lateness", 1.0), ("all.turnaround.mean", 6.0)]);
+    check(
+        &[WEB_SERVES_CLASS_A, text],
+        &[("missed", 2.0), ("all.max_lateness", 1.0), ("all.turnaround.mean", 6.0)],
+    );
 }
 
 /// 8 requests split 3 to 1. Each takes 0.2 s in its tier and 0.2 s on the database of half speed.
@@ -141,7 +161,14 @@ fn weights_hold_in_a_tier_before_a_slow_database() {
     let text = "until: 10s, nodes: [{weight: 3}, {}, {name: db, speed: 0.5}], policies: {balance: smooth_weighted_round_robin},
         workload: [{class: a, limit: 8, arrivals: {deterministic: {every: 1s}}, service: {fixed: 200ms}, calls: db, nodes: [w1, w2]},
                    {class: db, service: {fixed: 100ms}, nodes: [db]}]";
-    check(&[text], &[("workers.w1.finished", 6.0), ("clients.latency.max", 0.4), ("workers.db.utilisation", 0.16)]);
+    check(
+        &[text],
+        &[
+            ("workers.w1.finished", 6.0),
+            ("clients.latency.max", 0.4),
+            ("workers.db.utilisation", 0.16),
+        ],
+    );
 }
 
 /// The task loses 1 s of work on `w1`, then takes 4 s and 1 s of I/O on `w2`. The nodes exist for 1 and 10 s.
@@ -149,16 +176,29 @@ fn weights_hold_in_a_tier_before_a_slow_database() {
 fn a_task_with_io_begins_anew_when_its_node_is_removed() {
     let text = "until: 10s, nodes: [{count: 2}], script: [{at: 1s, remove_node: w1}],
         workload: [{tasks: [{work: 4s, io: {every: 2s, length: 1s}}]}]";
-    check(&[text], &[("makespan", 6.0), ("all.wait.max", 0.0), ("tasks.requeued", 1.0), ("utilisation", 5.0 / 11.0)]);
+    check(
+        &[text],
+        &[
+            ("makespan", 6.0),
+            ("all.wait.max", 0.0),
+            ("tasks.requeued", 1.0),
+            ("utilisation", 5.0 / 11.0),
+        ],
+    );
 }
 
 /// The second request times out at 1.5 s, runs in vain until 2 s, and is tried again from 2.5 to 3.5 s.
 #[test]
 fn a_timeout_in_a_replica_s_queue_wastes_an_attempt() {
-    let text = "until: 10s, nodes: [{}], services: [{name: web, requests: {cpu: 1}, placed_on: [w1]}],
+    let text =
+        "until: 10s, nodes: [{}], services: [{name: web, requests: {cpu: 1}, placed_on: [w1]}],
         policies: {client: {timeout: 1.5s}, retry: {fixed: {attempts: 2, base: 1s}}},
         workload: [{class: a, tasks: [{work: 1s}, {work: 1s}]}]";
-    let expected = [("clients.amplification", 1.5), ("clients.wasted", 1.0 / 3.0), ("clients.latency.max", 3.5)];
+    let expected = [
+        ("clients.amplification", 1.5),
+        ("clients.wasted", 1.0 / 3.0),
+        ("clients.latency.max", 3.5),
+    ];
     check(&[WEB_SERVES_CLASS_A, text], &expected);
 }
 
@@ -182,7 +222,8 @@ fn processor_sharing_within_replicas_that_share_a_processor() {
 /// The bucket has 2 tokens for the 5 requests of both sources.
 #[test]
 fn a_rate_limit_covers_both_sources_of_a_service() {
-    let text = "until: 10s, nodes: [{}], services: [{name: web, requests: {cpu: 1}, placed_on: [w1]}],
+    let text =
+        "until: 10s, nodes: [{}], services: [{name: web, requests: {cpu: 1}, placed_on: [w1]}],
         policies: {admit: {token_bucket: {burst: 2, rate: 0.01}}},
         workload: [{class: a, tasks: [{work: 1s}, {work: 1s}, {work: 1s}]},
                    {class: a, tasks: [{arrival: 1s, work: 1s}, {arrival: 1s, work: 1s}]}]";
@@ -197,7 +238,10 @@ fn a_rate_limit_covers_both_sources_of_a_service() {
 fn a_context_switch_costs_a_deadline_under_late_binding() {
     let text = "until: 10s, nodes: [{}], policies: {binding: late, queue: {round_robin: {quantum: 1s, context_switch: 500ms}}},
         workload: [{tasks: [{work: 2s}, {work: 1s, deadline: 2s}]}]";
-    check(&[text], &[("missed", 1.0), ("all.max_lateness", 0.5), ("mean_waiting", 0.35), ("utilisation", 0.3)]);
+    check(
+        &[text],
+        &[("missed", 1.0), ("all.max_lateness", 0.5), ("mean_waiting", 0.35), ("utilisation", 0.3)],
+    );
 }
 
 /// After a pause of 2 s the request would end at 5 s. At 4.5 s it is open and 0.5 s overdue.
@@ -205,7 +249,10 @@ fn a_context_switch_costs_a_deadline_under_late_binding() {
 fn a_paused_replica_has_an_overdue_request_at_the_end() {
     let text = "until: 4.5s, nodes: [{}], services: [{name: web, requests: {cpu: 1}, placed_on: [w1]}],
         script: [{at: 1s, pause: w1}, {at: 3s, resume: w1}], workload: [{class: a, tasks: [{work: 3s, deadline: 4s}]}]";
-    check(&[WEB_SERVES_CLASS_A, text], &[("missed", 1.0), ("all.max_lateness", 0.5), ("mean_in_system", 1.0)]);
+    check(
+        &[WEB_SERVES_CLASS_A, text],
+        &[("missed", 1.0), ("all.max_lateness", 0.5), ("mean_in_system", 1.0)],
+    );
 }
 
 /// A container holds 1 of 3 processors and a task another until 2 s, so the gang runs from 2 to 3 s.
@@ -214,12 +261,16 @@ fn a_gang_waits_for_a_task_beside_a_container() {
     let text = "until: 10s, nodes: [{cpu: 3}], policies: {binding: late}, workload: [{tasks: [{work: 2s}]}],
         services: [{name: db, requests: {cpu: 1}, placed_on: [w1]}],
         batch: {jobs: [{name: j, arrival: 0.5s, stages: [{tasks: 2, gang: 2, service: {fixed: 1s}}]}]}";
-    check(&[text], &[("jobs.j.wait", 1.5), ("jobs.j.turnaround", 2.5), ("utilisation", 14.0 / 30.0)]);
+    check(
+        &[text],
+        &[("jobs.j.wait", 1.5), ("jobs.j.turnaround", 2.5), ("utilisation", 14.0 / 30.0)],
+    );
 }
 
 #[test]
 fn replicas_that_start_together_share_the_requests_that_wait() {
-    let text = "until: 10s, nodes: [{count: 2}], services: [{name: web, replicas: 2, requests: {cpu: 1}}],
+    let text =
+        "until: 10s, nodes: [{count: 2}], services: [{name: web, replicas: 2, requests: {cpu: 1}}],
         workload: [{class: a, tasks: [{work: 1s}, {work: 1s}]}]";
     check(&[WEB_SERVES_CLASS_A, text], &[("makespan", 1.0)]);
 }
@@ -242,7 +293,8 @@ fn a_commit_takes_1_round_trip_wherever_the_client_is() {
     for leader in ["n1", "n2"] {
         let text = "until: 3s, control: raft, compare: {}, nodes: [], network: {latency: {fixed: 100us}, region: a,
             control: [a, b, c], regions: {a: {b: 30ms, c: 30ms}, b: {c: 30ms}}}, script: [{at: 0s, timeout: ";
-        let trips = metric_value(&run(&[text, leader, "}]"]).1.view(), "probe.round_trips").unwrap();
+        let trips =
+            metric_value(&run(&[text, leader, "}]"]).1.view(), "probe.round_trips").unwrap();
         assert!((0.95..1.2).contains(&trips), "{leader}: {trips}");
     }
 }

@@ -35,7 +35,9 @@ fn bars(trace: &Trace) -> Vec<(u32, u64, u64)> {
             EventKind::TaskFinished { task, .. } | EventKind::TaskPreempted { task, .. } => {
                 let start = running.remove(&task).unwrap();
                 match bars.last_mut() {
-                    Some((last_task, _, end)) if *last_task == task.0 && *end == start => *end = event.at.0,
+                    Some((last_task, _, end)) if *last_task == task.0 && *end == start => {
+                        *end = event.at.0
+                    }
                     _ => bars.push((task.0, start, event.at.0)),
                 }
             }
@@ -84,7 +86,9 @@ fn single_worker_schedule_is_the_same_under_early_and_late_binding() {
         for _ in 0..20 {
             let tasks = tasks(&mut rng, 9, 1);
             let chart = |binding: &str| {
-                let head = format!("version: 1\nnodes: [{{cpu: 1}}]\npolicies: {{binding: {binding}, queue: {key}}}\n");
+                let head = format!(
+                    "version: 1\nnodes: [{{cpu: 1}}]\npolicies: {{binding: {binding}, queue: {key}}}\n"
+                );
                 bars(&run(&format!("{head}workload:\n  - tasks:\n{tasks}")).1)
             };
             assert_eq!(chart("early"), chart("late"), "{key}\n{tasks}");
@@ -96,9 +100,12 @@ fn single_worker_schedule_is_the_same_under_early_and_late_binding() {
 fn every_discipline_completes_all_tasks_on_several_nodes() {
     let mut rng = Rng::stream(6, "nodes");
     for key in discipline_keys() {
-        for (binding, extra_policies) in
-            [("early", ""), ("late", ""), ("late", ", place: best_fit"), ("late", ", predict: estimate")]
-        {
+        for (binding, extra_policies) in [
+            ("early", ""),
+            ("late", ""),
+            ("late", ", place: best_fit"),
+            ("late", ", predict: estimate"),
+        ] {
             let tasks = tasks(&mut rng, 40, 3);
             let (view, _) = run(&format!(
                 "version: 1\nuntil: 1h\nnodes: [{{cpu: 3}}, {{cpu: 4, speed: 0.5}}]\npolicies: {{binding: {binding}, queue: {key}{extra_policies}}}\nworkload:\n  - tasks:\n{tasks}"
@@ -117,7 +124,10 @@ fn discipline_can_be_switched_at_any_time() {
             .enumerate()
             .map(|(index, other)| {
                 let at = 3 * index + 1;
-                format!("  - {{at: {at}s, set_queue: {other}}}\n  - {{at: {}s, set_queue: {key}}}\n", at + 1)
+                format!(
+                    "  - {{at: {at}s, set_queue: {other}}}\n  - {{at: {}s, set_queue: {key}}}\n",
+                    at + 1
+                )
             })
             .filter(|step| !step.starts_with(&format!("  - {{at: 1s, set_queue: {key}}}")))
             .collect();
@@ -161,7 +171,8 @@ workload:
   - class: urgent
     tasks: [{name: e, arrival: 2s, work: 1s, cpu: 3, priority: 1}]
 ");
-    let stopped = trace.iter().filter(|event| matches!(event.kind, EventKind::TaskPreempted { .. }));
+    let stopped =
+        trace.iter().filter(|event| matches!(event.kind, EventKind::TaskPreempted { .. }));
     let stopped: Vec<_> = stopped.map(|event| event.at.0 / 1_000_000).collect();
     assert_eq!(stopped, [2, 2]);
     let started = trace.iter().filter_map(|event| match event.kind {
@@ -187,7 +198,9 @@ workload:
     let started: Vec<_> = trace
         .iter()
         .filter_map(|event| match event.kind {
-            EventKind::TaskStarted { task, node, .. } => Some((event.at.0 / 1_000_000, task.0, node.0)),
+            EventKind::TaskStarted { task, node, .. } => {
+                Some((event.at.0 / 1_000_000, task.0, node.0))
+            }
             _ => None,
         })
         .collect();
@@ -220,7 +233,9 @@ fn late_starts_and_preemptions(trace: &Trace) -> (Vec<u64>, usize) {
     for event in trace.iter() {
         match event.kind {
             EventKind::TaskArrived { task, class, .. } if class.0 == 1 => late.push(task),
-            EventKind::TaskStarted { task, attempt: 1, .. } if late.contains(&task) => starts.push(event.at.0),
+            EventKind::TaskStarted { task, attempt: 1, .. } if late.contains(&task) => {
+                starts.push(event.at.0)
+            }
             EventKind::TaskPreempted { .. } => preempted += 1,
             _ => {}
         }
@@ -245,7 +260,8 @@ workload:
 #[test]
 fn a_later_tenant_gets_its_share_back_within_a_second() {
     for key in ["max_min", "drf"] {
-        let (starts, preempted) = late_starts_and_preemptions(&run(&late_tenant_scenario(key, "weight: 1", "")).1);
+        let (starts, preempted) =
+            late_starts_and_preemptions(&run(&late_tenant_scenario(key, "weight: 1", "")).1);
         assert_eq!(starts[0] / 1_000_000, 3_600, "{key} without reclaim");
         assert_eq!(preempted, 0, "{key} without reclaim");
         let queue = format!("{{{key}: {{reclaim: true}}}}");
@@ -254,11 +270,15 @@ fn a_later_tenant_gets_its_share_back_within_a_second() {
             [("weight: 1", 4, 4), ("weight: 3", 6, 6), ("cpu: 2", 2, 4), ("cpu: 3", 1, 3)]
         {
             for rest in ["until: 62s", "until: 62s\ncontrol: {raft: {nodes: 3}}"] {
-                let (starts, preempted) =
-                    late_starts_and_preemptions(&run(&late_tenant_scenario(&queue, late_settings, rest)).1);
+                let (starts, preempted) = late_starts_and_preemptions(
+                    &run(&late_tenant_scenario(&queue, late_settings, rest)).1,
+                );
                 assert_eq!(starts.len(), share, "{key}, {late_settings}, {rest}");
                 assert_eq!(preempted, victims, "{key}, {late_settings}, {rest}");
-                assert!(starts.iter().all(|start| *start < 61_000_000), "{key}, {late_settings}, {rest}: {starts:?}");
+                assert!(
+                    starts.iter().all(|start| *start < 61_000_000),
+                    "{key}, {late_settings}, {rest}: {starts:?}"
+                );
             }
         }
     }

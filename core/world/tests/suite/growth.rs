@@ -61,6 +61,9 @@ fn decides() {
 /// Checks that no placement policy's cost grows too fast with the length of the queue.
 #[test]
 fn no_cost_bends_upwards() {
-    let row = |policy: PlacePolicy| Row { policy: policy.key().to_owned(), window: policy.build().window() as u32 };
+    let row = |policy: PlacePolicy| Row {
+        policy: policy.key().to_owned(),
+        window: policy.build().window() as u32,
+    };
     assert_cost_scales("place", &policies().map(row).collect::<Vec<_>>(), TURNS);
 }

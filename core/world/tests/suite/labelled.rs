@@ -54,7 +54,8 @@ fn labels_match_added_nodes_and_node_names_take_precedence() {
         ("crash: rack=r2", "crash: c"),
         ("crash: kubernetes.io/hostname=k=v", "crash: k=v"),
     ] {
-        let [by_label, by_name] = [label, name].map(|step| fingerprint(&format!("{joins}, {{at: 2s, {step}}}")));
+        let [by_label, by_name] =
+            [label, name].map(|step| fingerprint(&format!("{joins}, {{at: 2s, {step}}}")));
         assert_eq!(by_label, by_name, "{label}");
     }
 }
@@ -66,7 +67,10 @@ fn a_label_that_no_node_has_is_refused() {
             "{at: 2s, crash: rack=r2}",
             "script.0.crash: at 2s no node has the label \"rack=r2\" (did you mean \"rack=r1\"?)",
         ),
-        ("{at: 2s, stall: {node: x=y, for: 1s}}", "script.0.stall.node: at 2s no node has the label"),
+        (
+            "{at: 2s, stall: {node: x=y, for: 1s}}",
+            "script.0.stall.node: at 2s no node has the label",
+        ),
         ("{at: 1s, remove_node: rack=r1}, {at: 2s, crash: rack=r1}", "no node has the label"),
         ("{at: 1s, remove_node: rack=r1}, {at: 2s, crash: a1}", "a1 was taken out of service"),
         ("{at: 2s, partition: [[rack=r1], [a2]]}", "a2 is in two groups"),
@@ -77,5 +81,8 @@ fn a_label_that_no_node_has_is_refused() {
     }
     let world = World::new(&scenario("").unwrap()).unwrap();
     assert_eq!(world.allows(&Input::Crash("rack=r1".to_owned())), Ok(()));
-    assert_eq!(world.allows(&Input::Crash("x=y".to_owned())).unwrap_err(), "no node has the label \"x=y\"");
+    assert_eq!(
+        world.allows(&Input::Crash("x=y".to_owned())).unwrap_err(),
+        "no node has the label \"x=y\""
+    );
 }

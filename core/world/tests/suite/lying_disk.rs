@@ -48,18 +48,25 @@ fn a_lost_vote_elects_two_leaders_in_one_term() {
     assert_eq!(violation.term.0, 1);
     let event = trace.iter().find(|event| matches!(event.kind, EventKind::Broken { .. })).unwrap();
     let cause = trace.get(event.cause.unwrap()).unwrap();
-    assert!(matches!(cause.kind, EventKind::Consensus { .. } | EventKind::MessageDelivered { .. }), "{cause:?}");
+    assert!(
+        matches!(cause.kind, EventKind::Consensus { .. } | EventKind::MessageDelivered { .. }),
+        "{cause:?}"
+    );
     assert!(trace.iter().any(|event| matches!(event.kind, EventKind::DiskForgot { writes: 1.. })));
     let view = world.view();
     assert_eq!(view.broken, Some(violation));
     assert_eq!(view.broken_at, Some(event.seq));
-    assert_eq!(view.control.iter().map(|node| node.disk_forgot > 0).collect::<Vec<_>>(), [false, true, false]);
+    assert_eq!(
+        view.control.iter().map(|node| node.disk_forgot > 0).collect::<Vec<_>>(),
+        [false, true, false]
+    );
 }
 
 #[test]
 fn a_lost_entry_elects_a_leader_without_what_was_committed() {
     // The two lost writes are the task's submission and its assignment. The vote in term 1 is older and survives.
-    let text = between_two_majorities("1s", "2").replace("timeout: n3}", "timeout: n3}\n  - {at: 1100ms, timeout: n3}");
+    let text = between_two_majorities("1s", "2")
+        .replace("timeout: n3}", "timeout: n3}\n  - {at: 1100ms, timeout: n3}");
     let (world, _) = run(&text);
     let Violation { invariant, replica, term, index } = world.violation().unwrap();
     assert_eq!(invariant, Invariant::LeaderCompleteness);

@@ -47,8 +47,10 @@ workload:
 fn round_robin_is_unaffected_by_the_predictor() {
     let fingerprint = |predict: &str| {
         let mut fingerprint = Fingerprint::default();
-        world(&two_class_scenario(&format!("queue: {{round_robin: {{quantum: 1s}}}}, predict: {predict}")))
-            .run(Time::NEVER, &mut fingerprint);
+        world(&two_class_scenario(&format!(
+            "queue: {{round_robin: {{quantum: 1s}}}}, predict: {predict}"
+        )))
+        .run(Time::NEVER, &mut fingerprint);
         fingerprint.to_string()
     };
     for entry in Predict::TABLE {
@@ -60,19 +62,25 @@ fn round_robin_is_unaffected_by_the_predictor() {
 fn every_task_does_its_true_work_whatever_was_predicted() {
     for entry in Predict::TABLE {
         for queue in ["sjf", "srtf", "least_laxity", "{wspt: {preemptive: true}}", "lpt"] {
-            let (view, trace) =
-                run(&two_class_scenario(&format!("binding: late, queue: {queue}, predict: {}", entry.key)));
+            let (view, trace) = run(&two_class_scenario(&format!(
+                "binding: late, queue: {queue}, predict: {}",
+                entry.key
+            )));
             assert_eq!(view.tally.completed, 260);
             let mut work = vec![0; 260];
             let mut left = vec![None; 260];
             for event in trace.iter() {
                 match event.kind {
-                    EventKind::TaskArrived { task, work: total, .. } => work[task.index()] = total.0,
+                    EventKind::TaskArrived { task, work: total, .. } => {
+                        work[task.index()] = total.0
+                    }
                     EventKind::TaskStarted { task, remaining, .. } => {
                         let expected = left[task.index()].unwrap_or(work[task.index()]);
                         assert_eq!(remaining.0, expected, "{} {queue}", entry.key);
                     }
-                    EventKind::TaskPreempted { task, remaining, .. } => left[task.index()] = Some(remaining.0),
+                    EventKind::TaskPreempted { task, remaining, .. } => {
+                        left[task.index()] = Some(remaining.0)
+                    }
                     _ => {}
                 }
             }
@@ -139,14 +147,19 @@ workload:
 #[test]
 fn predictors_survive_policy_switches_and_leader_changes() {
     for entry in Predict::TABLE {
-        let script =
-            format!("script:\n  - {{at: 20s, set_predict: {}}}\n  - {{at: 60s, set_predict: exact}}\n", entry.key);
+        let script = format!(
+            "script:\n  - {{at: 20s, set_predict: {}}}\n  - {{at: 60s, set_predict: exact}}\n",
+            entry.key
+        );
         let (view, _) = run(&(two_class_scenario("queue: sjf, predict: percentile")
-            + &script.replace("set_predict: percentile", "set_predict: {percentile: {percent: 50}}")));
+            + &script
+                .replace("set_predict: percentile", "set_predict: {percentile: {percent: 50}}")));
         assert_eq!(view.tally.completed, 260, "{}", entry.key);
         let control = "control: {raft: {nodes: 3}}\n";
-        let policies =
-            format!("binding: late, queue: sjf, predict: {}, detect: {{heartbeat: 500ms, timeout: 2s}}", entry.key);
+        let policies = format!(
+            "binding: late, queue: sjf, predict: {}, detect: {{heartbeat: 500ms, timeout: 2s}}",
+            entry.key
+        );
         let text = two_class_scenario(&policies).replace("nodes: [", &format!("{control}nodes: ["))
             + "script:\n  - {at: 30s, crash: leader}\n";
         let (view, _) = run(&text);
@@ -158,12 +171,15 @@ fn predictors_survive_policy_switches_and_leader_changes() {
 fn cloned_world_continues_like_the_original() {
     let bandits = ["ucb1", "thompson", "epsilon_greedy"]
         .map(|algorithm| format!("balance: {{bandit: {{algorithm: {algorithm}}}}}"));
-    let predictors = Predict::TABLE.iter().map(|entry| format!("queue: sjf, balance: greedy, predict: {}", entry.key));
+    let predictors = Predict::TABLE
+        .iter()
+        .map(|entry| format!("queue: sjf, balance: greedy, predict: {}", entry.key));
     for policies in predictors.chain(bandits) {
         let mut original = world(&two_class_scenario(&policies));
         original.run(Time(60_000_000), &mut ());
         let mut copy = original.clone();
-        let [mut original_fingerprint, mut copy_fingerprint] = [Fingerprint::default(), Fingerprint::default()];
+        let [mut original_fingerprint, mut copy_fingerprint] =
+            [Fingerprint::default(), Fingerprint::default()];
         original.run(Time::NEVER, &mut original_fingerprint);
         copy.run(Time::NEVER, &mut copy_fingerprint);
         assert_eq!(original_fingerprint.to_string(), copy_fingerprint.to_string(), "{policies}");

@@ -8,7 +8,9 @@ use switchyard_world::world::World;
 
 /// Runs one service `web` on one node for `until` seconds.
 fn run(service: &str, until: u32) -> (World, Trace) {
-    let text = format!("version: 1\nnodes: [{{cpu: 8}}]\nuntil: {until}s\nservices: [{{name: web, {service}}}]\n");
+    let text = format!(
+        "version: 1\nnodes: [{{cpu: 8}}]\nuntil: {until}s\nservices: [{{name: web, {service}}}]\n"
+    );
     let scenario = Scenario::parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
     let mut world = World::new(&scenario).unwrap();
     let mut trace = Trace::new(1_000_000);
@@ -17,7 +19,11 @@ fn run(service: &str, until: u32) -> (World, Trace) {
 }
 
 fn event_times(trace: &Trace, predicate: impl Fn(&EventKind) -> bool) -> Vec<f64> {
-    trace.iter().filter(|event| predicate(&event.kind)).map(|event| event.at.as_secs_f64()).collect()
+    trace
+        .iter()
+        .filter(|event| predicate(&event.kind))
+        .map(|event| event.at.as_secs_f64())
+        .collect()
 }
 
 fn starts(trace: &Trace) -> Vec<f64> {
@@ -43,11 +49,20 @@ fn container_becomes_ready_when_its_checks_pass() {
         ("readiness: {delay: 5s, interval: 10s, successes: 3}", Some(25.0)),
         // Passing liveness does not make a container ready, and readiness does not wait for the liveness probe.
         ("start: 4s, liveness: {delay: 100s, interval: 10s}", Some(4.0)),
-        ("start: 4s, liveness: {delay: 0, interval: 10s, retries: 9}, readiness: {delay: 7s, interval: 1s}", Some(7.0)),
+        (
+            "start: 4s, liveness: {delay: 0, interval: 10s, retries: 9}, readiness: {delay: 7s, interval: 1s}",
+            Some(7.0),
+        ),
         // The other probes' delays begin when the startup probe has passed, at 10 s.
         ("start: 4s, startup: {delay: 0, interval: 10s}", Some(10.0)),
-        ("start: 4s, startup: {delay: 0, interval: 10s}, readiness: {delay: 5s, interval: 10s}", Some(15.0)),
-        ("start: 4s, startup: {delay: 0, interval: 10s}, liveness: {delay: 50s, interval: 10s}", Some(10.0)),
+        (
+            "start: 4s, startup: {delay: 0, interval: 10s}, readiness: {delay: 5s, interval: 10s}",
+            Some(15.0),
+        ),
+        (
+            "start: 4s, startup: {delay: 0, interval: 10s}, liveness: {delay: 50s, interval: 10s}",
+            Some(10.0),
+        ),
         ("start: 400s, readiness: {delay: 0, interval: 10s}", None),
         // Docker: every 5 s in the start period, then every 30 s.
         ("start: 7s, health: {start_period: 60s, start_interval: 5s}", Some(10.0)),
@@ -69,7 +84,12 @@ fn startup_and_liveness_start_a_container_again_and_readiness_does_not() {
         (format!("start: 25s, liveness: {probe}"), vec![0.0, 30.0]),
         (format!("start: 25s, readiness: {probe}"), vec![0.0]),
         // The other probes wait until the startup probe passes at 30 s, and then they pass too.
-        (format!("start: 25s, liveness: {probe}, startup: {{delay: 0, interval: 10s, retries: 5}}"), vec![0.0]),
+        (
+            format!(
+                "start: 25s, liveness: {probe}, startup: {{delay: 0, interval: 10s, retries: 5}}"
+            ),
+            vec![0.0],
+        ),
     ] {
         let (_, trace) = run(&service, 45);
         assert_eq!(starts(&trace), expected, "{service}");
@@ -84,8 +104,14 @@ fn hung_container_is_unready_until_liveness_restarts_it() {
         200,
     );
     // Readiness is checked at 25 s and times out at 26 s. Liveness is checked at 30, 41 and 52 s, timing out 1 s later each time.
-    assert_eq!(event_times(&trace, |kind| matches!(kind, EventKind::ContainerUnready { .. })), [26.0]);
-    assert_eq!(event_times(&trace, |kind| matches!(kind, EventKind::ContainerUnhealthy { .. })), [53.0]);
+    assert_eq!(
+        event_times(&trace, |kind| matches!(kind, EventKind::ContainerUnready { .. })),
+        [26.0]
+    );
+    assert_eq!(
+        event_times(&trace, |kind| matches!(kind, EventKind::ContainerUnhealthy { .. })),
+        [53.0]
+    );
     assert_eq!(starts(&trace), [0.0, 53.0], "at once the first time");
     assert_eq!(world.view().services[0].ready, 1);
 }
@@ -94,7 +120,10 @@ fn hung_container_is_unready_until_liveness_restarts_it() {
 fn a_container_marked_as_unhealthy_goes_on_and_recovers() {
     let service = "start: 100s, health: {interval: 10s, retries: 3, unhealthy: mark}";
     let (world, trace) = run(service, 95);
-    assert_eq!(event_times(&trace, |kind| matches!(kind, EventKind::ContainerUnready { .. })), [30.0]);
+    assert_eq!(
+        event_times(&trace, |kind| matches!(kind, EventKind::ContainerUnready { .. })),
+        [30.0]
+    );
     assert_eq!(world.view().containers[0].status, ContainerStatus::Unhealthy);
     assert_eq!(world.view().services[0].ready, 0);
     let (world, trace) = run(service, 200);
@@ -118,10 +147,12 @@ fn waits_before_restarts_are_those_of_the_kubelet_and_of_docker() {
 
 #[test]
 fn zero_retries_differs_from_an_unset_retry_limit() {
-    let (world, _) = run("restart: {policy: on_failure, retries: 0}, fails: {after: {fixed: 1s}}", 100);
+    let (world, _) =
+        run("restart: {policy: on_failure, retries: 0}, fails: {after: {fixed: 1s}}", 100);
     assert_eq!(world.view().services[0].failed, 1);
     assert_eq!(world.view().services[0].restarts, 0);
-    let (world, _) = run("restart: {policy: on_failure, first: 0}, fails: {after: {fixed: 1s}, times: 4}", 100);
+    let (world, _) =
+        run("restart: {policy: on_failure, first: 0}, fails: {after: {fixed: 1s}, times: 4}", 100);
     assert_eq!(world.view().services[0].ready, 1);
     assert_eq!(world.view().services[0].restarts, 4);
 }
@@ -132,14 +163,20 @@ fn job_backoff_limit_counts_failures_of_all_containers() {
     let job = "kind: job, replicas: 2, work: 10s, restart: {first: 0}, fails: {after: {fixed: 1s}}";
     for (limit, at) in [(0, 1.0), (1, 1.0), (2, 1.0), (3, 2.0), (4, 2.0)] {
         let (world, trace) = run(&format!("{job}, backoff_limit: {limit}"), 100);
-        assert_eq!(event_times(&trace, |kind| matches!(kind, EventKind::ServiceFailed { .. })), [at], "{limit}");
+        assert_eq!(
+            event_times(&trace, |kind| matches!(kind, EventKind::ServiceFailed { .. })),
+            [at],
+            "{limit}"
+        );
         let view = world.view();
         assert!(view.services[0].gave_up, "{limit}: {:?}", view.containers);
         assert!(view.containers.is_empty(), "{limit}: {:?}", view.containers);
         assert_eq!(view.workers[0].used[0], 0.0);
     }
-    let (world, _) =
-        run("kind: job, replicas: 2, work: 10s, backoff_limit: 3, fails: {after: {fixed: 1s}, times: 1}", 99);
+    let (world, _) = run(
+        "kind: job, replicas: 2, work: 10s, backoff_limit: 3, fails: {after: {fixed: 1s}, times: 1}",
+        99,
+    );
     assert!(!world.view().services[0].gave_up);
     assert_eq!(world.view().services[0].completed, 2);
 }

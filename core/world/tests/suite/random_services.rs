@@ -29,7 +29,8 @@ fn scenario(seed: u64) -> String {
     let nodes = 2 + rng.below(4);
     for _ in 0..nodes {
         let limit = choose(rng, &["", ", containers: 4", ", extended: {gpu: 2}"]);
-        let labels_or_taints = choose(rng, &["", "", ", labels: {zone: a}", ", taints: [{key: dedicated}]"]);
+        let labels_or_taints =
+            choose(rng, &["", "", ", labels: {zone: a}", ", taints: [{key: dedicated}]"]);
         writeln!(text, "- {{cpu: {}{limit}{labels_or_taints}}}", 2 + rng.below(4)).unwrap();
     }
     text += "services:\n";
@@ -37,27 +38,62 @@ fn scenario(seed: u64) -> String {
     for number in 0..services {
         let kind = choose(
             rng,
-            &["", "", "", "kind: daemon, ", "kind: job, work: 20s, ", "kind: job, work: 9s, backoff_limit: 3, "],
+            &[
+                "",
+                "",
+                "",
+                "kind: daemon, ",
+                "kind: job, work: 20s, ",
+                "kind: job, work: 9s, backoff_limit: 3, ",
+            ],
         );
-        let count = if kind.contains("daemon") { String::new() } else { format!("replicas: {}, ", 1 + rng.below(5)) };
+        let count = if kind.contains("daemon") {
+            String::new()
+        } else {
+            format!("replicas: {}, ", 1 + rng.below(5))
+        };
         let check = "{delay: 1s, interval: 3s, timeout: 1s, retries: 2}";
         let checks = choose(
             rng,
-            &["", "readiness: ?, ", "liveness: ?, readiness: ?, ", "startup: ?, liveness: ?, ", "health: ?, "],
+            &[
+                "",
+                "readiness: ?, ",
+                "liveness: ?, readiness: ?, ",
+                "startup: ?, liveness: ?, ",
+                "health: ?, ",
+            ],
         );
         let parts = [
             choose(rng, &["", "start: 2s, ", "stop: 3s, "]),
-            choose(rng, &["", "restart: {first: 0}, ", "restart: {backoff: 100ms, max: 1m, reset: 10s}, "]),
             choose(
                 rng,
-                &["", "", "fails: {after: {exponential: {mean: 60s}}}, ", "fails: {after: {fixed: 30s}, how: hang}, "],
+                &["", "restart: {first: 0}, ", "restart: {backoff: 100ms, max: 1m, reset: 10s}, "],
+            ),
+            choose(
+                rng,
+                &[
+                    "",
+                    "",
+                    "fails: {after: {exponential: {mean: 60s}}}, ",
+                    "fails: {after: {fixed: 30s}, how: hang}, ",
+                ],
             ),
             choose(rng, &["", "eviction_delay: 30s, ", "eviction_delay: never, "]),
             choose(rng, &["", "budget: {min_available: 1}, ", "budget: {max_unavailable: 1}, "]),
             choose(rng, &["", "priority: 5, ", "priority: 5, preempts: false, "]),
-            choose(rng, &["", "tolerations: [{operator: exists}], ", "spread: [{unsatisfied: schedule_anyway}], "]),
+            choose(
+                rng,
+                &[
+                    "",
+                    "tolerations: [{operator: exists}], ",
+                    "spread: [{unsatisfied: schedule_anyway}], ",
+                ],
+            ),
             choose(rng, &["", "placed_on: [w1], ", "update: {surge: 0, unavailable: 1}, "]),
-            choose(rng, &["requests: {cpu: 0.5}", "requests: {cpu: 1}", "requests: {extended: {gpu: 1}}"]),
+            choose(
+                rng,
+                &["requests: {cpu: 0.5}", "requests: {cpu: 1}", "requests: {extended: {gpu: 1}}"],
+            ),
         ];
         let checks = checks.replace('?', check);
         writeln!(text, "- {{name: s{number}, {kind}{count}{checks}{}}}", parts.concat()).unwrap();
@@ -76,7 +112,9 @@ fn scenario(seed: u64) -> String {
             6 => format!("add_node: {{name: more{step}, cpu: 4}}"),
             // Remove a node only in the last step, because no later step may name it.
             _ if step == 11 => format!("remove_node: w{node}"),
-            _ if text.contains(&format!("name: s{service}, kind: job")) => format!("restart: w{node}"),
+            _ if text.contains(&format!("name: s{service}, kind: job")) => {
+                format!("restart: w{node}")
+            }
             _ => format!("update: {{service: s{service}, image: v{step}}}"),
         };
         writeln!(text, "- {{at: {at}s, {input}}}").unwrap();
@@ -114,23 +152,42 @@ impl Runs {
 
 fn check(scenario: &Scenario, view: &View, evicted: &mut BTreeMap<usize, usize>) {
     for (index, worker) in view.workers.iter().enumerate() {
-        assert!(worker.used.iter().zip(&worker.capacity).all(|(used, capacity)| used <= capacity), "{}", worker.name);
+        assert!(
+            worker.used.iter().zip(&worker.capacity).all(|(used, capacity)| used <= capacity),
+            "{}",
+            worker.name
+        );
         let hosted: Vec<_> = view
             .containers
             .iter()
-            .filter(|container| container.node == Some(NodeId(index as u16)) && !container.status.is_over())
+            .filter(|container| {
+                container.node == Some(NodeId(index as u16)) && !container.status.is_over()
+            })
             .collect();
         if let Some(spec) = scenario.nodes.get(index) {
-            assert!(hosted.len() <= spec.containers.unwrap_or(u32::MAX) as usize, "{}", worker.name);
+            assert!(
+                hosted.len() <= spec.containers.unwrap_or(u32::MAX) as usize,
+                "{}",
+                worker.name
+            );
             let gpus = hosted
                 .iter()
-                .filter(|container| !scenario.services[container.service.index()].requests.extended.is_empty())
+                .filter(|container| {
+                    !scenario.services[container.service.index()].requests.extended.is_empty()
+                })
                 .count();
-            assert!(gpus as u64 <= spec.extended.get("gpu").copied().unwrap_or(0), "{}", worker.name);
+            assert!(
+                gpus as u64 <= spec.extended.get("gpu").copied().unwrap_or(0),
+                "{}",
+                worker.name
+            );
         }
-        for service in scenario.services.iter().filter(|service| service.kind == ServiceKind::Daemon) {
-            let daemons =
-                hosted.iter().filter(|container| scenario.services[container.service.index()].name == service.name);
+        for service in
+            scenario.services.iter().filter(|service| service.kind == ServiceKind::Daemon)
+        {
+            let daemons = hosted.iter().filter(|container| {
+                scenario.services[container.service.index()].name == service.name
+            });
             assert!(daemons.count() <= 1, "{} on {}", service.name, worker.name);
         }
     }
@@ -146,7 +203,12 @@ fn check(scenario: &Scenario, view: &View, evicted: &mut BTreeMap<usize, usize>)
         let evicted_now = view.containers.iter().filter(is_evicted).count();
         if evicted_now > evicted.insert(index, evicted_now).unwrap_or(0) {
             let must_stay = budget.must_stay(service.desired);
-            assert!(service.ready >= must_stay, "{}: {} ready of {must_stay}", service.name, service.ready);
+            assert!(
+                service.ready >= must_stay,
+                "{}: {} ready of {must_stay}",
+                service.name,
+                service.ready
+            );
         }
     }
 }
@@ -165,12 +227,15 @@ fn invariants_hold_at_every_step() {
             let mut trace = Trace::new(10_000);
             let mut runs = Runs::default();
             let mut next = world.next_seq();
-            for container in world.view().containers.iter().filter(|container| container.node.is_some()) {
+            for container in
+                world.view().containers.iter().filter(|container| container.node.is_some())
+            {
                 runs.nodes.entry(container.id).or_default().extend(container.node);
             }
             let mut evicted = BTreeMap::new();
             while world.step(&mut trace) {
-                let mut new_events: Vec<_> = trace.iter().rev().take_while(|event| event.seq >= next).collect();
+                let mut new_events: Vec<_> =
+                    trace.iter().rev().take_while(|event| event.seq >= next).collect();
                 new_events.reverse();
                 next = world.next_seq();
                 new_events.iter().for_each(|event| runs.record(event));
@@ -178,7 +243,10 @@ fn invariants_hold_at_every_step() {
                     check(&scenario, &world.view(), &mut evicted);
                 }
             }
-            assert!(runs.completed.values().all(|times| *times <= 1), "a container of a job completes once");
+            assert!(
+                runs.completed.values().all(|times| *times <= 1),
+                "a container of a job completes once"
+            );
             (world.view(), runs.completed.values().sum::<u32>())
         });
         let (view, done) = outcome.unwrap_or_else(|_| panic!("seed {seed}:\n{text}"));
@@ -187,8 +255,11 @@ fn invariants_hold_at_every_step() {
         completed += done;
         moved += view.container_tally.displaced;
         evictions += view.container_tally.evicted;
-        daemons +=
-            view.services.iter().filter(|service| service.kind == ServiceKind::Daemon && service.ready > 0).count();
+        daemons += view
+            .services
+            .iter()
+            .filter(|service| service.kind == ServiceKind::Daemon && service.ready > 0)
+            .count();
     }
     assert!(completed > 50, "{completed} {moved} {evictions} {daemons}");
     assert!(moved > 50, "{completed} {moved} {evictions} {daemons}");

@@ -56,7 +56,8 @@ fn count_events(text: &str, matches: fn(&EventKind) -> bool) -> u64 {
 #[test]
 fn a_distant_follower_catches_up_under_load() {
     let fixed = include_str!("recovery/snapshot-begins-anew.yaml");
-    let jittery = fixed.replace("network: {", "network: {latency: {uniform: {low: 1ms, high: 3ms}}, ");
+    let jittery =
+        fixed.replace("network: {", "network: {latency: {uniform: {low: 1ms, high: 3ms}}, ");
     for text in [fixed, &jittery] {
         let view = view(text);
         let lag = view.control_tally.entries - view.control[2].replica.commit_index.0;
@@ -73,7 +74,8 @@ fn entries_that_a_follower_has_lost_are_sent_again() {
 fn entries_that_a_backup_has_lost_are_sent_again() {
     // The disk loses a few entries, the whole state, or even the view.
     for (start, writes) in [("1s", 4), ("0s", 19), ("0s", 20), ("0s", 21), ("0s", 100)] {
-        let text = include_str!("recovery/backup-lost-entries.yaml").replace("at: 1s", &format!("at: {start}"));
+        let text = include_str!("recovery/backup-lost-entries.yaml")
+            .replace("at: 1s", &format!("at: {start}"));
         let text = text.replace("writes: 4", &format!("writes: {writes}"));
         assert!(longest_outage(&text) < 1.0, "{text}");
     }
@@ -101,7 +103,8 @@ fn a_restarted_backup_learns_the_commit_index_without_a_write() {
 
 #[test]
 fn a_failover_under_compare_takes_the_earlier_of_two_fresh_timeouts() {
-    let outage = |seed| longest_outage(&format!("seed: {seed}\n{}", include_str!("recovery/failover.yaml")));
+    let outage =
+        |seed| longest_outage(&format!("seed: {seed}\n{}", include_str!("recovery/failover.yaml")));
     let mean = (1..=100).map(outage).sum::<f64>() / 100.0;
     assert!((1.28..1.43).contains(&mean), "{mean}");
 }
@@ -109,9 +112,11 @@ fn a_failover_under_compare_takes_the_earlier_of_two_fresh_timeouts() {
 #[test]
 fn a_leader_sends_while_it_writes() {
     // A round trip takes 60 ms and a write 40 ms. Paxos has two phases, and its promise is durable before its Prepare leaves.
-    for (protocol, expected) in [("raft", 0.1), ("multi_paxos", 0.1), ("zab", 0.1), ("vr", 0.1), ("paxos", 0.24)] {
-        let text =
-            with_protocol(protocol, include_str!("recovery/slow-disks.yaml")).replace("vr: {", "vr: {disk: true, ");
+    for (protocol, expected) in
+        [("raft", 0.1), ("multi_paxos", 0.1), ("zab", 0.1), ("vr", 0.1), ("paxos", 0.24)]
+    {
+        let text = with_protocol(protocol, include_str!("recovery/slow-disks.yaml"))
+            .replace("vr: {", "vr: {disk: true, ");
         let latency = run(&text).progress().write_latency.unwrap().p50;
         assert!((latency - expected).abs() < 0.002, "{protocol}: {latency}");
     }
@@ -136,7 +141,8 @@ fn entry_is_not_applied_before_its_write_is_durable() {
 fn a_busy_disk_deposes_no_leader() {
     for protocol in MAJORITY_PROTOCOLS.into_iter().chain(["primary_backup"]) {
         let text = with_protocol(protocol, include_str!("recovery/pings-behind-the-disk.yaml"));
-        let text = text.replace("sync:", "snapshot_entries: 20, sync:") + "script: [{at: 0s, timeout: n1}]";
+        let text = text.replace("sync:", "snapshot_entries: 20, sync:")
+            + "script: [{at: 0s, timeout: n1}]";
         // A primary serves alone in the first view, and with its backup in the second.
         let expected = if protocol == "primary_backup" { 2 } else { 1 };
         assert_eq!(view(&text).control_tally.offices, expected, "{protocol}");
@@ -147,10 +153,15 @@ fn a_busy_disk_deposes_no_leader() {
 fn a_busy_disk_causes_no_extra_snapshots() {
     let text = with_protocol("zab", include_str!("recovery/pings-behind-the-disk.yaml"))
         .replace("sync:", "snapshot_entries: 500, sync:");
-    let snapshots =
-        count_events(&text, |kind| matches!(kind, EventKind::Protocol { note } if note.key() == "Compacted"));
+    let snapshots = count_events(
+        &text,
+        |kind| matches!(kind, EventKind::Protocol { note } if note.key() == "Compacted"),
+    );
     let expected = 3 * (view(&text).control_tally.entries / 500);
-    assert!((expected / 2..=expected).contains(&snapshots), "{snapshots} snapshots instead of {expected}");
+    assert!(
+        (expected / 2..=expected).contains(&snapshots),
+        "{snapshots} snapshots instead of {expected}"
+    );
 }
 
 #[test]
@@ -203,7 +214,8 @@ fn a_candidate_that_cannot_win_does_not_prevent_an_election() {
 #[test]
 fn a_distant_candidate_does_not_prevent_an_election() {
     for protocol in MAJORITY_PROTOCOLS {
-        let tally = view(&with_protocol(protocol, include_str!("recovery/far-candidate.yaml"))).control_tally;
+        let tally = view(&with_protocol(protocol, include_str!("recovery/far-candidate.yaml")))
+            .control_tally;
         assert!(tally.leaderless_us < 3_000_000, "{protocol}: {tally:?}");
     }
 }
@@ -226,7 +238,8 @@ fn the_placement_of_a_superseded_leader_is_not_applied() {
 #[test]
 fn a_primary_survives_the_loss_of_two_backups_at_any_moment() {
     for millis in (2_000..2_040).step_by(5) {
-        let text = include_str!("recovery/two-backups-crash.yaml").replace("2005ms", &format!("{millis}ms"));
+        let text = include_str!("recovery/two-backups-crash.yaml")
+            .replace("2005ms", &format!("{millis}ms"));
         assert!(longest_outage(&text) < 1.0, "{millis} ms");
     }
 }
@@ -239,7 +252,8 @@ fn a_late_ping_does_not_remove_a_backup() {
 #[test]
 fn sessions_that_evict_each_other_still_complete_their_tasks() {
     for protocol in MAJORITY_PROTOCOLS {
-        let view = view(&with_protocol(protocol, include_str!("recovery/sessions-close-each-other.yaml")));
+        let view =
+            view(&with_protocol(protocol, include_str!("recovery/sessions-close-each-other.yaml")));
         assert_eq!(view.tally.completed, 3, "{protocol}");
     }
 }
@@ -251,15 +265,20 @@ fn a_congested_paxos_gives_repeated_commands_no_entry() {
 
 #[test]
 fn a_worker_returns_to_the_leader_before_it_is_declared_dead() {
-    let cut_off = MAJORITY_PROTOCOLS
-        .map(|protocol| with_protocol(protocol, include_str!("recovery/worker-stays-with-follower.yaml")));
+    let cut_off = MAJORITY_PROTOCOLS.map(|protocol| {
+        with_protocol(protocol, include_str!("recovery/worker-stays-with-follower.yaml"))
+    });
     let others = [
         include_str!("recovery/worker-stays-with-removed-member.yaml"),
         include_str!("recovery/worker-stays-with-old-primary.yaml"),
     ];
     for text in cut_off.iter().map(String::as_str).chain(others) {
         assert_eq!(view(text).tally.completed, 3, "{text}");
-        assert_eq!(count_events(text, |kind| matches!(kind, EventKind::NodeDown { .. })), 0, "{text}");
+        assert_eq!(
+            count_events(text, |kind| matches!(kind, EventKind::NodeDown { .. })),
+            0,
+            "{text}"
+        );
     }
 }
 
@@ -304,13 +323,21 @@ fn a_busy_connection_loses_no_message() {
 
 #[test]
 fn a_full_disk_that_is_never_written_costs_no_availability() {
-    assert_eq!(run(include_str!("recovery/vr-full-disk-unavailable.yaml")).progress().unavailable_us, 0);
+    assert_eq!(
+        run(include_str!("recovery/vr-full-disk-unavailable.yaml")).progress().unavailable_us,
+        0
+    );
 }
 
 #[test]
 fn half_of_the_nodes_is_not_called_a_majority() {
-    let unfinished = run(include_str!("recovery/vr-half-is-no-majority.yaml")).progress().unfinished.unwrap();
-    assert!(unfinished.sentence.contains("too few control nodes still have it"), "{}", unfinished.sentence);
+    let unfinished =
+        run(include_str!("recovery/vr-half-is-no-majority.yaml")).progress().unfinished.unwrap();
+    assert!(
+        unfinished.sentence.contains("too few control nodes still have it"),
+        "{}",
+        unfinished.sentence
+    );
 }
 
 #[test]
@@ -329,9 +356,17 @@ fn timeouts_that_are_too_short_get_a_note() {
     let cases = [
         ("raft", "{fixed: 70ms}", None),
         ("raft", "{fixed: 80ms}", Some("takes 160ms, and has to take less than 150ms")),
-        ("{zab: {sync: 40ms}}", "{fixed: 40ms}", Some("takes 160ms, and has to take less than 150ms")),
+        (
+            "{zab: {sync: 40ms}}",
+            "{fixed: 40ms}",
+            Some("takes 160ms, and has to take less than 150ms"),
+        ),
         ("paxos", "{fixed: 40ms}", Some("takes 80ms, and has to take less than 75ms")),
-        ("{primary_backup: {drift: 0}}", "{fixed: 60ms}", Some("takes 120ms, and has to take less than 112.5ms")),
+        (
+            "{primary_backup: {drift: 0}}",
+            "{fixed: 60ms}",
+            Some("takes 120ms, and has to take less than 112.5ms"),
+        ),
         ("vr", "{uniform: {low: 1ms, high: 120ms}}", Some("heartbeats can arrive")),
         ("{raft: {nodes: 1}}", "{fixed: 1s}", None),
     ];

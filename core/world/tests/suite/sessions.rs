@@ -42,7 +42,9 @@ fn recorded(trace: &Trace) -> (BTreeMap<TaskId, u32>, Vec<Repeat>) {
     for event in trace.iter() {
         match event.kind {
             EventKind::TaskSubmitted { task } => *times.entry(task).or_default() += 1,
-            EventKind::SubmitRepeated { task, session, serial, index } => repeats.push((task, session, serial, index)),
+            EventKind::SubmitRepeated { task, session, serial, index } => {
+                repeats.push((task, session, serial, index))
+            }
             _ => {}
         }
     }
@@ -52,7 +54,8 @@ fn recorded(trace: &Trace) -> (BTreeMap<TaskId, u32>, Vec<Repeat>) {
 /// The leader's answers are lost, so the gateway keeps repeating its requests.
 #[test]
 fn repeated_submission_gets_the_original_answer() {
-    let (world, trace) = run(&scenario("", "  - {at: 1s, cut: {from: n1, to: gateway}}\n  - {at: 3s, heal: all}\n"));
+    let (world, trace) =
+        run(&scenario("", "  - {at: 1s, cut: {from: n1, to: gateway}}\n  - {at: 3s, heal: all}\n"));
     assert_eq!(world.tally().completed, 70);
     assert_eq!(world.violation(), None);
     let (times, repeats) = recorded(&trace);
@@ -61,10 +64,14 @@ fn repeated_submission_gets_the_original_answer() {
     assert!(repeats.len() > 20, "{}", repeats.len());
     let mut first = BTreeMap::new();
     for (task, session, serial, index) in repeats {
-        assert_eq!(*first.entry(task).or_insert((session, serial, index)), (session, serial, index));
+        assert_eq!(
+            *first.entry(task).or_insert((session, serial, index)),
+            (session, serial, index)
+        );
     }
     // There are two sessions, each with its own serial numbers.
-    let sessions: std::collections::BTreeSet<_> = first.values().map(|(session, ..)| *session).collect();
+    let sessions: std::collections::BTreeSet<_> =
+        first.values().map(|(session, ..)| *session).collect();
     assert_eq!(sessions.into_iter().collect::<Vec<_>>(), [1, 2]);
     assert!(first.values().all(|(.., serial, index)| *serial <= 40 && *index > 1));
 }
@@ -95,7 +102,8 @@ fn clients_whose_session_was_closed_open_another() {
     assert_eq!(world.violation(), None);
     let (times, _) = recorded(&trace);
     assert!(times.values().all(|times| *times == 1), "{times:?}");
-    let opened = trace.iter().filter(|event| matches!(event.kind, EventKind::SessionOpened { .. })).count();
+    let opened =
+        trace.iter().filter(|event| matches!(event.kind, EventKind::SessionOpened { .. })).count();
     let expired = |event: &&switchyard_trace::trace::Event| {
         matches!(event.kind, EventKind::MessageSent { what: MessageKind::Expired, .. })
     };
@@ -131,7 +139,9 @@ script:
 ";
     let (world, trace) = run(text);
     let w1 = Site::Worker(NodeId(0));
-    let stopped = trace.iter().find(|event| event.site == w1 && matches!(event.kind, EventKind::TaskPreempted { .. }));
+    let stopped = trace
+        .iter()
+        .find(|event| event.site == w1 && matches!(event.kind, EventKind::TaskPreempted { .. }));
     let stopped = stopped.expect("it has to let go of the task that runs elsewhere");
     assert!(stopped.at > Time(5_000_000), "{}", stopped.at);
     assert!(stopped.at < Time(6_000_000), "{}", stopped.at);

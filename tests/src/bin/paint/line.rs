@@ -34,7 +34,12 @@ impl SlowLink {
     }
 
     /// Forwards one connection. `free_at` is the time when the link will have sent all queued data.
-    fn forward(self, mut browser: TcpStream, server: SocketAddr, free_at: &Mutex<Instant>) -> io::Result<()> {
+    fn forward(
+        self,
+        mut browser: TcpStream,
+        server: SocketAddr,
+        free_at: &Mutex<Instant>,
+    ) -> io::Result<()> {
         let mut packet = [0; PACKET];
         let mut server = TcpStream::connect(server)?;
         let from_browser = browser.try_clone()?;
@@ -45,7 +50,8 @@ impl SlowLink {
         while let length @ 1.. = server.read(&mut packet)? {
             let mut free_at = free_at.lock().expect("no holder panics");
             // Count from the previous packet's due time, so that late wake-ups do not add up.
-            sent = sent.max(*free_at) + Duration::from_secs_f64(8e-6 * length as f64 / self.megabits);
+            sent =
+                sent.max(*free_at) + Duration::from_secs_f64(8e-6 * length as f64 / self.megabits);
             *free_at = sent;
             drop(free_at);
             thread::sleep(sent.saturating_duration_since(Instant::now()));

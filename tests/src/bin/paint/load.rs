@@ -34,12 +34,20 @@ struct Visit {
 pub async fn measure_slow_links() -> Result<bool> {
     let folder = copy_under(&site::dist(&root()?), "load", "")?;
     for file in files(&folder)? {
-        fs::write(file.with_added_extension("gz"), gzipped(&fs::read(&file)?, Compression::default())?)?;
+        fs::write(
+            file.with_added_extension("gz"),
+            gzipped(&fs::read(&file)?, Compression::default())?,
+        )?;
     }
     let server = Server::static_host(&folder, 0)?;
-    let socket = *url::Url::parse(&server.address())?.socket_addrs(|| None)?.first().context("it has an address")?;
+    let socket = *url::Url::parse(&server.address())?
+        .socket_addrs(|| None)?
+        .first()
+        .context("it has an address")?;
     let mut all_met = true;
-    for ((link, running_ms_max), path) in LINKS.iter().flat_map(|link| PAGES.map(|path| (link, path))) {
+    for ((link, running_ms_max), path) in
+        LINKS.iter().flat_map(|link| PAGES.map(|path| (link, path)))
+    {
         let mut rows = Vec::new();
         for _ in 0..ROUNDS {
             visit_at("load", link.start_proxy(socket)?, async |page| {
@@ -48,12 +56,20 @@ pub async fn measure_slow_links() -> Result<bool> {
                 page.add_init_script(include_str!("load.js")).await?;
                 let first = visit(page, path).await?;
                 let revisit = visit(page, path).await?;
-                rows.push([first.still, first.running, revisit.running, first.task.max(revisit.task)]);
+                rows.push([
+                    first.still,
+                    first.running,
+                    revisit.running,
+                    first.task.max(revisit.task),
+                ]);
                 Ok(())
             })
             .await?;
         }
-        println!("\n{path} at {} Mbit/s and {:?}, the median of {ROUNDS} visits", link.megabits, link.round_trip);
+        println!(
+            "\n{path} at {} Mbit/s and {:?}, the median of {ROUNDS} visits",
+            link.megabits, link.round_trip
+        );
         let aims = [
             ("headline and still", STILL_MS_MAX),
             ("running", *running_ms_max),
@@ -63,8 +79,10 @@ pub async fn measure_slow_links() -> Result<bool> {
         for (index, (label, max)) in aims.into_iter().enumerate() {
             let mut times: Vec<_> = rows.iter().map(|row| row[index]).collect();
             let [min, median, worst] = [0.0, 0.5, 1.0].map(|q| quantile(&mut times, q));
-            all_met &=
-                report_target(median <= max, &format!("{label} within {max} ms: {median:.0} ({min:.0} to {worst:.0})"));
+            all_met &= report_target(
+                median <= max,
+                &format!("{label} within {max} ms: {median:.0} ({min:.0} to {worst:.0})"),
+            );
         }
     }
     Ok(all_met)

@@ -113,7 +113,8 @@ async fn measure_page(page: &Page, fragment: &str) -> Result<Frames> {
 /// Measures the baseline script.
 async fn measure_baseline(page: &Page, kind: &str, nodes: u32, messages: usize) -> Result<Frames> {
     page.client.goto("about:blank").await?;
-    let arguments = vec![json!(kind), json!(nodes), json!(messages), json!(STAGE.0), json!(STAGE.1)];
+    let arguments =
+        vec![json!(kind), json!(nodes), json!(messages), json!(STAGE.0), json!(STAGE.1)];
     page.client.execute(include_str!("plain.js"), arguments).await?;
     measure_frames(page).await
 }
@@ -122,21 +123,33 @@ async fn measure_baseline(page: &Page, kind: &str, nodes: u32, messages: usize) 
 async fn side_by_side(page: &Page, kind: &str, workers: u32) -> Result<bool> {
     let at = Time(5_000_000);
     let scenario = large_cluster(workers)?;
-    let mut session = Session::new(scenario.clone()).map_err(|problem| anyhow::anyhow!("{problem}"))?;
+    let mut session =
+        Session::new(scenario.clone()).map_err(|problem| anyhow::anyhow!("{problem}"))?;
     session.seek(at);
     let messages = session.world().messages().count();
     let fragment = format!("#{}", link::encode(&scenario, &[], at, None));
-    println!("\n{workers} nodes, {messages} messages on their way: script for a frame, and frames a second");
+    println!(
+        "\n{workers} nodes, {messages} messages on their way: script for a frame, and frames a second"
+    );
     println!("{:24}    median       p95      mean  frames", "");
     let mut rounds = Vec::new();
     for _ in 0..ROUNDS {
-        let pair = (measure_page(page, &fragment).await?, measure_baseline(page, kind, workers, messages).await?);
-        println!("  the page              {}\n  plain JS, {kind:12}  {}", pair.0.describe(), pair.1.describe());
+        let pair = (
+            measure_page(page, &fragment).await?,
+            measure_baseline(page, kind, workers, messages).await?,
+        );
+        println!(
+            "  the page              {}\n  plain JS, {kind:12}  {}",
+            pair.0.describe(),
+            pair.1.describe()
+        );
         rounds.push(pair);
     }
-    let ratios: Vec<_> = rounds.iter().map(|(ours, plain)| ours.median_ms / plain.median_ms.max(0.05)).collect();
-    let (min, max) =
-        ratios.iter().fold((f64::MAX, 0.0), |(min, max): (f64, f64), ratio| (min.min(*ratio), max.max(*ratio)));
+    let ratios: Vec<_> =
+        rounds.iter().map(|(ours, plain)| ours.median_ms / plain.median_ms.max(0.05)).collect();
+    let (min, max) = ratios
+        .iter()
+        .fold((f64::MAX, 0.0), |(min, max): (f64, f64), ratio| (min.min(*ratio), max.max(*ratio)));
     let ratio = median(ratios.into_iter());
     let frame_rate = median(rounds.iter().map(|round| round.0.per_second));
     println!(
@@ -166,8 +179,13 @@ async fn seeking(page: &Page) -> Result<bool> {
     let scenario = hour()?;
     let end = Time(3_599_000_000);
     page.open(&format!("#{}", link::encode(&scenario, &[], end, None))).await?;
-    println!("\nan hour: from the press on the timeline to the painted moment, and how much of it is script");
-    println!("  {:10} {:>9} {:>9} {:>9}   {:>9} {:>9}", "panel", "median", "p95", "longest", "script", "p95");
+    println!(
+        "\nan hour: from the press on the timeline to the painted moment, and how much of it is script"
+    );
+    println!(
+        "  {:10} {:>9} {:>9} {:>9}   {:>9} {:>9}",
+        "panel", "median", "p95", "longest", "script", "p95"
+    );
     let tabs: Vec<String> = page
         .evaluate(
             "return [...document.querySelectorAll('[role=tab][data-testid]')].map((tab) => tab.dataset.testid)",
@@ -184,7 +202,8 @@ async fn seeking(page: &Page) -> Result<bool> {
         for _ in 0..SEEKS {
             // Golden-ratio steps cover the timeline evenly.
             position = (position + 0.618_034) % 1.0;
-            let answer = page.client.execute_async(include_str!("seek.js"), vec![json!(position)]).await?;
+            let answer =
+                page.client.execute_async(include_str!("seek.js"), vec![json!(position)]).await?;
             let seek: Seek = serde_json::from_value(answer)?;
             ensure!(seek.moved, "the page did not go to {position}");
             totals.push(seek.whole);
@@ -193,7 +212,9 @@ async fn seeking(page: &Page) -> Result<bool> {
         let [median, p95, longest] = [0.5, 0.95, 1.0].map(|q| quantile(&mut totals, q));
         let [script, script_p95] = [0.5, 0.95].map(|q| quantile(&mut script, q));
         let name = tab.trim_start_matches("tab-");
-        println!("  {name:10} {median:6.1} ms {p95:6.1} ms {longest:6.1} ms   {script:6.1} ms {script_p95:6.1} ms");
+        println!(
+            "  {name:10} {median:6.1} ms {p95:6.1} ms {longest:6.1} ms   {script:6.1} ms {script_p95:6.1} ms"
+        );
         worst = worst.max(p95);
     }
     let program: f64 = page.evaluate("return meter.memory.buffer.byteLength", vec![]).await?;
@@ -203,7 +224,10 @@ async fn seeking(page: &Page) -> Result<bool> {
     let [program, script] = [program, script].map(|bytes| bytes / 1e6);
     println!("  memory: {program:.0} MB the program's, {script:.0} MB the script's");
     let met = [
-        report_target(worst <= SEEK_MS_MAX, &format!("anywhere within {SEEK_MS_MAX} ms, 95 of 100 times")),
+        report_target(
+            worst <= SEEK_MS_MAX,
+            &format!("anywhere within {SEEK_MS_MAX} ms, 95 of 100 times"),
+        ),
         report_target(program + script <= MB_MAX, &format!("an hour within {MB_MAX} MB")),
     ];
     Ok(met == [true; 2])

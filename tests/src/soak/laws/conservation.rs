@@ -33,20 +33,27 @@ fn check_capacity(setup: &Setup, runs: &[&Run], cpu: f64) -> Verdict {
 fn node_capacity(Record { setup, events, view, .. }: &Record) -> Verdict {
     for worker in &view.workers {
         check_at_most("a utilisation", worker.utilisation, 1.0)?;
-        check_capacity(setup, &events.runs.iter().filter(|run| run.node == worker.id).collect::<Vec<_>>(), setup.cpu)?;
+        check_capacity(
+            setup,
+            &events.runs.iter().filter(|run| run.node == worker.id).collect::<Vec<_>>(),
+            setup.cpu,
+        )?;
     }
     Ok(true)
 }
 
 fn container_limits(Record { setup, events, .. }: &Record) -> Verdict {
-    let Some((service, limit)) = setup.service.as_ref().and_then(|service| Some((service, service.limit?))) else {
+    let Some((service, limit)) =
+        setup.service.as_ref().and_then(|service| Some((service, service.limit?)))
+    else {
         return Ok(false);
     };
     for run in &events.runs {
         check_capacity(setup, &[run], limit)?;
     }
     // A container that is scaled down, evicted or presumed lost finishes its requests while its replacement already runs.
-    if service.max > service.replicas || !setup.detect.is_empty() || setup.script.contains("drain") {
+    if service.max > service.replicas || !setup.detect.is_empty() || setup.script.contains("drain")
+    {
         return Ok(false);
     }
     check_capacity(setup, &events.runs.iter().collect::<Vec<_>>(), limit * service.replicas as f64)
@@ -54,7 +61,10 @@ fn container_limits(Record { setup, events, .. }: &Record) -> Verdict {
 
 fn start_up(Record { setup, events, .. }: &Record) -> Verdict {
     let first = events.tasks.iter().filter_map(|task| task.first_run).fold(f64::MAX, f64::min);
-    setup.service.as_ref().map_or(Ok(false), |service| check_at_most("the start-up time", service.start, first))
+    setup
+        .service
+        .as_ref()
+        .map_or(Ok(false), |service| check_at_most("the start-up time", service.start, first))
 }
 
 fn requests(Record { events, view, world, .. }: &Record) -> Verdict {
@@ -63,15 +73,27 @@ fn requests(Record { events, view, world, .. }: &Record) -> Verdict {
     }
     let tally = view.tally;
     let open = events.tasks.iter().filter(|task| task.end.is_none()).count();
-    check_close("open tasks", (tally.submitting + tally.waiting + tally.running) as f64, open as f64)?;
-    check_close("ended tasks", (tally.completed + tally.rejected) as f64, (events.tasks.len() - open) as f64)?;
+    check_close(
+        "open tasks",
+        (tally.submitting + tally.waiting + tally.running) as f64,
+        open as f64,
+    )?;
+    check_close(
+        "ended tasks",
+        (tally.completed + tally.rejected) as f64,
+        (events.tasks.len() - open) as f64,
+    )?;
     let Some(clients) = view.metrics.clients() else { return Ok(false) };
     let begun = events.requests_started as f64;
     let answered = events.requests_answered as f64;
     let failed = events.requests_failed as f64;
     check_close("requests", clients.requests as f64, begun)?;
     check_close("answers", clients.answered as f64, answered)?;
-    check_close("failures", clients.failures.iter().map(|count| count.requests as f64).sum(), failed)?;
+    check_close(
+        "failures",
+        clients.failures.iter().map(|count| count.requests as f64).sum(),
+        failed,
+    )?;
     check_close(
         "open requests",
         clients.each.iter().map(|client| f64::from(client.open)).sum(),
@@ -100,22 +122,38 @@ fn deadlines(Record { setup, events, view, .. }: &Record) -> Verdict {
     let Some(deadline) = setup.deadline else { return Ok(false) };
     let (rejected, others): (Vec<&Task>, _) =
         events.tasks.iter().partition(|task| task.end.is_some() && task.node.is_none());
-    let lateness = others.iter().map(|task| task.end.unwrap_or(setup.until + 1e-6) - task.arrival - deadline);
+    let lateness =
+        others.iter().map(|task| task.end.unwrap_or(setup.until + 1e-6) - task.arrival - deadline);
     let late: Vec<_> = lateness.filter(|lateness| *lateness > 1e-7).collect();
-    check_close("missed deadlines", view.metrics.missed as f64, (late.len() + rejected.len()) as f64)?;
-    check_close("the maximum lateness", view.metrics.all.max_lateness.max(0.0), late.into_iter().fold(0.0, f64::max))
+    check_close(
+        "missed deadlines",
+        view.metrics.missed as f64,
+        (late.len() + rejected.len()) as f64,
+    )?;
+    check_close(
+        "the maximum lateness",
+        view.metrics.all.max_lateness.max(0.0),
+        late.into_iter().fold(0.0, f64::max),
+    )
 }
 
 fn little(Record { setup, events, view, world }: &Record) -> Verdict {
     let stays = events.tasks.iter().map(|task| task.end.unwrap_or(setup.until) - task.arrival);
     check_close("the time in the system", view.metrics.mean_in_system * setup.until, stays.sum())?;
     let waits = (0..events.tasks.len() as u32).filter_map(|task| world.time_waited(TaskId(task)));
-    check_close("the time waited", view.metrics.mean_waiting * setup.until, waits.map(|wait| wait.as_secs_f64()).sum())
+    check_close(
+        "the time waited",
+        view.metrics.mean_waiting * setup.until,
+        waits.map(|wait| wait.as_secs_f64()).sum(),
+    )
 }
 
 /// Returns whether every task ran at the speed of its node, and no work was lost.
 fn is_undisturbed(Record { setup, view, .. }: &Record) -> bool {
-    setup.service.is_none() && setup.script.is_empty() && view.tally.running == 0 && view.tally.requeued == 0
+    setup.service.is_none()
+        && setup.script.is_empty()
+        && view.tally.running == 0
+        && view.tally.requeued == 0
 }
 
 fn utilisation(record @ Record { setup, events, view, .. }: &Record) -> Verdict {
@@ -123,25 +161,42 @@ fn utilisation(record @ Record { setup, events, view, .. }: &Record) -> Verdict 
         return Ok(false);
     }
     let busy = view.metrics.utilisation * setup.nodes as f64 * setup.cpu * setup.until;
-    check_close("the busy time", busy, events.runs.iter().map(|run| run.work * setup.task_cpu / setup.speed).sum())
+    check_close(
+        "the busy time",
+        busy,
+        events.runs.iter().map(|run| run.work * setup.task_cpu / setup.speed).sum(),
+    )
 }
 
 fn parts_of_turnaround(record @ Record { setup, events, view, .. }: &Record) -> Verdict {
     if !is_undisturbed(record) || setup.queue == "processor_sharing" {
         return Ok(false);
     }
-    let io = |work: f64| setup.io.map_or(0.0, |[every, length]| ((work / every).ceil() - 1.0) * length);
-    let busy =
-        events.tasks.iter().filter(|task| task.node.is_some()).map(|task| task.work / setup.speed + io(task.work));
+    let io =
+        |work: f64| setup.io.map_or(0.0, |[every, length]| ((work / every).ceil() - 1.0) * length);
+    let busy = events
+        .tasks
+        .iter()
+        .filter(|task| task.node.is_some())
+        .map(|task| task.work / setup.speed + io(task.work));
     let all = &view.metrics.all;
-    check_close("turnaround less waiting", (all.turnaround.mean - all.wait.mean) * all.tasks as f64, busy.sum())
+    check_close(
+        "turnaround less waiting",
+        (all.turnaround.mean - all.wait.mean) * all.tasks as f64,
+        busy.sum(),
+    )
 }
 
 fn exported_waits(Record { events, view, world, .. }: &Record) -> Verdict {
     let mut csv = Vec::new();
     events.table.write(world, &mut csv).map_err(|error| error.to_string())?;
     let csv = String::from_utf8_lossy(&csv);
-    let column = csv.split(',').position(|heading| heading == "wait").ok_or("no column of waits")?;
+    let column =
+        csv.split(',').position(|heading| heading == "wait").ok_or("no column of waits")?;
     let waits = csv.lines().filter_map(|row| row.split(',').nth(column)?.parse::<f64>().ok());
-    check_close("their sum", waits.sum(), view.metrics.all.wait.mean * view.metrics.all.tasks as f64)
+    check_close(
+        "their sum",
+        waits.sum(),
+        view.metrics.all.wait.mean * view.metrics.all.tasks as f64,
+    )
 }

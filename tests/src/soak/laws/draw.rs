@@ -6,8 +6,7 @@ use switchyard::queue::Queue;
 use switchyard::rng::Rng;
 use switchyard::scenario::Scenario;
 
-const QUEUES: &str =
-    "{round_robin: {quantum: 200ms, context_switch: 30ms}}|{priority: {preemptive: true}}|processor_sharing";
+const QUEUES: &str = "{round_robin: {quantum: 200ms, context_switch: 30ms}}|{priority: {preemptive: true}}|processor_sharing";
 const CLIENTS: &str = "|||client: {},|client: {timeout: 2s},|client: {timeout: 1s, cancel: true}, retry: fixed,\
     |client: {timeout: 1s, deadline: 4s, propagate: true}, retry: {exponential: {attempts: 6, base: 1s}},|retry: hedge,";
 /// Faults under which a node keeps its containers.
@@ -80,7 +79,12 @@ impl Setup {
         let task = |_| {
             arrival += 1 + rng.below(500_000);
             let work = 1_000 + rng.below((5e5 * load * cpu) as u64 * nodes);
-            Task { arrival: arrival as f64 / 1e6, work: work as f64 / 1e6, priority: rng.below(3), key: rng.below(9) }
+            Task {
+                arrival: arrival as f64 / 1e6,
+                work: work as f64 / 1e6,
+                priority: rng.below(3),
+                key: rng.below(9),
+            }
         };
         let tasks = (0..30).map(task).collect();
         let request = number(rng, "0.25|0.5|1");
@@ -136,14 +140,20 @@ impl Setup {
             format!("{{arrival: {arrival}s, work: {work}s, priority: {priority}, key: k{key}}},")
         };
         let tasks: String = self.tasks.iter().skip(index).step_by(self.sources).map(task).collect();
-        let io = self.io.map(|[every, length]| format!("io: {{every: {every}s, length: {length}s}},"));
+        let io =
+            self.io.map(|[every, length]| format!("io: {{every: {every}s, length: {length}s}},"));
         let deadline = self.deadline.map(|deadline| format!("deadline: {deadline}s,"));
         let [io, deadline] = [io, deadline].map(Option::unwrap_or_default);
-        format!("{{class: main, cpu: {}, {io} {deadline} {} tasks: [{tasks}]}},", self.task_cpu, self.source_keys)
+        format!(
+            "{{class: main, cpu: {}, {io} {deadline} {} tasks: [{tasks}]}},",
+            self.task_cpu, self.source_keys
+        )
     }
 
     pub fn scenario(&self) -> Scenario {
-        let Self { seed, until, nodes, cpu, speed, queue, balance, clients, admission, detect, .. } = self;
+        let Self {
+            seed, until, nodes, cpu, speed, queue, balance, clients, admission, detect, ..
+        } = self;
         let Self { sections, script, more_nodes, more_sources, .. } = self;
         let sources: String = (0..self.sources).map(|index| self.source(index)).collect();
         let service = self.service.as_ref().map(Service::sections).unwrap_or_default();

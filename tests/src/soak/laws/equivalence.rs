@@ -15,8 +15,7 @@ pub const LAWS: [Law<Setup>; 5] = [
 ];
 
 const OTHER_NODES: &str = "{name: x, count: 2}";
-const OTHER_TIER: &str =
-    "{class: other, nodes: [x1, x2], arrivals: {poisson: {rate: 7}}, service: {fixed: 400ms}, limit: 40, key: k1}";
+const OTHER_TIER: &str = "{class: other, nodes: [x1, x2], arrivals: {poisson: {rate: 7}}, service: {fixed: 400ms}, limit: 40, key: k1}";
 const CLASS_METRICS: [&str; 5] = [
     "classes.main.wait.mean",
     "classes.main.max_lateness",
@@ -24,13 +23,21 @@ const CLASS_METRICS: [&str; 5] = [
     "layers.main.failed",
     "layers.main.amplification",
 ];
-const RUN_METRICS: [&str; 6] =
-    ["mean_waiting", "missed", "tally.moved", "tally.preempted", "clients.outage", "clients.success"];
+const RUN_METRICS: [&str; 6] = [
+    "mean_waiting",
+    "missed",
+    "tally.moved",
+    "tally.preempted",
+    "clients.outage",
+    "clients.success",
+];
 
 /// Checks that the tasks of the class `main`, its metrics and `metrics` are equal in both setups.
 fn check_equivalent(setups: [Setup; 2], metrics: &[&str]) -> Verdict {
     let [a, b] = setups.map(|setup| setup.run());
-    let main = |record: &Record| record.events.tasks.iter().filter(|task| task.is_main).cloned().collect::<Vec<_>>();
+    let main = |record: &Record| {
+        record.events.tasks.iter().filter(|task| task.is_main).cloned().collect::<Vec<_>>()
+    };
     if let Some((a, b)) = main(&a).iter().zip(main(&b)).find(|(a, b)| *a != b) {
         return Err(format!("{a:?} becomes {b:?}"));
     }
@@ -43,7 +50,8 @@ fn check_equivalent(setups: [Setup; 2], metrics: &[&str]) -> Verdict {
 
 /// Returns `setup` with early binding on plain nodes, and without what tiers would share: the replicated log, and the faults that move containers.
 fn plain(setup: &Setup) -> Setup {
-    let script = if MILD_FAULTS.contains(&setup.script) { setup.script.clone() } else { String::new() };
+    let script =
+        if MILD_FAULTS.contains(&setup.script) { setup.script.clone() } else { String::new() };
     let sections = if setup.sections.contains("control") { "" } else { setup.sections };
     Setup { service: None, is_late_binding: false, detect: "", script, sections, ..setup.clone() }
 }
@@ -51,8 +59,14 @@ fn plain(setup: &Setup) -> Setup {
 /// Returns `plain(setup)` with a service that fills each node with one replica.
 fn served(setup: &Setup) -> Setup {
     let keys = format!("placed_on: [{}]", setup.node_names());
-    let service =
-        Service { replicas: setup.nodes, max: setup.nodes, request: setup.cpu, limit: None, start: 0.0, keys };
+    let service = Service {
+        replicas: setup.nodes,
+        max: setup.nodes,
+        request: setup.cpu,
+        limit: None,
+        start: 0.0,
+        keys,
+    };
     Setup { service: Some(service), ..plain(setup) }
 }
 
@@ -61,11 +75,17 @@ fn service(setup: &Setup) -> Verdict {
 }
 
 fn check_unaffected_by_other_tier(alone: Setup) -> Verdict {
-    check_equivalent([alone.clone(), Setup { more_nodes: OTHER_NODES, more_sources: OTHER_TIER, ..alone }], &[])
+    check_equivalent(
+        [alone.clone(), Setup { more_nodes: OTHER_NODES, more_sources: OTHER_TIER, ..alone }],
+        &[],
+    )
 }
 
 fn unrelated_tier(setup: &Setup) -> Verdict {
-    check_unaffected_by_other_tier(Setup { source_keys: format!("nodes: [{}],", setup.node_names()), ..plain(setup) })
+    check_unaffected_by_other_tier(Setup {
+        source_keys: format!("nodes: [{}],", setup.node_names()),
+        ..plain(setup)
+    })
 }
 
 fn unrelated_service(setup: &Setup) -> Verdict {
@@ -95,7 +115,9 @@ fn solve(setup: &Setup) -> Verdict {
     let jobs = jobs
         .map(|(id, task)| json!({"id": id, "arrival": task.arrival, "length": task.work, "priority": task.priority}));
     let case = json!({"policy": policy, "params": params, "jobs": jobs.collect::<Vec<_>>()});
-    let answers = switchyard::solve::solve(&json!({"kind": "cpu_sched/cases", "cases": [case]}).to_string()).text;
+    let answers =
+        switchyard::solve::solve(&json!({"kind": "cpu_sched/cases", "cases": [case]}).to_string())
+            .text;
     let answers: Value = serde_json::from_str(&answers).map_err(|error| error.to_string())?;
     let single_node = Setup {
         nodes: 1,
@@ -107,10 +129,19 @@ fn solve(setup: &Setup) -> Verdict {
         is_late_binding: setup.is_late_binding,
         ..plain(setup)
     };
-    let view =
-        Setup { queue, clients: "", admission: "", sections: "", script: String::new(), ..single_node }.run().view;
+    let view = Setup {
+        queue,
+        clients: "",
+        admission: "",
+        sections: "",
+        script: String::new(),
+        ..single_node
+    }
+    .run()
+    .view;
     for name in ["response", "wait", "turnaround"] {
-        let pair = metric_value(&view, &format!("all.{name}.mean")).zip(answers[0]["avg"][name].as_f64());
+        let pair =
+            metric_value(&view, &format!("all.{name}.mean")).zip(answers[0]["avg"][name].as_f64());
         pair.map_or(Err(format!("no {name}")), |(run, solved)| check_close(name, run, solved))?;
     }
     Ok(true)

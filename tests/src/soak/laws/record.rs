@@ -91,7 +91,9 @@ impl Sink for Events {
             | EventKind::TaskBlocked { task, attempt, remaining, .. } => {
                 self.stop((task.index(), attempt), at, remaining.as_secs_f64());
             }
-            EventKind::TaskFinished { task, attempt, .. } => self.stop((task.index(), attempt), at, 0.0),
+            EventKind::TaskFinished { task, attempt, .. } => {
+                self.stop((task.index(), attempt), at, 0.0)
+            }
             EventKind::TaskCompleted { task, node, .. } => {
                 self.tasks[task.index()].end = Some(at);
                 self.tasks[task.index()].node = Some(node);

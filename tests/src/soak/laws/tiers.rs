@@ -15,38 +15,60 @@ pub const LAWS: [Law<Tiers>; 11] = [
     ("the count of calls", count),
     ("the time of a held worker", held_time),
     ("a list of one call", |tiers| {
-        check_equivalent(tiers, ["{workload.0.calls: a}", "{workload.0.calls: [{class: a, parallel: true}]}"])
+        check_equivalent(
+            tiers,
+            ["{workload.0.calls: a}", "{workload.0.calls: [{class: a, parallel: true}]}"],
+        )
     }),
     ("a call that is never made", |tiers| {
-        check_equivalent(tiers, ["{workload.0.calls: a}", "{workload.0.calls: [a, {class: b, probability: 0}]}"])
+        check_equivalent(
+            tiers,
+            ["{workload.0.calls: a}", "{workload.0.calls: [a, {class: b, probability: 0}]}"],
+        )
     }),
     ("one sample equal to a fixed time", |tiers| {
-        check_equivalent(tiers, ["{workload.2.service: {fixed: 70ms}}", "{workload.2.service: {samples: [70ms]}}"])
+        check_equivalent(
+            tiers,
+            ["{workload.2.service: {fixed: 70ms}}", "{workload.2.service: {samples: [70ms]}}"],
+        )
     }),
     ("endless patience", |tiers| {
-        check_equivalent(tiers, ["{workload.0.patience: null}", "{workload.0.patience: {fixed: 1h}}"])
+        check_equivalent(
+            tiers,
+            ["{workload.0.patience: null}", "{workload.0.patience: {fixed: 1h}}"],
+        )
     }),
-    ("a group equal to its nodes", |tiers| check_equivalent(tiers, ["{}", "{workload.0.nodes: [web1, web2]}"])),
+    ("a group equal to its nodes", |tiers| {
+        check_equivalent(tiers, ["{}", "{workload.0.nodes: [web1, web2]}"])
+    }),
     ("a region equal to its nodes", |tiers| {
-        check_equivalent(tiers, ["{nodes.0.region: eu}", "{nodes.0.region: eu, workload.0.nodes: [eu]}"])
+        check_equivalent(
+            tiers,
+            ["{nodes.0.region: eu}", "{nodes.0.region: eu, workload.0.nodes: [eu]}"],
+        )
     }),
     ("a warm-up that changes no count", warm_up),
     ("a served tier equal to plain nodes", served),
 ];
 
-const CALLS: &str =
-    "[a, b]|[b, a, b]|[{class: a, parallel: true}, {class: b, parallel: true}]|[a, {class: b, probability: 0.4}]";
+const CALLS: &str = "[a, b]|[b, a, b]|[{class: a, parallel: true}, {class: b, parallel: true}]|[a, {class: b, probability: 0.4}]";
 const TIMES: &str = "{exponential: {mean: 90ms}}|{normal: {mean: 90ms, deviation: 60ms}}|{samples: [1ms, 50ms, 300ms]}\
     |{percentiles: {p50: 50ms, p99: 600ms}}";
-const QUEUES: &str = "fcfs|fcfs|lifo|srtf|{round_robin: {quantum: 40ms, context_switch: 3ms}}|processor_sharing";
+const QUEUES: &str =
+    "fcfs|fcfs|lifo|srtf|{round_robin: {quantum: 40ms, context_switch: 3ms}}|processor_sharing";
 const DISRUPTIONS: &str = "||{policies.client: {timeout: 400ms, cancel: true}, policies.retry: fixed}|{policies.queue_limit: 1}\
     |{policies.client: {deadline: 700ms, propagate: true}, policies.retry: hedge}|{errors: {rate: 0.2}, policies.retry: fixed}\
     |{workload.0.patience: {exponential: {mean: 200ms}}, workload.2.patience: {fixed: 30ms}}\
     |{script: [{at: 1s, pause: web}, {at: 2s, resume: web}]}|{script: [{at: 1s, set_queue: processor_sharing}, {at: 2s, set_queue: srtf}]}\
     |{script: [{at: 1s, crash: web1}, {at: 1.5s, crash: b}, {at: 2s, restart: web1}, {at: 3s, restart: b}], policies.client: {timeout: 1s}}";
 const REQUESTS: f64 = 30.0;
-const COUNTS: [&str; 5] =
-    ["clients.answered", "clients.attempts", "layers.a.requests", "layers.b.requests", "layers.b.failed"];
+const COUNTS: [&str; 5] = [
+    "clients.answered",
+    "clients.attempts",
+    "layers.a.requests",
+    "layers.b.requests",
+    "layers.b.failed",
+];
 
 pub struct Tiers {
     text: String,
@@ -59,9 +81,16 @@ pub struct Tiers {
 impl Tiers {
     pub fn new(seed: u64) -> Self {
         let rng = &mut Rng::stream(seed, "tiers");
-        let [calls, time, queue, holds, inner, cpu, network] =
-            [CALLS, TIMES, QUEUES, "true|false", "|calls: b,|calls: b, holds_worker: true,", "1|3", "0|0|5ms"]
-                .map(|choices| one_of(rng, choices));
+        let [calls, time, queue, holds, inner, cpu, network] = [
+            CALLS,
+            TIMES,
+            QUEUES,
+            "true|false",
+            "|calls: b,|calls: b, holds_worker: true,",
+            "1|3",
+            "0|0|5ms",
+        ]
+        .map(|choices| one_of(rng, choices));
         let balance = any_policy::<Balance>(rng);
         let text = format!(
             "{{version: 1, seed: {seed}, until: 300s, network: {{latency: {{fixed: {network}}}}}, policies: {{queue: {queue}, balance: {balance}}},
@@ -69,16 +98,26 @@ impl Tiers {
                 {{class: web, nodes: [web], arrivals: {{poisson: {{rate: 9}}}}, limit: {REQUESTS}, service: {time}, calls: {calls}, holds_worker: {holds}}},
                 {{class: a, nodes: [a], {inner} service: {time}}}, {{class: b, nodes: [b], service: {time}}}]}}"
         );
-        Self { text, disruption: one_of(rng, DISRUPTIONS), has_ties: network == "0" && time.contains("samples") }
+        Self {
+            text,
+            disruption: one_of(rng, DISRUPTIONS),
+            has_ties: network == "0" && time.contains("samples"),
+        }
     }
 
     /// Runs the scenario with `overrides`, each a YAML map from paths to values.
     fn run(&self, overrides: &[&str]) -> (World, View) {
-        let maps = overrides.iter().filter(|map| !map.is_empty()).map(|map| switchyard::scenario::from_text(map));
-        let maps: Vec<serde_json::Map<_, _>> = maps.collect::<Result<_, _>>().expect("overrides are maps");
-        let texts: Vec<_> = maps.iter().flatten().map(|(path, value)| (path.as_str(), value.to_string())).collect();
+        let maps = overrides
+            .iter()
+            .filter(|map| !map.is_empty())
+            .map(|map| switchyard::scenario::from_text(map));
+        let maps: Vec<serde_json::Map<_, _>> =
+            maps.collect::<Result<_, _>>().expect("overrides are maps");
+        let texts: Vec<_> =
+            maps.iter().flatten().map(|(path, value)| (path.as_str(), value.to_string())).collect();
         let sets: Vec<_> = texts.iter().map(|(path, value)| (*path, value.as_str())).collect();
-        let config = RunConfig::parse_with(&self.text, &sets).unwrap_or_else(|error| panic!("{error}\n{}", self.text));
+        let config = RunConfig::parse_with(&self.text, &sets)
+            .unwrap_or_else(|error| panic!("{error}\n{}", self.text));
         let mut world = World::from_config(&config).expect("it was checked");
         assert!(world.run_some(Time::NEVER, 5_000_000, &mut ()), "the run does not end");
         let view = world.view();
@@ -98,7 +137,10 @@ fn agree(views: [View; 2], metrics: &[&str]) -> Verdict {
 }
 
 fn check_equivalent(tiers: &Tiers, variants: [&str; 2]) -> Verdict {
-    agree(variants.map(|variant| tiers.run(&[tiers.disruption, variant]).1), &["clients.latency.mean", "all.wait.mean"])
+    agree(
+        variants.map(|variant| tiers.run(&[tiers.disruption, variant]).1),
+        &["clients.latency.mean", "all.wait.mean"],
+    )
 }
 
 /// Checks that no request stays open and no worker stays blocked on a call.
@@ -112,7 +154,11 @@ fn ends(tiers: &Tiers) -> Verdict {
         value(&view, "clients.answered") + value(&view, "clients.failed"),
         REQUESTS,
     )?;
-    check_at_most("the tasks that still run", view.workers.iter().map(|worker| worker.running.len() as f64).sum(), 0.0)
+    check_at_most(
+        "the tasks that still run",
+        view.workers.iter().map(|worker| worker.running.len() as f64).sum(),
+        0.0,
+    )
 }
 
 fn count(tiers: &Tiers) -> Verdict {
@@ -126,15 +172,20 @@ fn count(tiers: &Tiers) -> Verdict {
 /// Checks that, with ample capacity, blocking a worker during its calls adds no latency, and that the worker is busy for as long as its request is at the tier.
 fn held_time(tiers: &Tiers) -> Verdict {
     let ample = "{nodes.0.cpu: 30, policies.queue: fcfs, network.latency: {fixed: 0}}";
-    let [free, held] = ["false", "true"]
-        .map(|holds_worker| tiers.run(&[ample, &format!("{{workload.0.holds_worker: {holds_worker}}}")]).1);
-    let busy: f64 = held.workers[..2].iter().map(|worker| worker.utilisation * 30.0 * held.now.as_secs_f64()).sum();
+    let [free, held] = ["false", "true"].map(|holds_worker| {
+        tiers.run(&[ample, &format!("{{workload.0.holds_worker: {holds_worker}}}")]).1
+    });
+    let busy: f64 = held.workers[..2]
+        .iter()
+        .map(|worker| worker.utilisation * 30.0 * held.now.as_secs_f64())
+        .sum();
     check_close("the time of held workers", busy, REQUESTS * value(&held, "clients.latency.mean"))?;
     agree([free, held], &["clients.latency.mean"])
 }
 
 fn warm_up(tiers: &Tiers) -> Verdict {
-    let [full_run, after_warm_up] = ["", "{warm_up: 2s}"].map(|variant| tiers.run(&[tiers.disruption, variant]).1);
+    let [full_run, after_warm_up] =
+        ["", "{warm_up: 2s}"].map(|variant| tiers.run(&[tiers.disruption, variant]).1);
     check_at_most(
         "the tasks that are measured",
         after_warm_up.metrics.all.tasks as f64,
@@ -145,8 +196,7 @@ fn warm_up(tiers: &Tiers) -> Verdict {
 
 /// Checks that a tier served by replicas behaves like plain nodes. A worker with replicas redistributes its processors after each request, which changes the order of simultaneous decisions. Ties then break differently and the balancer sees other loads, so only the counts are compared if ties can occur.
 fn served(tiers: &Tiers) -> Verdict {
-    let service =
-        "{services: [{name: b, replicas: 2, requests: {cpu: 1}, placed_on: [b1, b2]}], workload.2.served_by: b}";
+    let service = "{services: [{name: b, replicas: 2, requests: {cpu: 1}, placed_on: [b1, b2]}], workload.2.served_by: b}";
     agree(
         ["", service].map(|variant| tiers.run(&[variant]).1),
         if tiers.has_ties { &[] } else { &["clients.latency.mean"] },

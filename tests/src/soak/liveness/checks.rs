@@ -72,7 +72,9 @@ impl Run<'_> {
     /// Every connected replica has to reach what is committed now, however much is committed meanwhile.
     fn check_catch_up(&mut self) -> Result<(), String> {
         let committed = self.view.control_tally.entries;
-        self.eventually("a connected replica does not catch up", |run| run.all_have_committed(committed))
+        self.eventually("a connected replica does not catch up", |run| {
+            run.all_have_committed(committed)
+        })
     }
 
     /// Checks that replicas keep up under load. A replica that only receives snapshots reaches old commits, but never gets close to the leader.
@@ -88,7 +90,9 @@ impl Run<'_> {
     }
 
     fn all_have_committed(&self, index: u64) -> bool {
-        self.connected().filter(|node| self.holds_log(node)).all(|node| node.replica.commit_index.0 >= index)
+        self.connected()
+            .filter(|node| self.holds_log(node))
+            .all(|node| node.replica.commit_index.0 >= index)
     }
 
     fn bound_in_timeouts(&self) -> u64 {
@@ -101,11 +105,18 @@ impl Run<'_> {
         self.eventually("a healthy majority commits nothing", |run| {
             run.view.control_tally.entries > before.control_tally.entries
         })?;
-        self.eventually("tasks stay unfinished", |run| run.view.tally.completed > before.tally.arrived + 3)?;
-        self.eventually("a healthy worker gets no work", |run| {
-            run.view.workers.iter().zip(&before.workers).all(|(now, before)| now.finished > before.finished)
+        self.eventually("tasks stay unfinished", |run| {
+            run.view.tally.completed > before.tally.arrived + 3
         })?;
-        let was_available = self.world.unavailable() < unavailable + self.view.now.since(before.now);
+        self.eventually("a healthy worker gets no work", |run| {
+            run.view
+                .workers
+                .iter()
+                .zip(&before.workers)
+                .all(|(now, before)| now.finished > before.finished)
+        })?;
+        let was_available =
+            self.world.unavailable() < unavailable + self.view.now.since(before.now);
         self.require(was_available, "a control plane that commits is reported as unavailable")
     }
 
@@ -118,10 +129,12 @@ impl Run<'_> {
         let before = self.view.control_tally;
         self.advance(20);
         let after = self.view.control_tally;
-        let is_stable = after.offices == before.offices && after.leaderless_us == before.leaderless_us;
+        let is_stable =
+            after.offices == before.offices && after.leaderless_us == before.leaderless_us;
         self.require(is_stable, "the leader changes without a fault")?;
         // Each view after the first adds a backup.
-        let has_only_grown = after.term <= self.view.control.iter().filter(|node| self.holds_log(node)).count() as u64;
+        let has_only_grown = after.term
+            <= self.view.control.iter().filter(|node| self.holds_log(node)).count() as u64;
         let is_exempt = !self.case.system.is_primary_backup() || self.case.faults.lasting.is_some();
         self.require(is_exempt || has_only_grown, "a healthy backup is removed")
     }
@@ -130,10 +143,15 @@ impl Run<'_> {
     fn check_write_latency(&mut self) -> Result<(), String> {
         let system = &self.case.system;
         let has_more_steps = system.is_primary_backup() || system.protocol == "paxos";
-        if system.rate > 0.0 || system.has_services || has_more_steps || self.case.faults.lasting.is_some() {
+        if system.rate > 0.0
+            || system.has_services
+            || has_more_steps
+            || self.case.faults.lasting.is_some()
+        {
             return Ok(());
         }
-        let bound = Duration(3 * (system.delays.latency + system.delays.distance) + system.delays.sync + 1);
+        let bound =
+            Duration(3 * (system.delays.latency + system.delays.distance) + system.delays.sync + 1);
         let mut branch = self.world.clone();
         branch.schedule(Step { at: self.view.now, input: Input::Write('W') });
         branch.run(self.view.now + bound, &mut ());
@@ -144,7 +162,10 @@ impl Run<'_> {
     fn agrees_on_leader(&self) -> bool {
         let leader = self.connected().find(|node| node.serving).map(|node| node.id);
         leader.is_some()
-            && self.connected().filter(|node| self.holds_log(node)).all(|node| node.replica.leader == leader)
+            && self
+                .connected()
+                .filter(|node| self.holds_log(node))
+                .all(|node| node.replica.leader == leader)
     }
 
     /// Returns the control nodes that the lasting fault leaves able to take part.
@@ -159,7 +180,10 @@ impl Run<'_> {
 
     /// Returns false for a spare, the view service and a removed member.
     fn holds_log(&self, node: &ControlView) -> bool {
-        let is_server = node.details.as_ref().is_none_or(|details| !["spare", "view service"].contains(&details.part));
+        let is_server = node
+            .details
+            .as_ref()
+            .is_none_or(|details| !["spare", "view service"].contains(&details.part));
         let mut leaders = self.connected().filter(|leader| leader.serving);
         is_server && leaders.all(|leader| leader.replica.membership.everybody().contains(node.id))
     }
@@ -168,18 +192,24 @@ impl Run<'_> {
     fn needs_faulty_node(&self) -> bool {
         let is_faulty = |id: ReplicaId| self.connected().all(|node| node.id != id);
         if self.case.system.is_primary_backup() {
-            let service = self.view.control.last().expect("the last control node is the view service");
-            let is_acknowledged =
-                service.details.iter().any(|details| details.durable.contains(&("acked", true.into())));
-            let is_backup =
-                |node: &ControlView| self.holds_log(node) && node.replica.current_term == service.replica.current_term;
+            let service =
+                self.view.control.last().expect("the last control node is the view service");
+            let is_acknowledged = service
+                .details
+                .iter()
+                .any(|details| details.durable.contains(&("acked", true.into())));
+            let is_backup = |node: &ControlView| {
+                self.holds_log(node) && node.replica.current_term == service.replica.current_term
+            };
             let can_fail_over = is_acknowledged && self.connected().any(is_backup);
             return service.replica.leader.is_some_and(is_faulty) && !can_fail_over;
         }
         let memberships = self.connected().map(|node| node.replica.membership);
         let mut voter_sets = memberships.flat_map(|members| [members.voters, members.outgoing]);
-        voter_sets
-            .any(|voters| !voters.is_empty() && 2 * voters.iter().filter(|id| is_faulty(*id)).count() >= voters.len())
+        voter_sets.any(|voters| {
+            !voters.is_empty()
+                && 2 * voters.iter().filter(|id| is_faulty(*id)).count() >= voters.len()
+        })
     }
 
     fn advance(&mut self, timeouts: u64) {
@@ -189,9 +219,16 @@ impl Run<'_> {
     }
 
     /// Runs until `condition` holds, and fails with `message` if that takes longer than the bound.
-    fn eventually(&mut self, message: &str, condition: impl Fn(&Self) -> bool) -> Result<(), String> {
+    fn eventually(
+        &mut self,
+        message: &str,
+        condition: impl Fn(&Self) -> bool,
+    ) -> Result<(), String> {
         for _ in 0..self.bound_in_timeouts() / 2 {
-            if condition(self) || self.world.violation().is_some() || self.world.steps() >= STEPS_MAX {
+            if condition(self)
+                || self.world.violation().is_some()
+                || self.world.steps() >= STEPS_MAX
+            {
                 break;
             }
             self.advance(2);

@@ -56,7 +56,14 @@ enum Kind {
 
 impl Kind {
     fn supported_by(system: &System) -> Vec<Self> {
-        let mut kinds = vec![Self::Crash, Self::Crash, Self::Pause, Self::Slow, Self::WorkerCrash, Self::NewWorkers];
+        let mut kinds = vec![
+            Self::Crash,
+            Self::Crash,
+            Self::Pause,
+            Self::Slow,
+            Self::WorkerCrash,
+            Self::NewWorkers,
+        ];
         kinds.extend([Self::OneWayCut, Self::Partition, Self::HeldMessages, Self::LossyLink]);
         kinds.extend([Self::SlowDisk, Self::FullDisk, Self::Snapshot]);
         if system.nodes > 2 && !system.has("disk", "false") {
@@ -98,7 +105,8 @@ impl Faults {
     pub fn to_yaml(&self) -> String {
         let mut steps: Vec<_> = self.temporary.iter().flatten().chain(&self.closing).collect();
         steps.sort_by_key(|(time, _)| *time);
-        let lines: Vec<_> = steps.iter().map(|(time, input)| format!("  {{at: {time}us, {input}}},\n")).collect();
+        let lines: Vec<_> =
+            steps.iter().map(|(time, input)| format!("  {{at: {time}us, {input}}},\n")).collect();
         format!("script: [\n{}]\n", lines.concat())
     }
 }
@@ -152,11 +160,17 @@ impl FaultGenerator<'_> {
     fn add_requests(&mut self, start: u64, end: u64, steps: &mut Steps) {
         for _ in 0..2 {
             steps.push((self.random.between(start / 2, end), "write: A".to_owned()));
-            steps.push((self.random.between(start, end), format!("read: {}", self.node_among(self.system.nodes))));
+            steps.push((
+                self.random.between(start, end),
+                format!("read: {}", self.node_among(self.system.nodes)),
+            ));
         }
         if self.system.has_services {
             let replicas = self.random.between(0, 4);
-            steps.push((self.random.between(start / 2, end), format!("scale: {{service: app, replicas: {replicas}}}")));
+            steps.push((
+                self.random.between(start / 2, end),
+                format!("scale: {{service: app, replicas: {replicas}}}"),
+            ));
         }
     }
 
@@ -164,7 +178,8 @@ impl FaultGenerator<'_> {
         let System { nodes, timeout, .. } = *self.system;
         let index = self.victim();
         let node = self.nodes[index as usize].clone();
-        let peer = self.nodes[((index + self.random.between(1, nodes - 1)) % nodes) as usize].clone();
+        let peer =
+            self.nodes[((index + self.random.between(1, nodes - 1)) % nodes) as usize].clone();
         let span = |begin: String, finish: String| vec![(start, begin), (end, finish)];
         let crash = |node: &str| span(format!("crash: {node}"), format!("restart: {node}"));
         let until_healed = |input: String| span(input, "heal: all".to_owned());
@@ -179,29 +194,40 @@ impl FaultGenerator<'_> {
             }
             Kind::OneWayCut => until_healed(format!("cut: {{from: {node}, to: {peer}}}")),
             Kind::Partition => until_healed(format!("partition: [[{node}], [others]]")),
-            Kind::HeldMessages => {
-                until_healed(format!("impair: {{from: {node}, to: {peer}, delay: {}us, duplicate: 0.3}}", 8 * timeout))
+            Kind::HeldMessages => until_healed(format!(
+                "impair: {{from: {node}, to: {peer}, delay: {}us, duplicate: 0.3}}",
+                8 * timeout
+            )),
+            Kind::LossyLink => {
+                until_healed(format!("impair: {{from: all, to: {node}, loss: 0.4}}"))
             }
-            Kind::LossyLink => until_healed(format!("impair: {{from: all, to: {node}, loss: 0.4}}")),
             Kind::SlowDisk => {
                 let disk = |sync| format!("slow_disk: {{node: {node}, sync: {sync}us}}");
                 span(disk(self.random.between(1, timeout / 2)), disk(self.system.delays.sync))
             }
             Kind::FullDisk => span(format!("fill_disk: {node}"), format!("free_disk: {node}")),
-            Kind::LostWrites | Kind::Corruption => [self.damage_disk(kind, start), crash(self.damaged_node())].concat(),
+            Kind::LostWrites | Kind::Corruption => {
+                [self.damage_disk(kind, start), crash(self.damaged_node())].concat()
+            }
             Kind::Timeout => vec![(start, format!("timeout: {node}"))],
             Kind::Snapshot => vec![(start, format!("snapshot: {node}"))],
-            Kind::WorkerCrash => crash(&format!("w{}", self.random.between(1, self.system.workers))),
+            Kind::WorkerCrash => {
+                crash(&format!("w{}", self.random.between(1, self.system.workers)))
+            }
             Kind::NewWorkers => {
-                let names = ["x", "y"].map(|prefix| format!("{prefix}{}", self.faults.temporary.len()));
-                let added = names.iter().map(|name| (start, format!("add_node: {{name: {name}, cpu: 64}}")));
+                let names =
+                    ["x", "y"].map(|prefix| format!("{prefix}{}", self.faults.temporary.len()));
+                let added = names
+                    .iter()
+                    .map(|name| (start, format!("add_node: {{name: {name}, cpu: 64}}")));
                 added.chain(crash(&names[0])).collect()
             }
             Kind::Transfer => vec![(start, format!("transfer: {node}"))],
             Kind::Members => {
                 let method = self.random.pick(&["joint", "single"]);
-                let voters =
-                    |nodes: &[String]| format!("set_replicas: {{voters: [{}], way: {method}}}", nodes.join(", "));
+                let voters = |nodes: &[String]| {
+                    format!("set_replicas: {{voters: [{}], way: {method}}}", nodes.join(", "))
+                };
                 span(voters(&self.nodes[index as usize..]), voters(&self.nodes))
             }
         }
@@ -225,8 +251,11 @@ impl FaultGenerator<'_> {
 
     fn lasting_fault(&mut self) {
         let system = self.system;
-        let mut kinds = vec![Lasting::Crashed, Lasting::Crashed, Lasting::Partitioned, Lasting::DiskFull];
-        let is_guarded = ["pre_vote", "check_quorum", "leader_stickiness"].iter().all(|key| system.has(key, "true"));
+        let mut kinds =
+            vec![Lasting::Crashed, Lasting::Crashed, Lasting::Partitioned, Lasting::DiskFull];
+        let is_guarded = ["pre_vote", "check_quorum", "leader_stickiness"]
+            .iter()
+            .all(|key| system.has(key, "true"));
         if is_guarded {
             kinds.extend([Lasting::Deaf, Lasting::Removed]);
         } else if system.protocol == "zab" {
@@ -242,7 +271,8 @@ impl FaultGenerator<'_> {
             return;
         }
         let healthy: Vec<_> = self.nodes.iter().filter(|node| !faulty.contains(node)).collect();
-        let cuts_towards = |node| healthy.iter().map(move |peer| format!("cut: {{from: {peer}, to: {node}}}"));
+        let cuts_towards =
+            |node| healthy.iter().map(move |peer| format!("cut: {{from: {peer}, to: {node}}}"));
         let mut inputs = match kind {
             Lasting::Crashed => faulty.iter().map(|node| format!("crash: {node}")).collect(),
             Lasting::Partitioned => vec![format!("partition: [[{}], [others]]", faulty.join(", "))],

@@ -54,7 +54,8 @@ impl Delays {
         let sync = random.pick(&[0, 0, 0, 1, 5, 14]);
         let latency = random.pick(&[1, 1, 1, 3, 10, 38]).min(near_budget - sync);
         let has_distant_node = nodes > 2 && random.one_in(3);
-        let distance = if has_distant_node { timeout * (far_budget - sync - latency) / 100 } else { 0 };
+        let distance =
+            if has_distant_node { timeout * (far_budget - sync - latency) / 100 } else { 0 };
         Self {
             latency: timeout * latency / 100,
             has_jitter: random.one_in(3),
@@ -95,8 +96,11 @@ impl System {
     pub fn draw(protocol: &'static str, seed: u64, random: &mut Random) -> Self {
         let nodes = random.pick(&[2, 3, 3, 3, 3, 4, 5, 5]);
         let timeout = random.pick(&[60_000, 150_000, 150_000, 150_000, 400_000]);
-        let tasks_per_timeout =
-            if random.one_in(100) { 75.0 } else { random.pick(&[0.0, 0.0, 0.3, 0.3, 0.3, 1.0, 3.0, 12.0]) };
+        let tasks_per_timeout = if random.one_in(100) {
+            75.0
+        } else {
+            random.pick(&[0.0, 0.0, 0.3, 0.3, 0.3, 1.0, 3.0, 12.0])
+        };
         let mut system = Self {
             protocol,
             seed,
@@ -154,7 +158,14 @@ impl System {
     }
 
     fn draw_features(&mut self, random: &mut Random) {
-        for key in ["pre_vote", "check_quorum", "leader_stickiness", "fast_backtracking", "pipelining", "disk"] {
+        for key in [
+            "pre_vote",
+            "check_quorum",
+            "leader_stickiness",
+            "fast_backtracking",
+            "pipelining",
+            "disk",
+        ] {
             self.set(key, !random.one_in(3));
         }
         // Without fast backtracking, a new leader needs a round trip for each entry that a follower lacks.
@@ -166,7 +177,10 @@ impl System {
         self.set("backups", random.pick(&[1, 1, 2, 3]));
         self.set("drift", random.pick(&[0.0, 0.05]));
         self.set("sessions", random.pick(&[1_000, 1_000, 2, 1]));
-        self.set("reads", if self.protocol == "raft" { random.pick(&["read_index", "lease"]) } else { "log" });
+        self.set(
+            "reads",
+            if self.protocol == "raft" { random.pick(&["read_index", "lease"]) } else { "log" },
+        );
     }
 
     fn draw_sizes(&mut self, random: &mut Random) {
@@ -180,13 +194,22 @@ impl System {
         self.set("trailing_entries", random.pick(&[0, 0, 5, 200]));
         self.set("catch_up_entries", random.pick(&[64, 2]).max(window_min));
         // The ledger keeps 32 bytes of each recent task, so this is about the size of a snapshot when the faults end.
-        let snapshot_bytes = 200 + (32.0 * self.rate * 25.0 * self.timeout as f64 / SECOND as f64) as u64;
-        self.set("snapshot_chunk_bytes", random.pick(&[65_536, snapshot_bytes / 8, snapshot_bytes / 40]));
+        let snapshot_bytes =
+            200 + (32.0 * self.rate * 25.0 * self.timeout as f64 / SECOND as f64) as u64;
+        self.set(
+            "snapshot_chunk_bytes",
+            random.pick(&[65_536, snapshot_bytes / 8, snapshot_bytes / 40]),
+        );
     }
 
     pub fn to_yaml(&self) -> String {
         let Self { protocol, seed, workers, timeout, .. } = self;
-        let params = self.params.iter().map(|(key, value)| format!("{key}: {value}")).collect::<Vec<_>>().join(", ");
+        let params = self
+            .params
+            .iter()
+            .map(|(key, value)| format!("{key}: {value}"))
+            .collect::<Vec<_>>()
+            .join(", ");
         let network = self.delays.to_yaml(self.nodes);
         let workload = self.sources().join(", ");
         let services = if self.has_services {
@@ -208,7 +231,10 @@ policies: {{balance: round_robin, detect: {{heartbeat: {heartbeat}us, timeout: {
 workload: [{workload}]
 services: [{services}]
 ",
-            (1..=*workers).map(|worker| format!("{{name: w{worker}, cpu: 64}}")).collect::<Vec<_>>().join(", ")
+            (1..=*workers)
+                .map(|worker| format!("{{name: w{worker}, cpu: 64}}"))
+                .collect::<Vec<_>>()
+                .join(", ")
         )
     }
 

@@ -6,17 +6,29 @@ use super::generics::Generics;
 use super::types::{Types, angle_brackets, has_placeholder};
 
 /// Uses the methods and constants of a trait or an `impl` block. `prefix` is their path, and `owner` replaces `Self`.
-pub fn members(types: &Types, block: Item, generics: &Generics, prefix: &str, owner: &str) -> Vec<Use> {
+pub fn members(
+    types: &Types,
+    block: Item,
+    generics: &Generics,
+    prefix: &str,
+    owner: &str,
+) -> Vec<Use> {
     let use_member = |member: Item| {
         let path = format!("{prefix}::{}", member.name());
         let source = match member.inner().0 {
             "function" => call(types, &path, member, generics),
-            "assoc_const" => generics.header("fn f", "()").map(|header| format!("{header} {{ let _ = {path}; }}")),
+            "assoc_const" => generics
+                .header("fn f", "()")
+                .map(|header| format!("{header} {{ let _ = {path}; }}")),
             _ => return None,
         };
         Some(Use { subject: path, source: source.map(|source| source.replace("Self", owner)) })
     };
-    block.children(&block.inner().1["items"]).filter(|member| member.is_public_api()).filter_map(use_member).collect()
+    block
+        .children(&block.inner().1["items"])
+        .filter(|member| member.is_public_api())
+        .filter_map(use_member)
+        .collect()
 }
 
 /// Writes a caller that is as generic as `function`. Returns `None` if a bound has no stable public path.

@@ -28,18 +28,30 @@ pub fn list(value: &Value) -> &[Value] {
 impl Docs {
     pub fn read(root: &Path) -> Result<Self> {
         let mut rustdoc = Command::new("cargo");
-        rustdoc.current_dir(root).args(["doc", "--lib", "--no-deps", "--features", "schema,history,script"]);
+        rustdoc.current_dir(root).args([
+            "doc",
+            "--lib",
+            "--no-deps",
+            "--features",
+            "schema,history,script",
+        ]);
         rustdoc.args(["-p", "switchyard"]);
         for entry in fs::read_dir(root.join("core"))? {
             let folder = entry?.path();
             if folder.join("Cargo.toml").is_file() {
-                rustdoc.arg(format!("-pswitchyard-{}", folder.file_name().unwrap_or_default().display()));
+                rustdoc.arg(format!(
+                    "-pswitchyard-{}",
+                    folder.file_name().unwrap_or_default().display()
+                ));
             }
         }
         // The JSON format is unstable, so a stable rustdoc writes it only with `RUSTC_BOOTSTRAP`.
         run(rustdoc.env("RUSTC_BOOTSTRAP", "1").env("RUSTDOCFLAGS", FLAGS))?;
         let mut crates = BTreeMap::new();
-        for file in files(&target(root).join("doc"))?.iter().filter(|file| file.extension() == Some("json".as_ref())) {
+        for file in files(&target(root).join("doc"))?
+            .iter()
+            .filter(|file| file.extension() == Some("json".as_ref()))
+        {
             let name = file.file_stem().unwrap_or_default().to_string_lossy().into_owned();
             crates.insert(name, serde_json::from_slice(&fs::read(file)?)?);
         }
@@ -47,7 +59,8 @@ impl Docs {
     }
 
     pub fn root(&self, name: &str) -> Result<Item<'_>> {
-        let crate_json = self.0.get(name).with_context(|| format!("rustdoc wrote nothing for {name}"))?;
+        let crate_json =
+            self.0.get(name).with_context(|| format!("rustdoc wrote nothing for {name}"))?;
         Ok(Item { crate_json, value: &crate_json["index"][crate_json["root"].to_string()] })
     }
 
@@ -56,18 +69,24 @@ impl Docs {
         from.child(id).filter(|item| item.value["crate_id"] == 0).or_else(|| {
             let wanted = &from.crate_json["paths"][id.to_string()];
             let crate_json = self.0.get(wanted["path"][0].as_str()?)?;
-            let is_wanted = |entry: &Value| entry["path"] == wanted["path"] && entry["kind"] == wanted["kind"];
-            let (id, _) = crate_json["paths"].as_object()?.iter().find(|(_, entry)| is_wanted(entry))?;
+            let is_wanted =
+                |entry: &Value| entry["path"] == wanted["path"] && entry["kind"] == wanted["kind"];
+            let (id, _) =
+                crate_json["paths"].as_object()?.iter().find(|(_, entry)| is_wanted(entry))?;
             Some(Item { crate_json, value: crate_json["index"].get(id)? })
         })
     }
 
     /// Adds every public API path below `module` to `found`.
     pub fn walk<'a>(&'a self, module: Item<'a>, path: &str, found: &mut Vec<(String, Item<'a>)>) {
-        for child in module.children(&module.inner().1["items"]).filter(|child| child.is_public_api()) {
+        for child in
+            module.children(&module.inner().1["items"]).filter(|child| child.is_public_api())
+        {
             let (name, item) = match child.inner() {
                 ("use", import) => {
-                    let Some(item) = self.resolve(child, &import["id"]).filter(|item| !item.is_hidden()) else {
+                    let Some(item) =
+                        self.resolve(child, &import["id"]).filter(|item| !item.is_hidden())
+                    else {
                         continue;
                     };
                     if import["is_glob"] == true {
@@ -113,7 +132,10 @@ impl<'a> Item<'a> {
 
     /// Returns the crate, the modules and the name of the item that `id` refers to in this item's crate.
     pub fn definition_path(self, id: &Value) -> Vec<&'a str> {
-        list(&self.crate_json["paths"][id.to_string()]["path"]).iter().filter_map(Value::as_str).collect()
+        list(&self.crate_json["paths"][id.to_string()]["path"])
+            .iter()
+            .filter_map(Value::as_str)
+            .collect()
     }
 
     pub fn is_hidden(self) -> bool {
@@ -122,7 +144,8 @@ impl<'a> Item<'a> {
 
     /// Returns whether the item is public and not hidden. Variants and their fields have the visibility of their enum.
     pub fn is_public_api(self) -> bool {
-        !self.is_hidden() && (self.value["visibility"] == "public" || self.value["visibility"] == "default")
+        !self.is_hidden()
+            && (self.value["visibility"] == "public" || self.value["visibility"] == "default")
     }
 
     pub fn is_non_exhaustive(self) -> bool {

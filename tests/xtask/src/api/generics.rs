@@ -18,27 +18,34 @@ impl Generics {
         let source = &item.inner().1["generics"];
         let mut generics = Self::default();
         // Rustdoc lists each `impl Trait` argument as a synthetic parameter.
-        for parameter in
-            list(&source["params"]).iter().filter(|parameter| parameter["kind"]["type"]["is_synthetic"] != true)
+        for parameter in list(&source["params"])
+            .iter()
+            .filter(|parameter| parameter["kind"]["type"]["is_synthetic"] != true)
         {
             let name = parameter["name"].as_str().unwrap_or_default();
             let kind = &parameter["kind"];
             if let Some(lifetime) = kind.get("lifetime") {
-                let outlives: Vec<_> = list(&lifetime["outlives"]).iter().filter_map(|bound| bound.as_str()).collect();
+                let outlives: Vec<_> =
+                    list(&lifetime["outlives"]).iter().filter_map(|bound| bound.as_str()).collect();
                 generics.parameters.push(format!("{name}: {}", outlives.join(" + ")));
                 continue;
             }
             generics.arguments.push(name.to_owned());
             generics.parameters.push(match kind.get("const") {
-                Some(constant) => format!("const {name}: {}", types.type_source(item, &constant["type"])),
+                Some(constant) => {
+                    format!("const {name}: {}", types.type_source(item, &constant["type"]))
+                }
                 None => format!("{name}: {}", types.bounds(item, &kind["type"]["bounds"])),
             });
         }
-        for predicate in
-            list(&source["where_predicates"]).iter().filter_map(|predicate| predicate.get("bound_predicate"))
+        for predicate in list(&source["where_predicates"])
+            .iter()
+            .filter_map(|predicate| predicate.get("bound_predicate"))
         {
             let subject = types.type_source(item, &predicate["type"]);
-            generics.predicates.push(format!("{subject}: {}", types.bounds(item, &predicate["bounds"])));
+            generics
+                .predicates
+                .push(format!("{subject}: {}", types.bounds(item, &predicate["bounds"])));
         }
         generics
     }
@@ -52,11 +59,18 @@ impl Generics {
 
     /// Writes `before<parameters>after where predicates`. Returns `None` if a part has no stable public path.
     pub fn header(&self, before: &str, after: &str) -> Option<String> {
-        let mut parameters: Vec<_> =
-            self.parameters.iter().map(|parameter| parameter.trim_end_matches(": ").to_owned()).collect();
+        let mut parameters: Vec<_> = self
+            .parameters
+            .iter()
+            .map(|parameter| parameter.trim_end_matches(": ").to_owned())
+            .collect();
         parameters.sort_by_key(|parameter| !parameter.starts_with('\''));
         let keyword = if self.predicates.is_empty() { "" } else { " where " };
-        let header = format!("{before}{}{after}{keyword}{}", angle_brackets(&parameters), self.predicates.join(", "));
+        let header = format!(
+            "{before}{}{after}{keyword}{}",
+            angle_brackets(&parameters),
+            self.predicates.join(", ")
+        );
         (!has_placeholder(&header)).then_some(header)
     }
 }

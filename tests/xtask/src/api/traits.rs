@@ -17,7 +17,10 @@ pub fn uses(types: &Types, path: &str, item: Item) -> Vec<Use> {
     // A second implementation would conflict with a blanket implementation.
     let is_blanket = |block: Item| block.inner().1["for"]["generic"].is_string();
     if !item.children(&inner["implementations"]).any(is_blanket) {
-        uses.push(Use { subject: format!("impl {bound}"), source: implementation(types, &bound, item, generics) });
+        uses.push(Use {
+            subject: format!("impl {bound}"),
+            source: implementation(types, &bound, item, generics),
+        });
     }
     uses
 }
@@ -26,20 +29,31 @@ pub fn uses(types: &Types, path: &str, item: Item) -> Vec<Use> {
 ///
 /// The implementing type is generic, so it can assume the released bounds without having to meet them. It holds raw
 /// pointers, so it is neither `Send` nor `Sync` by itself.
-fn implementation(types: &Types, bound: &str, item: Item, mut generics: Generics) -> Option<String> {
+fn implementation(
+    types: &Types,
+    bound: &str,
+    item: Item,
+    mut generics: Generics,
+) -> Option<String> {
     let inner = item.inner().1;
     let mut arguments = vec!["This".to_owned()];
     let mut members = Vec::new();
     for member in item.children(&inner["items"]) {
         let name = member.name();
         match member.inner() {
-            ("function", function) if function["has_body"] == false => members.push(method(types, member)?),
+            ("function", function) if function["has_body"] == false => {
+                members.push(method(types, member)?)
+            }
             ("assoc_const", constant) if constant["value"].is_null() => {
-                members
-                    .push(format!("const {name}: {} = unreachable!();", types.type_source(member, &constant["type"])));
+                members.push(format!(
+                    "const {name}: {} = unreachable!();",
+                    types.type_source(member, &constant["type"])
+                ));
             }
             ("assoc_type", associated) => {
-                generics.predicates.push(format!("{name}: {}", types.bounds(member, &associated["bounds"])));
+                generics
+                    .predicates
+                    .push(format!("{name}: {}", types.bounds(member, &associated["bounds"])));
                 arguments.push(name.to_owned());
                 members.push(format!("type {name} = {name};"));
             }
@@ -61,7 +75,12 @@ fn method(types: &Types, function: Item) -> Option<String> {
         format!("{name}: {}", types.type_source(function, &input[1]))
     };
     let parameters: Vec<_> = list(&signature["inputs"]).iter().enumerate().map(parameter).collect();
-    let rest = format!("({}) -> {}", parameters.join(", "), types.type_source(function, &signature["output"]));
-    let header = Generics::new(types, function).header(&format!("fn {}", function.name()), &rest)?;
+    let rest = format!(
+        "({}) -> {}",
+        parameters.join(", "),
+        types.type_source(function, &signature["output"])
+    );
+    let header =
+        Generics::new(types, function).header(&format!("fn {}", function.name()), &rest)?;
     Some(format!("{header} {{ any() }}"))
 }

@@ -7,8 +7,20 @@ use serde_json::Value;
 use super::docs::{Docs, Item, list};
 
 /// The names of the standard library that need no import.
-const PRELUDE: [&str; 12] =
-    ["Box", "Clone", "Copy", "Default", "Eq", "Option", "Ord", "PartialEq", "Send", "String", "Sync", "Vec"];
+const PRELUDE: [&str; 12] = [
+    "Box",
+    "Clone",
+    "Copy",
+    "Default",
+    "Eq",
+    "Option",
+    "Ord",
+    "PartialEq",
+    "Send",
+    "String",
+    "Sync",
+    "Vec",
+];
 
 pub struct Types<'a> {
     pub docs: &'a Docs,
@@ -37,27 +49,38 @@ impl Types<'_> {
             "type" => self.type_source(from, inner),
             "const" => constant(&inner["expr"]).to_owned(),
             "borrowed_ref" => {
-                let lifetime = inner["lifetime"].as_str().map(|name| format!("{name} ")).unwrap_or_default();
+                let lifetime =
+                    inner["lifetime"].as_str().map(|name| format!("{name} ")).unwrap_or_default();
                 let mutable = if inner["is_mutable"] == true { "mut " } else { "" };
                 format!("&{lifetime}{mutable}{}", self.type_source(from, &inner["type"]))
             }
             "slice" => format!("[{}]", self.type_source(from, inner)),
-            "array" => format!("[{}; {}]", self.type_source(from, &inner["type"]), constant(&inner["len"])),
+            "array" => {
+                format!("[{}; {}]", self.type_source(from, &inner["type"]), constant(&inner["len"]))
+            }
             "tuple" => format!(
                 "({})",
-                list(inner).iter().map(|element| self.type_source(from, element) + ",").collect::<String>()
+                list(inner)
+                    .iter()
+                    .map(|element| self.type_source(from, element) + ",")
+                    .collect::<String>()
             ),
             "resolved_path" => self.path(from, inner),
             "impl_trait" => format!("(impl {})", self.bounds(from, inner)),
             "dyn_trait" => {
-                let traits = list(&inner["traits"]).iter().map(|bound| self.trait_bound(from, bound));
-                let bounds: Vec<_> = traits.chain(inner["lifetime"].as_str().map(str::to_owned)).collect();
+                let traits =
+                    list(&inner["traits"]).iter().map(|bound| self.trait_bound(from, bound));
+                let bounds: Vec<_> =
+                    traits.chain(inner["lifetime"].as_str().map(str::to_owned)).collect();
                 complete_or_placeholder(format!("(dyn {})", bounds.join(" + ")))
             }
             "qualified_path" => {
                 let owner = self.type_source(from, &inner["self_type"]);
                 let name = inner["name"].as_str().unwrap_or_default();
-                complete_or_placeholder(format!("<{owner} as {}>::{name}", self.path(from, &inner["trait"])))
+                complete_or_placeholder(format!(
+                    "<{owner} as {}>::{name}",
+                    self.path(from, &inner["trait"])
+                ))
             }
             _ => "_".to_owned(),
         }
@@ -74,8 +97,10 @@ impl Types<'_> {
 
     fn trait_bound(&self, from: Item, bound: &Value) -> String {
         let path = self.path(from, &bound["trait"]);
-        let lifetimes: Vec<_> =
-            list(&bound["generic_params"]).iter().filter_map(|parameter| parameter["name"].as_str()).collect();
+        let lifetimes: Vec<_> = list(&bound["generic_params"])
+            .iter()
+            .filter_map(|parameter| parameter["name"].as_str())
+            .collect();
         if bound["modifier"] == "maybe" {
             format!("?{path}")
         } else if lifetimes.is_empty() {
@@ -87,8 +112,9 @@ impl Types<'_> {
 
     fn path(&self, from: Item, path: &Value) -> String {
         let Some(name) = self.name(from, &path["id"]) else { return "_".to_owned() };
-        let write_all =
-            |types: &Value| list(types).iter().map(|element| self.type_source(from, element)).collect::<Vec<_>>();
+        let write_all = |types: &Value| {
+            list(types).iter().map(|element| self.type_source(from, element)).collect::<Vec<_>>()
+        };
         if let Some(signature) = path["args"].get("parenthesized") {
             let inputs = write_all(&signature["inputs"]).join(", ");
             return format!("{name}({inputs}) -> {}", self.type_source(from, &signature["output"]));
@@ -99,7 +125,10 @@ impl Types<'_> {
             let associated = constraint["name"].as_str().unwrap_or_default();
             arguments.push(match constraint["binding"].get("equality") {
                 Some(value) => format!("{associated} = {}", self.type_source(from, value)),
-                None => format!("{associated}: {}", self.bounds(from, &constraint["binding"]["constraint"])),
+                None => format!(
+                    "{associated}: {}",
+                    self.bounds(from, &constraint["binding"]["constraint"])
+                ),
             });
         }
         name + &angle_brackets(&arguments)
@@ -111,7 +140,9 @@ impl Types<'_> {
         }
         // These crates define an item in a private module, and export it from the top-level module above that one.
         match from.definition_path(id)[..] {
-            ["core" | "alloc" | "std", .., name] if PRELUDE.contains(&name) => Some(name.to_owned()),
+            ["core" | "alloc" | "std", .., name] if PRELUDE.contains(&name) => {
+                Some(name.to_owned())
+            }
             ["core" | "alloc" | "std", module, .., name] => Some(format!("std::{module}::{name}")),
             ["serde" | "serde_core", module, .., name] => Some(format!("serde::{module}::{name}")),
             // A program meets this bound by implementing `Clone`.

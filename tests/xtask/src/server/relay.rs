@@ -24,11 +24,16 @@ impl Relay {
     pub fn start(port: u16, server_port: u16) -> Result<Self> {
         let listener = listen(port)?;
         let connections = Arc::new(Mutex::new(Some(Vec::new())));
-        let relay = Self { port: listener.local_addr()?.port(), connections: Arc::clone(&connections) };
+        let relay =
+            Self { port: listener.local_addr()?.port(), connections: Arc::clone(&connections) };
         thread::spawn(move || {
             for browser in listener.incoming().flatten().map(Arc::new) {
                 let Some(open) = &mut *connections.lock().expect("no holder panics") else { break };
-                let Ok(server) = TcpStream::connect((Ipv4Addr::LOCALHOST, server_port)).map(Arc::new) else { break };
+                let Ok(server) =
+                    TcpStream::connect((Ipv4Addr::LOCALHOST, server_port)).map(Arc::new)
+                else {
+                    break;
+                };
                 open.retain(|connection| connection.strong_count() > 0);
                 open.push(Arc::downgrade(&browser));
                 forward(Arc::clone(&browser), Arc::clone(&server));

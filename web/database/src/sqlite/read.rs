@@ -2,9 +2,9 @@
 
 use super::record::{self, Encoding, Value};
 use super::{
-    APPLICATION_ID_OFFSET, CHANGES_OFFSET, Damaged, HEADER, MAGIC, PAGE_COUNT_OFFSET, PAGE_SIZE_OFFSET,
-    RESERVED_OFFSET, TEXT_ENCODING_OFFSET, Tree, USER_VERSION_OFFSET, VALID_FOR_OFFSET, page_header, u16_at, u32_at,
-    wal,
+    APPLICATION_ID_OFFSET, CHANGES_OFFSET, Damaged, HEADER, MAGIC, PAGE_COUNT_OFFSET,
+    PAGE_SIZE_OFFSET, RESERVED_OFFSET, TEXT_ENCODING_OFFSET, Tree, USER_VERSION_OFFSET,
+    VALID_FOR_OFFSET, page_header, u16_at, u32_at, wal,
 };
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
@@ -67,7 +67,10 @@ impl<'a> Reader<'a> {
     /// Returns an error if the first page is missing.
     pub fn identity(&self) -> Result<(i32, i32), Damaged> {
         let header = self.page(1)?;
-        Ok((u32_at(header, APPLICATION_ID_OFFSET)?.cast_signed(), u32_at(header, USER_VERSION_OFFSET)?.cast_signed()))
+        Ok((
+            u32_at(header, APPLICATION_ID_OFFSET)?.cast_signed(),
+            u32_at(header, USER_VERSION_OFFSET)?.cast_signed(),
+        ))
     }
 
     /// Returns whether the database has neither tables nor views.
@@ -76,7 +79,8 @@ impl<'a> Reader<'a> {
     /// Returns an error if the first page is missing.
     pub fn is_empty(&self) -> Result<bool, Damaged> {
         let first = self.page(1)?;
-        Ok(first[HEADER] == Tree::Table.flag(true) && u16_at(first, HEADER + CELL_COUNT_OFFSET)? == 0)
+        Ok(first[HEADER] == Tree::Table.flag(true)
+            && u16_at(first, HEADER + CELL_COUNT_OFFSET)? == 0)
     }
 
     /// Visits the rows of a table in the order of its key. In a table `WITHOUT ROWID` the key's columns come first.
@@ -133,26 +137,50 @@ impl<'a> Walk<'a> {
         let page = self.page(number)?;
         let start = if number == 1 { HEADER } else { 0 };
         let is_leaf = page[start] & 8 != 0;
-        let tree = [Tree::Table, Tree::Index].into_iter().find(|tree| tree.flag(is_leaf) == page[start]);
+        let tree =
+            [Tree::Table, Tree::Index].into_iter().find(|tree| tree.flag(is_leaf) == page[start]);
         let tree = tree.filter(|_| depth < DEPTH_MAX).ok_or(Damaged)?;
         for cell_index in 0..u16_at(page, start + CELL_COUNT_OFFSET)? {
-            let mut cell = page.get(u16_at(page, start + page_header(is_leaf) + 2 * cell_index)?..).ok_or(Damaged)?;
+            let mut cell = page
+                .get(u16_at(page, start + page_header(is_leaf) + 2 * cell_index)?..)
+                .ok_or(Damaged)?;
             if !is_leaf {
                 self.tree(u32_at(cell, 0)?, depth + 1, visit)?;
                 cell = &cell[4..];
             }
             if is_leaf || tree == Tree::Index {
                 let length = record::read_length(&mut cell)?;
-                let rowid = if tree == Tree::Table { record::read_varint(&mut cell)?.cast_signed() } else { 0 };
-                visit(rowid, &record::decode(&self.record(tree, cell, length)?, self.encoding, &mut Vec::new())?)?;
+                let rowid = if tree == Tree::Table {
+                    record::read_varint(&mut cell)?.cast_signed()
+                } else {
+                    0
+                };
+                visit(
+                    rowid,
+                    &record::decode(
+                        &self.record(tree, cell, length)?,
+                        self.encoding,
+                        &mut Vec::new(),
+                    )?,
+                )?;
             }
         }
-        if is_leaf { Ok(()) } else { self.tree(u32_at(page, start + RIGHT_CHILD_OFFSET)?, depth + 1, visit) }
+        if is_leaf {
+            Ok(())
+        } else {
+            self.tree(u32_at(page, start + RIGHT_CHILD_OFFSET)?, depth + 1, visit)
+        }
     }
 
-    fn record(&mut self, tree: Tree, cell: &'a [u8], length: usize) -> Result<Cow<'a, [u8]>, Damaged> {
+    fn record(
+        &mut self,
+        tree: Tree,
+        cell: &'a [u8],
+        length: usize,
+    ) -> Result<Cow<'a, [u8]>, Damaged> {
         self.bytes_left = self.bytes_left.checked_sub(length).ok_or(Damaged)?;
-        let (local, mut link) = cell.split_at_checked(tree.local_size(length, self.reader.usable)).ok_or(Damaged)?;
+        let (local, mut link) =
+            cell.split_at_checked(tree.local_size(length, self.reader.usable)).ok_or(Damaged)?;
         let mut record = Cow::Borrowed(local);
         while record.len() < length {
             link = self.page(u32_at(link, 0)?)?;

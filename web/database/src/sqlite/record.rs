@@ -75,7 +75,10 @@ pub fn decode<'a>(
             _ => match (take((serial - 12) / 2)?, serial % 2) {
                 (bytes, 1) if let Encoding::Utf16(unit) = encoding => {
                     let chars = char::decode_utf16(bytes.as_chunks().0.iter().copied().map(unit));
-                    texts.push((values.len(), chars.map(|ch| ch.unwrap_or(char::REPLACEMENT_CHARACTER)).collect()));
+                    texts.push((
+                        values.len(),
+                        chars.map(|ch| ch.unwrap_or(char::REPLACEMENT_CHARACTER)).collect(),
+                    ));
                     Value::Null
                 }
                 (bytes, 1) if let Ok(text) = str::from_utf8(bytes) => Value::Text(text),
@@ -102,7 +105,10 @@ pub fn encode(values: &[Value]) -> Vec<u8> {
             Value::Integer(number @ (0 | 1)) => 8 + number as usize,
             Value::Integer(number) => {
                 let bytes = number.to_be_bytes();
-                let width_index = WIDTHS.iter().position(|width| signed(&bytes[8 - width..]) == number).unwrap_or(5);
+                let width_index = WIDTHS
+                    .iter()
+                    .position(|width| signed(&bytes[8 - width..]) == number)
+                    .unwrap_or(5);
                 put(&bytes[8 - WIDTHS[width_index]..], width_index + 1)
             }
             // SQLite stores NaN as NULL.
@@ -114,7 +120,8 @@ pub fn encode(values: &[Value]) -> Vec<u8> {
         put_varint(&mut types, serial);
     }
     // The header's length includes the varint that encodes it.
-    let varint_len = (1..).find(|varint_len| (types.len() + varint_len) >> (7 * varint_len) == 0).unwrap_or(1);
+    let varint_len =
+        (1..).find(|varint_len| (types.len() + varint_len) >> (7 * varint_len) == 0).unwrap_or(1);
     let mut record = Vec::with_capacity(varint_len + types.len() + body.len());
     put_varint(&mut record, types.len() + varint_len);
     record.extend(types);

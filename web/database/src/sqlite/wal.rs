@@ -22,14 +22,21 @@ pub fn pages(log: &[u8], page_size: usize) -> BTreeMap<u32, &[u8]> {
     let Some((header, frames)) = log.split_at_checked(HEADER) else { return committed };
     let word = if header[3] & 1 == 1 { u32::from_be_bytes } else { u32::from_le_bytes };
     let update_checksum = |sum: [u32; 2], bytes: &[u8]| {
-        bytes.as_chunks::<4>().0.as_chunks::<2>().0.iter().fold(sum, |[first, second], [even, odd]| {
-            let first = first.wrapping_add(word(*even)).wrapping_add(second);
-            [first, second.wrapping_add(word(*odd)).wrapping_add(first)]
-        })
+        bytes.as_chunks::<4>().0.as_chunks::<2>().0.iter().fold(
+            sum,
+            |[first, second], [even, odd]| {
+                let first = first.wrapping_add(word(*even)).wrapping_add(second);
+                [first, second.wrapping_add(word(*odd)).wrapping_add(first)]
+            },
+        )
     };
-    let matches_checksum = |bytes: &[u8], sum: [u32; 2]| sum.map(u32::to_be_bytes).as_flattened() == bytes;
+    let matches_checksum =
+        |bytes: &[u8], sum: [u32; 2]| sum.map(u32::to_be_bytes).as_flattened() == bytes;
     let mut sum = update_checksum([0; 2], &header[..24]);
-    if !is_log(header) || u32_at(header, 8) != Ok(page_size as u32) || !matches_checksum(&header[24..], sum) {
+    if !is_log(header)
+        || u32_at(header, 8) != Ok(page_size as u32)
+        || !matches_checksum(&header[24..], sum)
+    {
         return committed;
     }
     for frame in frames.chunks_exact(FRAME_HEADER + page_size) {

@@ -2,8 +2,8 @@
 
 use super::record::{self, Value, put_varint};
 use super::{
-    APPLICATION_ID_OFFSET, CHANGES_OFFSET, HEADER, MAGIC, PAGE_COUNT_OFFSET, PAGE_SIZE_OFFSET, Tree,
-    USER_VERSION_OFFSET, VALID_FOR_OFFSET, page_header,
+    APPLICATION_ID_OFFSET, CHANGES_OFFSET, HEADER, MAGIC, PAGE_COUNT_OFFSET, PAGE_SIZE_OFFSET,
+    Tree, USER_VERSION_OFFSET, VALID_FOR_OFFSET, page_header,
 };
 
 const PAGE: usize = 4_096;
@@ -36,19 +36,30 @@ impl Default for Writer {
 impl Writer {
     /// Adds a table whose rowids count from 1. A column that aliases the rowid must be [`Value::Null`]. `unique` lists the columns of every other `PRIMARY KEY` and `UNIQUE` constraint in `sql`, in order, because SQLite expects an index for each.
     pub fn table(&mut self, name: &str, sql: &str, unique: &[&[usize]], rows: &[Vec<Value>]) {
-        let root = self.tree(Tree::Table, rows.iter().map(|row| record::encode(row)).collect(), false);
+        let root =
+            self.tree(Tree::Table, rows.iter().map(|row| record::encode(row)).collect(), false);
         self.declare(["table", name, name], root, Value::Text(sql));
         for (number, columns) in (1..).zip(unique) {
             let entry = |(rowid, row): (i64, &Vec<_>)| {
                 columns.iter().map(|column| row[*column]).chain([Value::Integer(rowid)]).collect()
             };
             let root = self.index((1..).zip(rows).map(entry).collect(), columns.len());
-            self.declare(["index", &format!("sqlite_autoindex_{name}_{number}"), name], root, Value::Null);
+            self.declare(
+                ["index", &format!("sqlite_autoindex_{name}_{number}"), name],
+                root,
+                Value::Null,
+            );
         }
     }
 
     /// Adds a `WITHOUT ROWID` table whose first `key` columns are its primary key. Among rows with equal keys, the last one wins.
-    pub fn table_without_rowid(&mut self, name: &str, sql: &str, key: usize, rows: Vec<Vec<Value>>) {
+    pub fn table_without_rowid(
+        &mut self,
+        name: &str,
+        sql: &str,
+        key: usize,
+        rows: Vec<Vec<Value>>,
+    ) {
         let root = self.index(rows, key);
         self.declare(["table", name, name], root, Value::Text(sql));
     }
@@ -70,7 +81,8 @@ impl Writer {
         file[..PAGE_SIZE_OFFSET].copy_from_slice(MAGIC);
         let [high_byte, low_byte] = (PAGE as u16).to_be_bytes();
         // A rollback journal, no reserved bytes, and the three fixed fractions of a page that a record may take.
-        file[PAGE_SIZE_OFFSET..CHANGES_OFFSET].copy_from_slice(&[high_byte, low_byte, 1, 1, 0, 64, 32, 32]);
+        file[PAGE_SIZE_OFFSET..CHANGES_OFFSET]
+            .copy_from_slice(&[high_byte, low_byte, 1, 1, 0, 64, 32, 32]);
         for (offset, word) in [
             (CHANGES_OFFSET, 1),
             (PAGE_COUNT_OFFSET, (file.len() / PAGE) as u32),
@@ -93,17 +105,20 @@ impl Writer {
 
     fn index(&mut self, mut rows: Vec<Vec<Value>>, key: usize) -> u32 {
         let order = |left: &Vec<Value>, right: &Vec<Value>| {
-            let mut columns = left.iter().zip(right).take(key).map(|(left, right)| left.order(right));
+            let mut columns =
+                left.iter().zip(right).take(key).map(|(left, right)| left.order(right));
             columns.find(|order| order.is_ne()).unwrap_or(std::cmp::Ordering::Equal)
         };
         rows.sort_by(order);
-        let latest = rows.chunk_by(|left, right| order(left, right).is_eq()).filter_map(<[_]>::last);
+        let latest =
+            rows.chunk_by(|left, right| order(left, right).is_eq()).filter_map(<[_]>::last);
         self.tree(Tree::Index, latest.map(|row| record::encode(row)).collect(), false)
     }
 
     /// Writes a b-tree of `records` and returns its root's page number, which is 1 for the schema.
     fn tree(&mut self, tree: Tree, records: Vec<Vec<u8>>, is_schema: bool) -> u32 {
-        let cells = (1..).zip(records).map(|(rowid, record)| self.cell(tree, rowid, &record)).collect();
+        let cells =
+            (1..).zip(records).map(|(rowid, record)| self.cell(tree, rowid, &record)).collect();
         let mut level = Level { cells, right: None };
         let start = if is_schema { HEADER } else { 0 };
         while fitting_count(&level.cells, level.right.is_none(), start) < level.cells.len() {

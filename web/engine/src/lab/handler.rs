@@ -3,9 +3,13 @@
 use super::search;
 use switchyard::import::ForeignFile;
 use switchyard::lab::{Group, LabInput, builtins};
-use switchyard_diagram::{Caption, Chance, Judged, Options, Scale, View, chances, definition_of, text};
+use switchyard_diagram::{
+    Caption, Chance, Judged, Options, Scale, View, chances, definition_of, text,
+};
 use switchyard_history::{Criterion, Question};
-use switchyard_lab::protocol::{Catalogue, ConsistencyModel, DrawOptions, RenderedSource, Reply, Request, SourceInfo};
+use switchyard_lab::protocol::{
+    Catalogue, ConsistencyModel, DrawOptions, RenderedSource, Reply, Request, SourceInfo,
+};
 
 /// The built-in example that the page opens by default.
 const DEFAULT_BUILTIN: &str = "lock-without-fencing";
@@ -22,14 +26,21 @@ const SAMPLES: u32 = 40;
 pub fn catalogue() -> Catalogue {
     let group = |group: Group| {
         let members = builtins().filter(|builtin| builtin.group == group);
-        (group.title(), members.map(|builtin| (builtin.name.to_owned(), builtin.title())).collect::<Vec<_>>())
+        (
+            group.title(),
+            members.map(|builtin| (builtin.name.to_owned(), builtin.title())).collect::<Vec<_>>(),
+        )
     };
     let model = |criterion: Criterion| {
         let (name, definition) = definition_of(criterion);
         ConsistencyModel { key: criterion.name_and_adjective().0.to_owned(), name, definition }
     };
     Catalogue {
-        groups: Group::ALL.into_iter().map(group).filter(|(_, members)| !members.is_empty()).collect(),
+        groups: Group::ALL
+            .into_iter()
+            .map(group)
+            .filter(|(_, members)| !members.is_empty())
+            .collect(),
         models: Criterion::all().map(model).collect(),
     }
 }
@@ -55,12 +66,16 @@ enum CheckResult {
 impl Handler {
     /// Opens `source`, which is a built-in's name, a link or a file's text. An empty string selects the default built-in.
     pub fn open(source: &str) -> Result<Self, String> {
-        let first = builtins().find(|builtin| builtin.name == DEFAULT_BUILTIN).or_else(|| builtins().next());
+        let first = builtins()
+            .find(|builtin| builtin.name == DEFAULT_BUILTIN)
+            .or_else(|| builtins().next());
         let source = first.filter(|_| source.is_empty()).map_or(source, |builtin| builtin.name);
         ForeignFile::refuse_undrawable(source.as_bytes()).map_err(|kind| kind.to_string())?;
         let input = LabInput::open(source)?;
         let info = input.about();
-        let name = builtins().find(|builtin| builtin.name == source).map(|builtin| builtin.name.to_owned());
+        let name = builtins()
+            .find(|builtin| builtin.name == source)
+            .map(|builtin| builtin.name.to_owned());
         let about = SourceInfo {
             title: info.title,
             summary: info.summary,
@@ -74,18 +89,29 @@ impl Handler {
     }
 
     /// Handles `request` and returns the final reply. Progress replies are passed to `report`.
-    pub fn answer(&mut self, request: Request, report: &mut dyn FnMut(Reply)) -> Result<Reply, String> {
+    pub fn answer(
+        &mut self,
+        request: Request,
+        report: &mut dyn FnMut(Reply),
+    ) -> Result<Reply, String> {
         Ok(match request {
             Request::Show(options) => Reply::Shown(Box::new(self.show(&options)?)),
-            Request::Figure(options) => Reply::Figure(self.show(&options)?.drawing.ok_or("there is no picture")?.svg),
-            Request::Hunt { condition, seeds } => Reply::Hunted(search::hunt(&self.input, &condition, seeds, report)?),
-            Request::Explore { depth, states } => Reply::Explored(search::explore(&self.input, depth, states, report)?),
+            Request::Figure(options) => {
+                Reply::Figure(self.show(&options)?.drawing.ok_or("there is no picture")?.svg)
+            }
+            Request::Hunt { condition, seeds } => {
+                Reply::Hunted(search::hunt(&self.input, &condition, seeds, report)?)
+            }
+            Request::Explore { depth, states } => {
+                Reply::Explored(search::explore(&self.input, depth, states, report)?)
+            }
             Request::Futures { condition, options } => {
                 let (curve, scale) = match self.curve.take() {
                     Some((cached, curve, scale)) if cached == condition => (curve, scale),
                     _ => self.input.futures(&condition, SAMPLES)?,
                 };
-                let options = Options { key: None, window: None, ..for_view(&options, View::Operations) };
+                let options =
+                    Options { key: None, window: None, ..for_view(&options, View::Operations) };
                 let drawing = chances(&curve, scale, &options);
                 self.curve = Some((condition, curve, scale));
                 Reply::Futures(drawing)
@@ -99,29 +125,44 @@ impl Handler {
             Some((cached, judgement)) if cached == requested => judgement,
             _ => self.check_history(requested)?,
         };
-        let mut rendered = RenderedSource { about: self.about.clone(), ..RenderedSource::default() };
+        let mut rendered =
+            RenderedSource { about: self.about.clone(), ..RenderedSource::default() };
         match &judgement {
             CheckResult::Nothing => {}
             CheckResult::Undefined(consistency, reason) => {
                 rendered.consistency = Some(consistency.name_and_adjective().0.to_owned());
-                let headline =
-                    text!("This consistency model does not apply to this history.", "该一致性模型不适用于这段历史。");
+                let headline = text!(
+                    "This consistency model does not apply to this history.",
+                    "该一致性模型不适用于这段历史。"
+                );
                 let headline = headline.get(options.language).to_owned();
                 let summary = reason.clone();
-                rendered.story =
-                    Some(Caption { holds: None, headline, summary, reasons: Vec::new(), facts: Vec::new() });
+                rendered.story = Some(Caption {
+                    holds: None,
+                    headline,
+                    summary,
+                    reasons: Vec::new(),
+                    facts: Vec::new(),
+                });
             }
             CheckResult::Judged(judged) => {
-                rendered.consistency = judged.criterion().map(|criterion| criterion.name_and_adjective().0.to_owned());
+                rendered.consistency =
+                    judged.criterion().map(|criterion| criterion.name_and_adjective().0.to_owned());
                 rendered.story = Some(judged.caption(options.language));
                 rendered.views = judged.views();
-                rendered.view =
-                    options.view.filter(|view| rendered.views.contains(view)).or(rendered.views.first().copied());
+                rendered.view = options
+                    .view
+                    .filter(|view| rendered.views.contains(view))
+                    .or(rendered.views.first().copied());
                 rendered.keys = if judged.shows_one_key() { judged.keys() } else { Vec::new() };
                 rendered.keys.truncate(KEYS_MAX);
                 if let Some(options) = rendered.view.map(|view| for_view(options, view)) {
                     let drawing = rendered.drawing.insert(judged.draw(&options));
-                    rendered.pages = if drawing.window == drawing.whole { Vec::new() } else { judged.pages(&options) };
+                    rendered.pages = if drawing.window == drawing.whole {
+                        Vec::new()
+                    } else {
+                        judged.pages(&options)
+                    };
                 }
             }
         }
@@ -134,21 +175,34 @@ impl Handler {
         let effective = effective_criterion(&recording, requested);
         match (Judged::with_criterion(recording, requested), effective) {
             (Ok(judged), _) => Ok(CheckResult::Judged(Box::new(judged))),
-            (Err(error), Some(effective)) => Ok(CheckResult::Undefined(effective, error.to_string())),
+            (Err(error), Some(effective)) => {
+                Ok(CheckResult::Undefined(effective, error.to_string()))
+            }
             (Err(error), None) => Err(error.to_string()),
         }
     }
 }
 
 /// Returns the consistency model that the recording's history is checked against.
-fn effective_criterion(recording: &switchyard_diagram::Recording, requested: Option<Criterion>) -> Option<Criterion> {
+fn effective_criterion(
+    recording: &switchyard_diagram::Recording,
+    requested: Option<Criterion>,
+) -> Option<Criterion> {
     let history = recording.history.as_ref()?;
-    requested
-        .or_else(|| Some(Criterion::Plain(recording.question.unwrap_or_else(|| Question::about(history)).consistency)))
+    requested.or_else(|| {
+        Some(Criterion::Plain(
+            recording.question.unwrap_or_else(|| Question::about(history)).consistency,
+        ))
+    })
 }
 
 fn criterion(key: &str) -> Result<Criterion, String> {
-    let keys = || Criterion::all().map(|criterion| criterion.name_and_adjective().0).collect::<Vec<_>>().join(", ");
+    let keys = || {
+        Criterion::all()
+            .map(|criterion| criterion.name_and_adjective().0)
+            .collect::<Vec<_>>()
+            .join(", ")
+    };
     Criterion::named(key).ok_or_else(|| format!("consistency: expected one of {}", keys()))
 }
 
@@ -180,13 +234,19 @@ mod tests {
     #[test]
     fn a_history_is_judged_again_under_another_model() -> Result<(), String> {
         let mut handler = Handler::open(STALE)?;
-        for (requested, judged, holds) in [(None, "linearizable", false), (Some("sequential"), "sequential", true)] {
+        for (requested, judged, holds) in
+            [(None, "linearizable", false), (Some("sequential"), "sequential", true)]
+        {
             let rendered = handler.show(&options(requested))?;
             assert_eq!(rendered.consistency.as_deref(), Some(judged));
             assert_eq!(rendered.story.and_then(|caption| caption.holds), Some(holds));
             assert_eq!(rendered.drawing.map(|drawing| drawing.stops.len()), Some(3));
         }
-        assert!(handler.show(&options(Some("strong"))).is_err_and(|error| error.contains("linearizable, sequential")));
+        assert!(
+            handler
+                .show(&options(Some("strong")))
+                .is_err_and(|error| error.contains("linearizable, sequential"))
+        );
         Ok(())
     }
 
@@ -217,7 +277,11 @@ mod tests {
     fn an_empty_address_opens_a_built_in_by_its_name() -> Result<(), String> {
         let link = Handler::open("")?.about.link;
         assert!(
-            catalogue().groups.iter().flat_map(|(_, members)| members).any(|(name, _)| Some(name) == link.as_ref())
+            catalogue()
+                .groups
+                .iter()
+                .flat_map(|(_, members)| members)
+                .any(|(name, _)| Some(name) == link.as_ref())
         );
         Ok(())
     }

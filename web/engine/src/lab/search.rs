@@ -16,9 +16,20 @@ pub fn hunt(
         report(Reply::Tried(tried));
         true
     })?;
-    Ok(found.map(|lab::Catch { seed, steps_before, steps, text, link, on_playground, storyboard, .. }| {
-        Counterexample { seed, steps_before, steps, text, playground: on_playground.then_some(link), storyboard }
-    }))
+    Ok(found.map(
+        |lab::Catch {
+             seed, steps_before, steps, text, link, on_playground, storyboard, ..
+         }| {
+            Counterexample {
+                seed,
+                steps_before,
+                steps,
+                text,
+                playground: on_playground.then_some(link),
+                storyboard,
+            }
+        },
+    ))
 }
 
 /// Explores every interleaving within the limits on `depth` and `states`.
@@ -29,7 +40,12 @@ pub fn explore(
     report: &mut dyn FnMut(Reply),
 ) -> Result<Exploration, String> {
     let mut progress = |Progress { states, transitions, depth, .. }| {
-        report(Reply::Exploring(Exploration { states, transitions, depth, ..Exploration::default() }));
+        report(Reply::Exploring(Exploration {
+            states,
+            transitions,
+            depth,
+            ..Exploration::default()
+        }));
         true
     };
     input.explore(&Limits { depth, states, threads: 1 }, &mut progress)

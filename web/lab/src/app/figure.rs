@@ -74,7 +74,11 @@ impl Lab {
             ),
             _ => (
                 translate!(language, "Can it go wrong?", "它会出错吗？"),
-                translate!(language, "Let the search look for a run in which it does.", "让搜索去找一次出错的运行。"),
+                translate!(
+                    language,
+                    "Let the search look for a run in which it does.",
+                    "让搜索去找一次出错的运行。"
+                ),
             ),
         };
         let offers_search = !is_search_result && !self.embedded;
@@ -105,13 +109,17 @@ impl Lab {
         // The URL may use an alias of the model, which the worker resolves.
         let model = [&self.requested.query.consistency, &rendered.consistency]
             .into_iter()
-            .find_map(|key| self.catalogue.models.iter().find(|model| Some(&model.key) == key.as_ref()))
+            .find_map(|key| {
+                self.catalogue.models.iter().find(|model| Some(&model.key) == key.as_ref())
+            })
             .filter(|_| rendered.consistency.is_some());
         // Omit the model's definition if the summary already contains it.
         let summary = rendered.story.as_ref().map_or("", |caption| &caption.summary);
-        let definition =
-            model.map(|model| model.definition.get(language)).filter(|definition| !summary.contains(definition));
-        let zoom_controls = displayed.drawing.as_ref().and_then(|drawing| self.zoom_controls(cx, drawing));
+        let definition = model
+            .map(|model| model.definition.get(language))
+            .filter(|definition| !summary.contains(definition));
+        let zoom_controls =
+            displayed.drawing.as_ref().and_then(|drawing| self.zoom_controls(cx, drawing));
         let pager = displayed
             .drawing
             .as_ref()
@@ -140,7 +148,9 @@ impl Lab {
     fn model_field(&self, cx: &Context<Self>, chosen: &str) -> Html {
         let language = self.language;
         let query = self.requested.query.clone();
-        let choose = cx.link().callback(move |key| Message::Choose(Query { consistency: Some(key), ..query.clone() }));
+        let choose = cx.link().callback(move |key| {
+            Message::Choose(Query { consistency: Some(key), ..query.clone() })
+        });
         html! {
             <span class="field">
                 <label for="consistency">{ translate!(language, "Consistency model", "一致性模型") }</label>
@@ -182,11 +192,19 @@ impl Lab {
     fn zoom_controls(&self, cx: &Context<Self>, drawing: &Drawing) -> Option<Html> {
         let language = self.language;
         let is_zoomed_out = WindowMove::ZoomOut.apply(drawing.window, drawing.whole).is_none();
-        if is_zoomed_out && drawing.stops.len() <= UNZOOMED_STOPS_MAX && self.requested.window.is_none() {
+        if is_zoomed_out
+            && drawing.stops.len() <= UNZOOMED_STOPS_MAX
+            && self.requested.window.is_none()
+        {
             return None;
         }
         let button = |id, label, path, window: Option<Option<(i64, i64)>>| {
-            icon_button(id, label, path, window.map(|window| cx.link().callback(move |_| Message::Window(window))))
+            icon_button(
+                id,
+                label,
+                path,
+                window.map(|window| cx.link().callback(move |_| Message::Window(window))),
+            )
         };
         let after = |change: WindowMove| change.apply(drawing.window, drawing.whole).map(Some);
         Some(html! {

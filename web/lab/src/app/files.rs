@@ -25,15 +25,22 @@ impl Lab {
     pub(super) fn request_figure(&mut self, cx: &Context<Self>) {
         let Some(displayed) = &self.displayed else { return };
         let theme = if browser::is_dark() { Theme::Dark } else { Theme::Light };
-        let options = DrawOptions { theme, width: SAVED_WIDTH, ..self.draw_options(&displayed.view_settings) };
+        let options = DrawOptions {
+            theme,
+            width: SAVED_WIDTH,
+            ..self.draw_options(&displayed.view_settings)
+        };
         let source = displayed.view_settings.source.clone();
         self.connection(cx).send(&Request::Figure(options), &source);
     }
 
     pub(super) fn save_text(&mut self) {
-        let Some(Displayed { view_settings, rendered: shown, .. }) = &self.displayed else { return };
+        let Some(Displayed { view_settings, rendered: shown, .. }) = &self.displayed else {
+            return;
+        };
         let about = &shown.about;
-        let is_scenario = about.playground.is_some() || about.explorable || !about.conditions.is_empty();
+        let is_scenario =
+            about.playground.is_some() || about.explorable || !about.conditions.is_empty();
         let text = about.text.as_deref().map_or_else(|| view_settings.source.clone(), Source::from);
         self.save(&text, if is_scenario { "yaml" } else { "txt" });
     }
@@ -78,12 +85,19 @@ pub(super) async fn open(file: File, language: Language, embedded: bool) -> Opti
 }
 
 async fn head(file: &File) -> Option<Vec<u8>> {
-    let buffer = JsFuture::from(file.slice_with_i32_and_i32(0, SNIFF_BYTES).ok()?.array_buffer()).await.ok()?;
+    let buffer = JsFuture::from(file.slice_with_i32_and_i32(0, SNIFF_BYTES).ok()?.array_buffer())
+        .await
+        .ok()?;
     Some(Uint8Array::new(&buffer).to_vec())
 }
 
 async fn hand_over(file: &File) -> Option<JsValue> {
-    JsFuture::from(switchyard_browser::hand_over(&Array::of1(file), SiteSection::Playground.folder())?).await.ok()
+    JsFuture::from(switchyard_browser::hand_over(
+        &Array::of1(file),
+        SiteSection::Playground.folder(),
+    )?)
+    .await
+    .ok()
 }
 
 fn is_too_large(file: &File) -> bool {
@@ -100,9 +114,11 @@ async fn read(file: File, language: Language) -> Message {
         ));
     }
     match JsFuture::from(file.text()).await {
-        Ok(_) if file.size() == 0.0 => {
-            Message::Unreadable(translate!(language, "{name}: the file is empty.", "{name}：文件是空的。"))
-        }
+        Ok(_) if file.size() == 0.0 => Message::Unreadable(translate!(
+            language,
+            "{name}: the file is empty.",
+            "{name}：文件是空的。"
+        )),
         Ok(text) => Message::Open(text.unchecked_into(), Origin::File { name, note: None }),
         Err(error) => Message::Unreadable(format!("{name}: {}", browser::error_message(&error))),
     }

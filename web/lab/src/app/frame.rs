@@ -23,8 +23,11 @@ impl Lab {
             Some((Origin::Editor, error)) if self.editing => (Some(error.clone()), None),
             error => (None, error.as_ref().map(|(_, error)| error)),
         };
-        let text =
-            self.displayed.as_ref().and_then(|displayed| displayed.rendered.about.text.clone()).unwrap_or_default();
+        let text = self
+            .displayed
+            .as_ref()
+            .and_then(|displayed| displayed.rendered.about.text.clone())
+            .unwrap_or_default();
         let run = cx.link().callback(|text: String| Message::Open(text.into(), Origin::Editor));
         html! {
             <>
@@ -98,8 +101,7 @@ impl Lab {
     /// Renders the selector of built-in examples, the open and edit buttons, and the input's summary.
     fn source_picker(&self, cx: &Context<Self>) -> Html {
         let language = self.language;
-        let render_option =
-            |(name, title): &(String, Text)| html! { <option value={name.clone()}>{ title.get(language) }</option> };
+        let render_option = |(name, title): &(String, Text)| html! { <option value={name.clone()}>{ title.get(language) }</option> };
         let group = |(title, members): &(Text, Vec<(String, Text)>)| {
             html! { <optgroup label={title.get(language).to_owned()}>{ for members.iter().map(render_option) }</optgroup> }
         };
@@ -108,7 +110,8 @@ impl Lab {
             _ => self.link().map(str::to_owned),
         };
         let mut builtins = self.catalogue.groups.iter().flat_map(|(_, members)| members);
-        let value = chosen.filter(|chosen| builtins.any(|(name, _)| name == chosen)).unwrap_or_default();
+        let value =
+            chosen.filter(|chosen| builtins.any(|(name, _)| name == chosen)).unwrap_or_default();
         let choose = cx.link().callback(|name: String| Message::Open(name.into(), Origin::Chooser));
         let onchange = cx.link().batch_callback(|event: Event| {
             let input: HtmlInputElement = event.target_unchecked_into();
@@ -117,9 +120,14 @@ impl Lab {
             input.set_value("");
             file.map(Message::OpenFile)
         });
-        let summary = self.displayed.as_ref().map_or("", |displayed| displayed.rendered.about.summary.get(language));
-        let is_search_result =
-            self.displayed.as_ref().is_some_and(|displayed| displayed.view_settings.origin == Origin::Search);
+        let summary = self
+            .displayed
+            .as_ref()
+            .map_or("", |displayed| displayed.rendered.about.summary.get(language));
+        let is_search_result = self
+            .displayed
+            .as_ref()
+            .is_some_and(|displayed| displayed.view_settings.origin == Origin::Search);
         let target = self.search_target.as_ref().filter(|_| is_search_result);
         html! {
             <div class="subject">
@@ -171,27 +179,40 @@ impl Lab {
     }
 
     /// Renders the panel that samples continuations of a randomised run. The first suggested condition is a violation, so the panel is hidden if that condition is selected and the run has no violation.
-    fn futures(&self, displayed: &Displayed, SearchTarget { about, condition, .. }: &SearchTarget) -> Html {
+    fn futures(
+        &self,
+        displayed: &Displayed,
+        SearchTarget { about, condition, .. }: &SearchTarget,
+    ) -> Html {
         let holds = displayed
             .rendered
             .story
             .as_ref()
-            .map_or(displayed.view_settings.origin != Origin::Search, |caption| caption.holds != Some(false));
+            .map_or(displayed.view_settings.origin != Origin::Search, |caption| {
+                caption.holds != Some(false)
+            });
         let is_first = about.conditions.first().is_some_and(|first| first.en == *condition);
-        if displayed.rendered.about.conditions.is_empty() || condition.is_empty() || (holds && is_first) {
+        if displayed.rendered.about.conditions.is_empty()
+            || condition.is_empty()
+            || (holds && is_first)
+        {
             return Html::default();
         }
         let suggested = about.conditions.iter().find(|suggestion| suggestion.en == *condition);
-        let condition_label =
-            suggested.map_or(condition.as_str(), |suggestion| suggestion.get(self.language)).to_owned();
+        let condition_label = suggested
+            .map_or(condition.as_str(), |suggestion| suggestion.get(self.language))
+            .to_owned();
         html! { <Futures source={displayed.view_settings.source.clone()} condition={condition.clone()} {condition_label} options={self.draw_options(&displayed.view_settings)} /> }
     }
 
     fn share(&self, cx: &Context<Self>, displayed: &Displayed) -> Html {
-        let query = Query { view: displayed.rendered.view, ..displayed.view_settings.query.clone() };
+        let query =
+            Query { view: displayed.rendered.view, ..displayed.view_settings.query.clone() };
         let link = self.link().filter(|_| displayed.drawing.is_some());
-        let snippet = link.map(|link| query.snippet(&browser::page_url(), link, self.title(), self.language));
-        let save_figure = displayed.drawing.as_ref().map(|_| cx.link().callback(|_| Message::SaveFigure));
+        let snippet =
+            link.map(|link| query.snippet(&browser::page_url(), link, self.title(), self.language));
+        let save_figure =
+            displayed.drawing.as_ref().map(|_| cx.link().callback(|_| Message::SaveFigure));
         let save_text = cx.link().callback(|_| Message::SaveText);
         html! { <Share address={self.address()} {snippet} {save_figure} {save_text} language={self.language} /> }
     }

@@ -19,7 +19,13 @@ impl Lab {
 
     /// Returns the full URL of the displayed view.
     pub(super) fn address(&self) -> Option<String> {
-        Some(self.displayed.as_ref()?.view_settings.query.address(&browser::page_url(), self.link()?))
+        Some(
+            self.displayed
+                .as_ref()?
+                .view_settings
+                .query
+                .address(&browser::page_url(), self.link()?),
+        )
     }
 
     /// Updates the browser's URL. `adds_history_entry` is true for a new input, and false for another view of the same one.

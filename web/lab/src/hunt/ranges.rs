@@ -52,7 +52,12 @@ impl SeedRanges {
         if let Some((range, _)) = self.running[thread].take() {
             self.done += range.end - range.start;
         }
-        self.best = self.best.take().into_iter().chain(counterexample).min_by_key(|counterexample| counterexample.seed);
+        self.best = self
+            .best
+            .take()
+            .into_iter()
+            .chain(counterexample)
+            .min_by_key(|counterexample| counterexample.seed);
     }
 
     /// Returns the number of seeds tried so far.
@@ -91,7 +96,10 @@ mod tests {
     #[test]
     fn a_counterexample_waits_for_lower_seeds_and_not_for_higher_ones() {
         let mut ranges = SeedRanges::new(100, 3);
-        assert_eq!([0, 1, 2].map(|thread| ranges.assign(thread)), [Some(0..4), Some(4..8), Some(8..12)]);
+        assert_eq!(
+            [0, 1, 2].map(|thread| ranges.assign(thread)),
+            [Some(0..4), Some(4..8), Some(8..12)]
+        );
         ranges.finish(1, counterexample(5));
         assert!(!ranges.is_over());
         assert!(ranges.assign(1).is_none());

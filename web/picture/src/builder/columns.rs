@@ -32,21 +32,30 @@ pub struct Column {
 
 pub fn columns(system: &System) -> Vec<Column> {
     let depth = |tier: usize| system.tiers[tier].depth;
-    let mut columns = vec![Column::default(); (0..system.tiers.len()).map(|tier| depth(tier) + 1).max().unwrap_or(0)];
+    let mut columns = vec![
+        Column::default();
+        (0..system.tiers.len()).map(|tier| depth(tier) + 1).max().unwrap_or(0)
+    ];
     let mut rows = Vec::new();
     for tier in 0..system.tiers.len() {
         rows.push(columns[depth(tier)].slots.len());
         columns[depth(tier)].slots.push(Slot::Tier(tier));
     }
     // Each edge is (calling source, called source, rate, probability).
-    let mut edges: Vec<_> = system.entries().map(|source| (None, source, system.arrival_rate(source), 1.0)).collect();
+    let mut edges: Vec<_> =
+        system.entries().map(|source| (None, source, system.arrival_rate(source), 1.0)).collect();
     edges.dedup_by(|later, first| {
         let is_same_tier = system.tier_of(later.1) == system.tier_of(first.1);
         first.2 = if is_same_tier { first.2.zip(later.2).map(|(a, b)| a + b) } else { first.2 };
         is_same_tier
     });
     for (source, rate) in system.rates.iter().enumerate() {
-        edges.extend(system.graph.callees(source).map(|(to, p)| (Some(source), to, rate.map(|rate| rate * p), p)));
+        edges.extend(
+            system
+                .graph
+                .callees(source)
+                .map(|(to, p)| (Some(source), to, rate.map(|rate| rate * p), p)),
+        );
     }
     let max_rate = edges.iter().filter_map(|edge| edge.2).fold(f64::MIN_POSITIVE, f64::max);
     for (caller, callee, rate, probability) in edges {
@@ -71,7 +80,10 @@ pub fn columns(system: &System) -> Vec<Column> {
     let mut previous_slot_count = 1;
     for Column { wires, slots } in &mut columns {
         for Wire { ends, .. } in wires {
-            *ends = [(ends[0] + 0.5) / previous_slot_count as f64, (ends[1] + 0.5) / slots.len() as f64];
+            *ends = [
+                (ends[0] + 0.5) / previous_slot_count as f64,
+                (ends[1] + 0.5) / slots.len() as f64,
+            ];
         }
         previous_slot_count = slots.len();
     }

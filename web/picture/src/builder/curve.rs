@@ -20,25 +20,40 @@ pub fn draw_curve(
     (goal, variable): (&Goal, &Variable),
     findings: &Findings,
 ) {
-    let (Some((low, _)), Some((high, _))) = (findings.trials.first(), findings.trials.last()) else { return };
-    let means = || findings.trials.iter().filter_map(|(_, trials)| trials.estimate()).map(|estimate| estimate.mean);
-    let y_max = means().filter(|mean| *mean <= HEADROOM * goal.max).fold(1.6 * goal.max, f64::max) * 1.15;
+    let (Some((low, _)), Some((high, _))) = (findings.trials.first(), findings.trials.last())
+    else {
+        return;
+    };
+    let means = || {
+        findings
+            .trials
+            .iter()
+            .filter_map(|(_, trials)| trials.estimate())
+            .map(|estimate| estimate.mean)
+    };
+    let y_max =
+        means().filter(|mean| *mean <= HEADROOM * goal.max).fold(1.6 * goal.max, f64::max) * 1.15;
     let plotted_value = |mean: Option<f64>| mean.filter(|mean| *mean <= y_max).unwrap_or(f64::NAN);
     let points = findings
         .trials
         .iter()
-        .map(|(value, trials)| (f64::from(*value), plotted_value(trials.estimate().map(|estimate| estimate.mean))))
+        .map(|(value, trials)| {
+            (f64::from(*value), plotted_value(trials.estimate().map(|estimate| estimate.mean)))
+        })
         .collect();
     let series = [Series::new("", points, Style::line(Colour::Soft, 1.5))];
     // Drop tick labels that are too close to the previous one.
     let step = (f64::from(high - low + 1) * 44.0 / area.width).ceil();
-    let mut ticks: Vec<_> = findings.trials.iter().map(|(value, _)| (f64::from(*value), value.to_string())).collect();
+    let mut ticks: Vec<_> =
+        findings.trials.iter().map(|(value, _)| (f64::from(*value), value.to_string())).collect();
     ticks.dedup_by(|later, first| later.0 - first.0 < step);
-    let title = lang.fill(Text::BuildCurve, &[Goal::name(lang, goal.statistic()), &variable.label(lang)]);
+    let title =
+        lang.fill(Text::BuildCurve, &[Goal::name(lang, goal.statistic()), &variable.label(lang)]);
     let y_ticks = vec![(0.0, "0".to_owned()), (y_max, String::new())];
     let span = (f64::from(*low) - 0.9, f64::from(*high) + 0.5);
     let scale =
-        LineChart { title: &title, series: &series, span, x_ticks: &ticks, x_name: "", y_ticks }.draw(svg, area);
+        LineChart { title: &title, series: &series, span, x_ticks: &ticks, x_name: "", y_ticks }
+            .draw(svg, area);
     let plot_area = scale.area;
     let goal_y = scale.y(goal.max);
     svg.rect(
@@ -56,7 +71,8 @@ pub fn draw_curve(
     for (value, trials) in &findings.trials {
         let x = scale.x(f64::from(*value));
         let estimate = trials.estimate().filter(|it| it.mean <= y_max);
-        let colour = if trials.met as usize == trials.values.len() { Colour::Good } else { Colour::Bad };
+        let colour =
+            if trials.met as usize == trials.values.len() { Colour::Good } else { Colour::Bad };
         let Some(estimate) = estimate else {
             svg.line([x, plot_area.y + 16.0, x, plot_area.y + 2.0], Style::line(colour, 1.5));
             svg.arrowhead((x, plot_area.y + 16.0), (x, plot_area.y), colour);
@@ -64,7 +80,10 @@ pub fn draw_curve(
         };
         let y = scale.y(estimate.mean);
         if let Some([low, high]) = estimate.interval {
-            svg.line([x, scale.y(low.max(0.0)), x, scale.y(high.min(y_max))], Style::line(colour, 1.5));
+            svg.line(
+                [x, scale.y(low.max(0.0)), x, scale.y(high.min(y_max))],
+                Style::line(colour, 1.5),
+            );
         }
         if findings.fewest == Some(*value) {
             svg.circle(x, y, 8.5, Style::fill(Colour::Panel).edge(colour, 1.5));

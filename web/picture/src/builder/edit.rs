@@ -58,32 +58,49 @@ impl Edit {
                 }
                 tiers::rename(&mut config, *source, name.trim());
             }
-            Self::Autoscale(tier, is_on) => tiers::set_autoscaler(&mut config, &system.tiers[*tier], *is_on),
+            Self::Autoscale(tier, is_on) => {
+                tiers::set_autoscaler(&mut config, &system.tiers[*tier], *is_on)
+            }
             Self::Fault(old, new) => {
                 let script = &mut config.scenario.script;
-                let steps = old.and_then(|index| Fault::all(script).into_iter().nth(index)).map(|(_, steps)| steps);
+                let steps = old
+                    .and_then(|index| Fault::all(script).into_iter().nth(index))
+                    .map(|(_, steps)| steps);
                 tiers::remove_at(script, &steps.unwrap_or_default());
                 new.iter().for_each(|fault| fault.insert_into(script));
             }
             Self::Goal(statistic, max) => {
-                config.scenario.expect.retain(|metric, _| system.goal.as_ref().is_none_or(|it| it.metric != *metric));
+                config
+                    .scenario
+                    .expect
+                    .retain(|metric, _| system.goal.as_ref().is_none_or(|it| it.metric != *metric));
                 if !max.trim().is_empty() {
-                    let max = switchyard::scenario::from_text::<switchyard::clock::Duration>(&to_yaml_scalar(max))?;
-                    let goal = Goal { metric: Goal::metric(&config.scenario, statistic), max: max.as_secs_f64() };
+                    let max = switchyard::scenario::from_text::<switchyard::clock::Duration>(
+                        &to_yaml_scalar(max),
+                    )?;
+                    let goal = Goal {
+                        metric: Goal::metric(&config.scenario, statistic),
+                        max: max.as_secs_f64(),
+                    };
                     config.scenario.expect.insert(goal.metric.clone(), goal.bounds());
                 }
             }
         }
         // The summary described the scenario before the edit.
         config.scenario.summary.clear();
-        let overrides: Vec<_> = assignment.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
-        let mut config = RunConfig::new(config.scenario, config.additions.trimmed()).changed(&overrides)?;
+        let overrides: Vec<_> =
+            assignment.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
+        let mut config =
+            RunConfig::new(config.scenario, config.additions.trimmed()).changed(&overrides)?;
         // The goal's metric depends on whether there are clients, so move the goal when that changes.
         if let Some(goal) = system.goal.as_ref().filter(|_| !matches!(self, Self::Goal(..)))
             && config.scenario.has_clients() != system.scenario().has_clients()
         {
             config.scenario.expect.remove(&goal.metric);
-            config.scenario.expect.insert(Goal::metric(&config.scenario, goal.statistic()), goal.bounds());
+            config
+                .scenario
+                .expect
+                .insert(Goal::metric(&config.scenario, goal.statistic()), goal.bounds());
         }
         Ok(config)
     }
@@ -102,7 +119,9 @@ impl System {
     pub fn retries(&self, source: usize) -> u32 {
         let scenario = self.scenario();
         let policy = scenario.workload[source].retry.as_ref().or(scenario.policies.retry.as_ref());
-        let params = policy.map(|policy| switchyard::view::PolicyView::from_policy(policy).params).unwrap_or_default();
+        let params = policy
+            .map(|policy| switchyard::view::PolicyView::from_policy(policy).params)
+            .unwrap_or_default();
         match params.into_iter().find(|(key, _)| *key == "attempts") {
             Some((_, Value::Integer(attempts))) => attempts.max(1) as u32 - 1,
             _ => 0,
@@ -114,8 +133,9 @@ impl System {
 fn set_retries(scenario: &mut Scenario, source: usize, count: u32) {
     let default_policy = &scenario.policies.retry;
     let source_policy = &mut scenario.workload[source].retry;
-    let with_attempts =
-        |mut policy: Policy<_>| policy.set("attempts", Value::Integer(i64::from(count) + 1)).is_ok().then_some(policy);
+    let with_attempts = |mut policy: Policy<_>| {
+        policy.set("attempts", Value::Integer(i64::from(count) + 1)).is_ok().then_some(policy)
+    };
     let policy = match count {
         0 => default_policy.as_ref().and_then(|_| Policy::new("none")),
         _ => [source_policy.take(), default_policy.clone(), Policy::new("full_jitter")]

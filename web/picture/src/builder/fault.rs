@@ -44,7 +44,8 @@ impl FaultKind {
 
     /// Returns the inputs that begin and end this kind of fault on `node`.
     fn inputs(self, node: &str) -> [Input; 2] {
-        let slow = |factor| Input::Slow(Slow { node: node.to_owned(), factor: Some(factor), delay: None });
+        let slow =
+            |factor| Input::Slow(Slow { node: node.to_owned(), factor: Some(factor), delay: None });
         match self {
             Self::Crash => [Input::Crash(node.to_owned()), Input::Restart(node.to_owned())],
             Self::Pause => [Input::Pause(node.to_owned()), Input::Resume(node.to_owned())],
@@ -58,8 +59,11 @@ impl Fault {
     pub(super) fn all(script: &[Step]) -> Vec<(Self, Vec<usize>)> {
         let mut faults: Vec<(Self, Vec<usize>)> = Vec::new();
         for (index, Step { at, input }) in script.iter().enumerate() {
-            let is_ended =
-                |fault: &Self| fault.to.is_none() && fault.from <= *at && fault.kind.inputs(&fault.node)[1] == *input;
+            let is_ended = |fault: &Self| {
+                fault.to.is_none()
+                    && fault.from <= *at
+                    && fault.kind.inputs(&fault.node)[1] == *input
+            };
             if let Some((fault, steps)) = faults.iter_mut().rfind(|(fault, _)| is_ended(fault)) {
                 fault.to = Some(*at);
                 steps.push(index);
@@ -80,9 +84,11 @@ impl Fault {
 
     /// Inserts the fault's steps into `script`, preserving the order of the existing steps.
     pub(super) fn insert_into(&self, script: &mut Vec<Step>) {
-        for (at, input) in [Some(self.from), self.to].into_iter().zip(self.kind.inputs(&self.node)) {
+        for (at, input) in [Some(self.from), self.to].into_iter().zip(self.kind.inputs(&self.node))
+        {
             let Some(at) = at else { continue };
-            let index = script.iter().rposition(|step| step.at <= at).map_or(0, |before| before + 1);
+            let index =
+                script.iter().rposition(|step| step.at <= at).map_or(0, |before| before + 1);
             script.insert(index, Step { at, input });
         }
     }
@@ -92,22 +98,35 @@ impl Fault {
     pub fn moved(&self, [start_shift, end_shift]: [i64; 2], end: Time) -> Self {
         let min_length = (end.0 / 100).max(1);
         let length = self.to.map_or(min_length, |to| to.0 - self.from.0);
-        let from = self.from.0.saturating_add_signed(start_shift).min(end.0.saturating_sub(length).max(self.from.0));
+        let from = self
+            .from
+            .0
+            .saturating_add_signed(start_shift)
+            .min(end.0.saturating_sub(length).max(self.from.0));
         let to = match (self.to, start_shift == 0) {
-            (to, true) => Some(to.unwrap_or(end).0.saturating_add_signed(end_shift).max(from + min_length)),
+            (to, true) => {
+                Some(to.unwrap_or(end).0.saturating_add_signed(end_shift).max(from + min_length))
+            }
             (to, false) => to.map(|_| from + length),
         };
-        Self { from: Time(from), to: to.filter(|to| *to < end.0 || start_shift != 0).map(Time), ..self.clone() }
+        Self {
+            from: Time(from),
+            to: to.filter(|to| *to < end.0 || start_shift != 0).map(Time),
+            ..self.clone()
+        }
     }
 
     pub fn describe(&self, lang: Lang) -> String {
         let description = match self.kind {
             FaultKind::Crash => lang.fill(Text::BuildIsDown, &[&self.node]),
             FaultKind::Pause => lang.fill(Text::BuildIsPaused, &[&self.node]),
-            FaultKind::Slow(factor) => lang.fill(Text::BuildIsSlow, &[&self.node, &format_percent(factor)]),
+            FaultKind::Slow(factor) => {
+                lang.fill(Text::BuildIsSlow, &[&self.node, &format_percent(factor)])
+            }
         };
         match self.to {
-            Some(to) => lang.fill(Text::BuildLasting, &[&description, &format_duration(to.since(self.from))]),
+            Some(to) => lang
+                .fill(Text::BuildLasting, &[&description, &format_duration(to.since(self.from))]),
             None => description,
         }
     }

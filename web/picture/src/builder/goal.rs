@@ -5,8 +5,14 @@ use crate::text::{Lang, Text};
 use switchyard::scenario::{Bounds, Scenario};
 
 /// The statistics that a goal can bound, as pairs of metric key suffix and display name.
-pub const STATISTICS: [(&str, &str); 6] =
-    [("mean", ""), ("p50", "p50"), ("p90", "p90"), ("p95", "p95"), ("p99", "p99"), ("p999", "p99.9")];
+pub const STATISTICS: [(&str, &str); 6] = [
+    ("mean", ""),
+    ("p50", "p50"),
+    ("p90", "p90"),
+    ("p95", "p95"),
+    ("p99", "p99"),
+    ("p999", "p99.9"),
+];
 /// The metric key prefixes for scenarios with and without clients. With clients, a failed request counts as too slow; without them, only finished tasks count.
 const LATENCY_PREFIXES: [&str; 2] = ["requests.latency.", "all.turnaround."];
 
@@ -20,7 +26,8 @@ pub struct Goal {
 impl Goal {
     pub fn from_scenario(scenario: &Scenario) -> Option<Self> {
         scenario.expect.iter().find_map(|(metric, bounds)| {
-            let goal = Self { metric: metric.clone(), max: bounds.max.filter(|_| bounds.min.is_none())? };
+            let goal =
+                Self { metric: metric.clone(), max: bounds.max.filter(|_| bounds.min.is_none())? };
             STATISTICS.iter().any(|(key, _)| *key == goal.statistic()).then_some(goal)
         })
     }
@@ -32,7 +39,10 @@ impl Goal {
 
     /// Returns the bounded statistic, such as `p99`, or an empty string if the metric is not a latency.
     pub fn statistic(&self) -> &str {
-        LATENCY_PREFIXES.iter().find_map(|prefix| self.metric.strip_prefix(prefix)).unwrap_or_default()
+        LATENCY_PREFIXES
+            .iter()
+            .find_map(|prefix| self.metric.strip_prefix(prefix))
+            .unwrap_or_default()
     }
 
     /// Returns the display name of `statistic`.
@@ -48,7 +58,11 @@ impl Goal {
 
 /// Formats a latency statistic. An infinite value means that too many requests failed.
 pub fn format_latency(lang: Lang, seconds: f64) -> String {
-    if seconds.is_finite() { format_seconds(seconds) } else { lang.translate(Text::BuildTooManyFail).to_owned() }
+    if seconds.is_finite() {
+        format_seconds(seconds)
+    } else {
+        lang.translate(Text::BuildTooManyFail).to_owned()
+    }
 }
 
 /// Formats a rate as a user would type it: "400 /s", not "400.0 /s".

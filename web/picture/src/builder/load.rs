@@ -40,26 +40,33 @@ pub struct Outcome {
 impl Tier {
     /// Returns the workers in `view` that belong to this tier.
     pub fn replicas<'a>(&'a self, view: &'a View) -> impl Iterator<Item = &'a WorkerView> + Clone {
-        view.workers
-            .iter()
-            .filter(|worker| self.uses_all_workers || self.workers.binary_search(&worker.id.index()).is_ok())
+        view.workers.iter().filter(|worker| {
+            self.uses_all_workers || self.workers.binary_search(&worker.id.index()).is_ok()
+        })
     }
 }
 
 impl System {
     /// Returns the first workload source of `tier` if its tasks run in containers.
     fn served_source(&self, tier: &Tier) -> Option<usize> {
-        let has_service =
-            |source: usize| self.config.additions.workload.get(source).is_some_and(|it| it.served_by.is_some());
-        tier.sources.first().copied().filter(|source| tier.autoscaler.is_some() || has_service(*source))
+        let has_service = |source: usize| {
+            self.config.additions.workload.get(source).is_some_and(|it| it.served_by.is_some())
+        };
+        tier.sources
+            .first()
+            .copied()
+            .filter(|source| tier.autoscaler.is_some() || has_service(*source))
     }
 }
 
 /// Returns the mean number of CPUs that the finished tasks of `source` have held since the warm-up.
 fn busy_cpus(system: &System, source: usize, view: &View) -> f64 {
     let source = &system.scenario().workload[source];
-    let Some(class) = view.classes.iter().find(|class| class.name == source.class) else { return 0.0 };
-    let held_seconds = class.metrics.tasks as f64 * (class.metrics.turnaround.mean - class.metrics.wait.mean);
+    let Some(class) = view.classes.iter().find(|class| class.name == source.class) else {
+        return 0.0;
+    };
+    let held_seconds =
+        class.metrics.tasks as f64 * (class.metrics.turnaround.mean - class.metrics.wait.mean);
     let seconds = view.now.as_secs_f64() - system.config.additions.warm_up.as_secs_f64();
     held_seconds * source.cpu.unwrap_or(1.0) / seconds.max(f64::MIN_POSITIVE)
 }
@@ -73,17 +80,26 @@ impl TierLoad {
             let used = sum(|worker| worker.utilisation);
             match system.served_source(tier) {
                 // A node counts the CPU requests of its containers as used, so the actual work comes from the metrics of the task class.
-                Some(source) => (busy_cpus(system, source, view) / used.max(f64::MIN_POSITIVE)).min(1.0),
+                Some(source) => {
+                    (busy_cpus(system, source, view) / used.max(f64::MIN_POSITIVE)).min(1.0)
+                }
                 None => used / sum(|_| 1.0).max(f64::MIN_POSITIVE),
             }
         };
         let utilisations: Vec<_> = system.tiers.iter().map(utilisation).collect();
         let rank = |tier: &usize| {
-            utilisations[*tier] + if utilisations[*tier] >= SATURATED { system.tiers[*tier].depth as f64 } else { 0.0 }
+            utilisations[*tier]
+                + if utilisations[*tier] >= SATURATED {
+                    system.tiers[*tier].depth as f64
+                } else {
+                    0.0
+                }
         };
         let busiest = (0..utilisations.len()).max_by(|a, b| rank(a).total_cmp(&rank(b)));
-        let mut workers = vec![None; view.workers.iter().map(|it| it.id.index() + 1).max().unwrap_or(0)];
-        let tiers_without_containers = system.tiers.iter().filter(|tier| system.served_source(tier).is_none());
+        let mut workers =
+            vec![None; view.workers.iter().map(|it| it.id.index() + 1).max().unwrap_or(0)];
+        let tiers_without_containers =
+            system.tiers.iter().filter(|tier| system.served_source(tier).is_none());
         tiers_without_containers
             .flat_map(|tier| tier.replicas(view))
             .for_each(|worker| workers[worker.id.index()] = Some(worker.utilisation));
@@ -101,11 +117,15 @@ impl Outcome {
         let session = end.session();
         let measure = |metric: &str| expect::measured(&end.view, session.world(), metric);
         let latency = |statistic| measure(&Goal::metric(system.scenario(), statistic));
-        let failed =
-            measure("clients.failed").zip(measure("clients.requests")).map(|(failed, total)| failed / total.max(1.0));
+        let failed = measure("clients.failed")
+            .zip(measure("clients.requests"))
+            .map(|(failed, total)| failed / total.max(1.0));
         Self {
             load: TierLoad::measure(system, &end.view),
-            latency: system.goal.as_ref().map_or_else(|| latency("p99"), |goal| measure(&goal.metric)),
+            latency: system
+                .goal
+                .as_ref()
+                .map_or_else(|| latency("p99"), |goal| measure(&goal.metric)),
             median: latency("p50"),
             failed,
         }
@@ -118,13 +138,17 @@ pub fn headline(system: &System, load: &TierLoad, lang: Lang) -> String {
     let tier = &system.tiers[index];
     let utilisation = load.utilisations[index];
     let replicas = tier.workers.len() as f64;
-    let worker_loads = tier.workers.iter().filter_map(|worker| Some((*worker, (*load.workers.get(*worker)?)?)));
-    if let Some((worker, worker_load)) =
-        worker_loads.max_by(|a, b| a.1.total_cmp(&b.1)).filter(|it| it.1 >= BUSY.max(UNEVEN_RATIO * utilisation))
+    let worker_loads =
+        tier.workers.iter().filter_map(|worker| Some((*worker, (*load.workers.get(*worker)?)?)));
+    if let Some((worker, worker_load)) = worker_loads
+        .max_by(|a, b| a.1.total_cmp(&b.1))
+        .filter(|it| it.1 >= BUSY.max(UNEVEN_RATIO * utilisation))
     {
         let [worker_percent, tier_percent] = [worker_load, utilisation].map(format_percent);
-        return lang
-            .fill(Text::BuildUneven, &[&system.scenario().node_names()[worker], &worker_percent, &tier_percent]);
+        return lang.fill(
+            Text::BuildUneven,
+            &[&system.scenario().node_names()[worker], &worker_percent, &tier_percent],
+        );
     }
     let text = if utilisation >= SATURATED {
         Text::BuildSaturated
@@ -143,16 +167,19 @@ pub fn explain_load(system: &System, index: usize, lang: Lang) -> Option<(String
     let scenario = system.scenario();
     let tier = &system.tiers[index];
     let [source] = tier.sources[..] else { return None };
-    let is_shared = |other: &Tier| other != tier && other.groups.iter().any(|group| tier.groups.contains(group));
-    let has_default_resources =
-        scenario.nodes.iter().all(|spec| spec.speed == 1.0) && scenario.workload[source].cpu.is_none();
+    let is_shared = |other: &Tier| {
+        other != tier && other.groups.iter().any(|group| tier.groups.contains(group))
+    };
+    let has_default_resources = scenario.nodes.iter().all(|spec| spec.speed == 1.0)
+        && scenario.workload[source].cpu.is_none();
     let rate = system.rates[source].filter(|_| {
         has_default_resources
             && tier.groups.len() == 1
             && system.served_source(tier).is_none()
             && !system.tiers.iter().any(is_shared)
     })?;
-    let service_seconds = |source: usize| Some(scenario.workload[source].service.as_ref()?.mean_micros()? / 1e6);
+    let service_seconds =
+        |source: usize| Some(scenario.workload[source].service.as_ref()?.mean_micros()? / 1e6);
     // Compute the duration of each call without queueing, callees first. Parallel calls take at least as long as the longest one.
     let mut times = vec![0.0; scenario.workload.len()];
     let longest = |stage: &[(usize, f64)], times: &[f64]| {
@@ -160,21 +187,30 @@ pub fn explain_load(system: &System, index: usize, lang: Lang) -> Option<(String
     };
     for &caller in system.graph.order.iter().rev() {
         let calls = system.graph.stages[caller].iter().filter_map(|stage| longest(stage, &times));
-        times[caller] =
-            service_seconds(caller).unwrap_or_default() + calls.map(|(callee, p)| p * times[callee]).sum::<f64>();
+        times[caller] = service_seconds(caller).unwrap_or_default()
+            + calls.map(|(callee, p)| p * times[callee]).sum::<f64>();
     }
     let holds_worker = system.holds_worker(source);
     let held_seconds = if holds_worker { times[source] } else { service_seconds(source)? };
     let term = |(callee, probability): (usize, f64)| {
-        let call_text = format!("{} {}", format_seconds(times[callee]), scenario.workload[callee].class);
-        if probability < 1.0 { format!("{} % × {call_text}", format_percent(probability)) } else { call_text }
+        let call_text =
+            format!("{} {}", format_seconds(times[callee]), scenario.workload[callee].class);
+        if probability < 1.0 {
+            format!("{} % × {call_text}", format_percent(probability))
+        } else {
+            call_text
+        }
     };
-    let calls = system.graph.stages[source].iter().filter_map(|stage| longest(stage, &times)).filter(|_| holds_worker);
+    let calls = system.graph.stages[source]
+        .iter()
+        .filter_map(|stage| longest(stage, &times))
+        .filter(|_| holds_worker);
     let terms: Vec<_> = [lang.fill(Text::BuildHere, &[&format_seconds(service_seconds(source)?)])]
         .into_iter()
         .chain(calls.map(term))
         .collect();
-    let workers: f64 = tier.workers.len() as f64 * scenario.nodes[*tier.groups.first()?].cpu.floor();
+    let workers: f64 =
+        tier.workers.len() as f64 * scenario.nodes[*tier.groups.first()?].cpu.floor();
     let product = [
         format_load(rate),
         format_seconds(held_seconds),
@@ -186,5 +222,8 @@ pub fn explain_load(system: &System, index: usize, lang: Lang) -> Option<(String
         if terms.len() > 1 { terms.join(" + ") } else { String::new() },
         lang.fill(Text::BuildProduct, &product.each_ref().map(String::as_str)),
     ];
-    Some((lang.fill(Text::BuildOffered, &[&format_percent(rate * held_seconds / workers.max(1.0))]), lines))
+    Some((
+        lang.fill(Text::BuildOffered, &[&format_percent(rate * held_seconds / workers.max(1.0))]),
+        lines,
+    ))
 }

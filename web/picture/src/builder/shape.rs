@@ -75,7 +75,11 @@ impl<'a> Shape<'a> {
     pub fn choices(&self, lang: Lang) -> Vec<(&'a str, &'a str, Option<Edit>)> {
         let edit = |key: &str, template: &str| {
             let body = self.expand_template(template);
-            let yaml = if body.contains(':') { format!("{{{key}: {{{body}}}}}") } else { format!("{{{key}: {body}}}") };
+            let yaml = if body.contains(':') {
+                format!("{{{key}: {{{body}}}}}")
+            } else {
+                format!("{{{key}: {body}}}")
+            };
             Edit::Set(self.path.clone(), yaml)
         };
         let mut choices: Vec<_> = (self.choices.iter())
@@ -95,7 +99,9 @@ impl<'a> Shape<'a> {
             let (literal, factor) = part.split_once(['{', '[']).unwrap_or((part, ""));
             text += literal;
             match factor.trim_end_matches(['}', ']']).parse::<f64>() {
-                Ok(k) if factor.ends_with('}') => text += &Duration((k * self.mean * 1e6).round() as u64).to_string(),
+                Ok(k) if factor.ends_with('}') => {
+                    text += &Duration((k * self.mean * 1e6).round() as u64).to_string()
+                }
                 Ok(k) => text += &crate::numbers::format_trimmed(k / self.mean, 6),
                 Err(_) => {}
             }
@@ -105,13 +111,19 @@ impl<'a> Shape<'a> {
 
     /// Returns the label, path and text of each scalar parameter.
     pub fn params(&self, lang: Lang) -> Vec<(&'a str, String, String)> {
-        let label = |key: &'a str| PARAMS.iter().find(|it| it.0 == key).map_or(key, |it| lang.translate(it.1));
+        let label = |key: &'a str| {
+            PARAMS.iter().find(|it| it.0 == key).map_or(key, |it| lang.translate(it.1))
+        };
         match self.variant() {
             Some((kind, Value::Object(params))) => (params.iter())
-                .map(|(key, value)| (label(key), format!("{}.{kind}.{key}", self.path), format_value(value)))
+                .map(|(key, value)| {
+                    (label(key), format!("{}.{kind}.{key}", self.path), format_value(value))
+                })
                 .collect(),
             Some((_, Value::Array(_))) => Vec::new(),
-            Some((kind, value)) => vec![(label(kind), format!("{}.{kind}", self.path), format_value(value))],
+            Some((kind, value)) => {
+                vec![(label(kind), format!("{}.{kind}", self.path), format_value(value))]
+            }
             None => vec![(label("fixed"), self.path.clone(), self.system.text(&self.path))],
         }
     }

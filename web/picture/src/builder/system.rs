@@ -13,14 +13,15 @@ pub(super) const TIER_LABEL: &str = "tier/";
 pub const CONTROLS_MAX: usize = 12;
 
 /// The top-level scenario keys that have UI controls or do not affect the run.
-const CONTROLLED_SCENARIO_KEYS: &str =
-    "version title summary notes seed until warm_up control nodes workload policies script expect services autoscale";
+const CONTROLLED_SCENARIO_KEYS: &str = "version title summary notes seed until warm_up control nodes workload policies script expect services autoscale";
 /// The keys of `policies` that have UI controls.
-const CONTROLLED_POLICY_KEYS: &str = "queue balance queue_limit detect client retry guard admit heal";
+const CONTROLLED_POLICY_KEYS: &str =
+    "queue balance queue_limit detect client retry guard admit heal";
 /// The keys of a node group that the builder handles.
 const CONTROLLED_GROUP_KEYS: &str = "name count cpu speed labels";
 /// The keys of a workload source that the builder handles.
-const CONTROLLED_SOURCE_KEYS: &str = "class nodes arrivals service calls holds_worker timeout retry";
+const CONTROLLED_SOURCE_KEYS: &str =
+    "class nodes arrivals service calls holds_worker timeout retry";
 
 /// A set of workload sources that run on the same nodes. A source that makes or receives calls forms its own tier.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -82,17 +83,23 @@ impl PartialEq for System {
 impl System {
     /// Builds the system from a validated configuration.
     pub fn from_config(mut config: RunConfig) -> Self {
-        let listed =
-            config.scenario.workload.iter_mut().map(|source| std::mem::take(&mut source.tasks).len()).collect();
+        let listed = config
+            .scenario
+            .workload
+            .iter_mut()
+            .map(|source| std::mem::take(&mut source.tasks).len())
+            .collect();
         config.additions.workload.iter_mut().for_each(|source| source.tasks.clear());
         let scenario = &config.scenario;
         let graph = CallGraph::new(scenario, &config.additions).unwrap_or_default();
         let mut rates: Vec<_> = scenario.workload.iter().map(arrival_rate).collect();
         for &source in &graph.order {
             for (callee, probability) in graph.callees(source) {
-                let callee_rate = rates[callee].or(scenario.workload[callee].think.is_none().then_some(0.0));
-                rates[callee] =
-                    callee_rate.zip(rates[source]).map(|(rate, caller_rate)| rate + caller_rate * probability);
+                let callee_rate =
+                    rates[callee].or(scenario.workload[callee].think.is_none().then_some(0.0));
+                rates[callee] = callee_rate
+                    .zip(rates[source])
+                    .map(|(rate, caller_rate)| rate + caller_rate * probability);
             }
         }
         let mut system = Self {
@@ -132,7 +139,9 @@ impl System {
     /// Returns the indexes of the sources at which requests enter the system.
     pub fn entries(&self) -> impl Iterator<Item = usize> {
         let is_entry = |(index, source): (usize, &Source)| {
-            (source.arrivals.is_some() || self.listed_task_counts[index] > 0 || self.graph.depths[index] == 0)
+            (source.arrivals.is_some()
+                || self.listed_task_counts[index] > 0
+                || self.graph.depths[index] == 0)
                 .then_some(index)
         };
         self.scenario().workload.iter().enumerate().filter_map(is_entry)
@@ -156,12 +165,9 @@ impl System {
 
     fn find_variables(&self) -> Vec<Variable> {
         let mut variables: Vec<Variable> = Vec::new();
-        for (tier, group) in self
-            .tiers
-            .iter()
-            .enumerate()
-            .flat_map(|(index, tier)| tier.groups.iter().take(CONTROLS_MAX).map(move |group| (index, *group)))
-        {
+        for (tier, group) in self.tiers.iter().enumerate().flat_map(|(index, tier)| {
+            tier.groups.iter().take(CONTROLS_MAX).map(move |group| (index, *group))
+        }) {
             let spec = &self.scenario().nodes[group];
             for (key, value) in [("count", spec.count.into()), ("cpu", spec.cpu.ceil() as u32)] {
                 let path = format!("nodes.{group}.{key}");
@@ -184,46 +190,77 @@ impl System {
         let mut paths = Vec::new();
         let defaults = document(&super::TEMPLATES[0].config(""));
         let mut collect_paths = |path: String, defaults: &Value, controlled: &str| {
-            let keys = if path.is_empty() { Some(&self.document) } else { self.value(path.trim_end_matches('.')) };
+            let keys = if path.is_empty() {
+                Some(&self.document)
+            } else {
+                self.value(path.trim_end_matches('.'))
+            };
             for (key, value) in keys.and_then(Value::as_object).into_iter().flatten() {
-                if !controlled.split(' ').any(|candidate| candidate == key) && defaults.get(key) != Some(value) {
+                if !controlled.split(' ').any(|candidate| candidate == key)
+                    && defaults.get(key) != Some(value)
+                {
                     paths.push(format!("{path}{key}"));
                 }
             }
         };
         collect_paths(String::new(), &defaults, CONTROLLED_SCENARIO_KEYS);
         collect_paths("policies.".to_owned(), &defaults["policies"], CONTROLLED_POLICY_KEYS);
-        (0..scenario.nodes.len())
-            .for_each(|index| collect_paths(format!("nodes.{index}."), &defaults["nodes"][0], CONTROLLED_GROUP_KEYS));
-        (0..self.listed_task_counts.len()).for_each(|index| {
-            collect_paths(format!("workload.{index}."), &defaults["workload"][0], CONTROLLED_SOURCE_KEYS)
+        (0..scenario.nodes.len()).for_each(|index| {
+            collect_paths(format!("nodes.{index}."), &defaults["nodes"][0], CONTROLLED_GROUP_KEYS)
         });
-        let has_labels = |index: &usize| scenario.nodes[*index].labels.keys().any(|key| !key.starts_with(TIER_LABEL));
-        paths.extend((0..scenario.nodes.len()).filter(has_labels).map(|index| format!("nodes.{index}.labels")));
+        (0..self.listed_task_counts.len()).for_each(|index| {
+            collect_paths(
+                format!("workload.{index}."),
+                &defaults["workload"][0],
+                CONTROLLED_SOURCE_KEYS,
+            )
+        });
+        let has_labels = |index: &usize| {
+            scenario.nodes[*index].labels.keys().any(|key| !key.starts_with(TIER_LABEL))
+        };
+        paths.extend(
+            (0..scenario.nodes.len())
+                .filter(has_labels)
+                .map(|index| format!("nodes.{index}.labels")),
+        );
         paths.extend(
             (0..self.listed_task_counts.len())
                 .filter(|index| self.listed_task_counts[*index] > 0)
                 .map(|index| format!("workload.{index}.tasks")),
         );
-        let fault_steps: usize = self.faults.iter().map(|fault| 1 + usize::from(fault.to.is_some())).sum();
+        let fault_steps: usize =
+            self.faults.iter().map(|fault| 1 + usize::from(fault.to.is_some())).sum();
         let has_services = !scenario.services.iter().all(is_builder_service);
-        let exceeds = |list: fn(&Tier) -> &Vec<usize>| self.tiers.iter().any(|tier| list(tier).len() > CONTROLS_MAX);
+        let exceeds = |list: fn(&Tier) -> &Vec<usize>| {
+            self.tiers.iter().any(|tier| list(tier).len() > CONTROLS_MAX)
+        };
         let others = [
             ("nodes", exceeds(|tier| &tier.groups)),
             ("workload", exceeds(|tier| &tier.sources)),
             ("script", scenario.script.len() > fault_steps),
             ("services", has_services),
-            ("autoscale", scenario.autoscale.as_ref().is_some_and(|it| has_services || !it.pools.is_empty())),
+            (
+                "autoscale",
+                scenario.autoscale.as_ref().is_some_and(|it| has_services || !it.pools.is_empty()),
+            ),
             ("expect", scenario.expect.len() > usize::from(self.goal.is_some())),
         ];
-        paths.extend(others.into_iter().filter(|(_, is_uneditable)| *is_uneditable).map(|(path, _)| path.to_owned()));
+        paths.extend(
+            others
+                .into_iter()
+                .filter(|(_, is_uneditable)| *is_uneditable)
+                .map(|(path, _)| path.to_owned()),
+        );
         paths
     }
 }
 
 impl Variable {
     pub fn label(&self, lang: Lang) -> String {
-        lang.fill(if self.is_replicas { Text::BuildReplicasOf } else { Text::BuildWorkersOf }, &[&self.group])
+        lang.fill(
+            if self.is_replicas { Text::BuildReplicasOf } else { Text::BuildWorkersOf },
+            &[&self.group],
+        )
     }
 
     /// Formats `value` with its unit, such as "4 replicas".
@@ -262,8 +299,10 @@ fn arrival_rate(source: &Source) -> Option<f64> {
 fn tiers(config: &RunConfig, graph: &CallGraph) -> Vec<Tier> {
     let scenario = &config.scenario;
     let names = scenario.node_names();
-    let group_of: Vec<_> =
-        (0..).zip(&scenario.nodes).flat_map(|(index, spec)| vec![index; spec.count.into()]).collect();
+    let group_of: Vec<_> = (0..)
+        .zip(&scenario.nodes)
+        .flat_map(|(index, spec)| vec![index; spec.count.into()])
+        .collect();
     let tier_for_selectors = |selectors: &[String]| {
         let workers: Vec<_> = match selectors {
             [] => (0..names.len()).collect(),
@@ -273,13 +312,21 @@ fn tiers(config: &RunConfig, graph: &CallGraph) -> Vec<Tier> {
         groups.dedup();
         let first_replica = workers.first().map(|&first| {
             let numbered = [format!("{}1", names[first])];
-            let is_alias =
-                scenario.select_workers(&names, &numbered).is_ok_and(|selected| selected.iter().eq([&first]));
+            let is_alias = scenario
+                .select_workers(&names, &numbered)
+                .is_ok_and(|selected| selected.iter().eq([&first]));
             if is_alias { &numbered[0] } else { &names[first] }.clone()
         });
-        Tier { groups, workers, first_replica, uses_all_workers: selectors.is_empty(), ..Tier::default() }
+        Tier {
+            groups,
+            workers,
+            first_replica,
+            uses_all_workers: selectors.is_empty(),
+            ..Tier::default()
+        }
     };
-    let needs_separate_tier = |source: usize| graph.depths[source] > 0 || !graph.stages[source].is_empty();
+    let needs_separate_tier =
+        |source: usize| graph.depths[source] > 0 || !graph.stages[source].is_empty();
     let mut tiers: Vec<Tier> = Vec::new();
     for (index, source) in scenario.workload.iter().enumerate() {
         let mut scalers = scenario.autoscale.iter().flat_map(|autoscale| &autoscale.services);
@@ -304,7 +351,8 @@ fn tiers(config: &RunConfig, graph: &CallGraph) -> Vec<Tier> {
         tiers.push(tier_for_selectors(&[]));
     }
     for tier in tiers.iter_mut().filter(|tier| tier.sources.len() != 1) {
-        let named = if let [group] = tier.groups[..] { scenario.nodes[group].name.clone() } else { None };
+        let named =
+            if let [group] = tier.groups[..] { scenario.nodes[group].name.clone() } else { None };
         tier.name = named.unwrap_or_else(|| "workers".to_owned());
     }
     tiers

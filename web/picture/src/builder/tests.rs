@@ -24,7 +24,8 @@ fn run_to_end(config: &RunConfig) -> World {
 /// Returns edits of every kind, each paired with the edit that undoes it.
 fn edits_with_inverses(system: &System) -> Vec<[Edit; 2]> {
     let scenario = system.scenario();
-    let set = |path: &str, new: String, old: String| [Edit::typed(path, &new), Edit::typed(path, &old)];
+    let set =
+        |path: &str, new: String, old: String| [Edit::typed(path, &new), Edit::typed(path, &old)];
     let mut pairs = vec![set("seed", "99".to_owned(), scenario.seed.to_string())];
     pairs.extend(
         system
@@ -35,7 +36,8 @@ fn edits_with_inverses(system: &System) -> Vec<[Edit; 2]> {
             .map(|it| set(&it.path, (it.value + 1).to_string(), it.value.to_string())),
     );
     if let Some(node) = system.tiers.first().and_then(|tier| tier.first_replica.clone()) {
-        let fault = Fault { kind: FaultKind::Slow(0.375), node, from: Time(1_234), to: Some(Time(2_345)) };
+        let fault =
+            Fault { kind: FaultKind::Slow(0.375), node, from: Time(1_234), to: Some(Time(2_345)) };
         let index = system.faults.iter().filter(|other| other.from <= fault.from).count();
         pairs.push([Edit::Fault(None, Some(fault)), Edit::Fault(Some(index), None)]);
     }
@@ -45,10 +47,18 @@ fn edits_with_inverses(system: &System) -> Vec<[Edit; 2]> {
         pairs.extend([Edit::AddBehind(0), Edit::AddInFront(0)].map(|add| [add, Edit::Remove(new)]));
         pairs.push([Edit::Rename(0, "renamed".to_owned()), Edit::Rename(0, source.class.clone())]);
         pairs.push([Edit::Retries(0, retries + 1), Edit::Retries(0, retries)]);
-        pairs
-            .extend(system.tiers[0].autoscaler.is_none().then(|| [true, false].map(|is_on| Edit::Autoscale(0, is_on))));
+        pairs.extend(
+            system.tiers[0]
+                .autoscaler
+                .is_none()
+                .then(|| [true, false].map(|is_on| Edit::Autoscale(0, is_on))),
+        );
         let params = [Shape::service(system, 0), Shape::arrivals(system, 0)].into_iter().flatten();
-        pairs.extend(params.flat_map(|it| it.params(Lang::En)).map(|(_, path, text)| set(&path, "1".to_owned(), text)));
+        pairs.extend(
+            params
+                .flat_map(|it| it.params(Lang::En))
+                .map(|(_, path, text)| set(&path, "1".to_owned(), text)),
+        );
     }
     pairs
 }
@@ -67,7 +77,14 @@ fn every_built_in_scenario_keeps_its_fingerprint_after_an_edit_and_its_opposite(
         let mut config = RunConfig::from(library::builtin(index).unwrap());
         config.scenario.summary.clear();
         let system = System::from_config(config.clone());
-        assert!(columns(&system).iter().flat_map(|it| &it.wires).flat_map(|it| it.ends).all(|end| end < 1.0), "{key}");
+        assert!(
+            columns(&system)
+                .iter()
+                .flat_map(|it| &it.wires)
+                .flat_map(|it| it.ends)
+                .all(|end| end < 1.0),
+            "{key}"
+        );
         let before = tried;
         for [edit, opposite] in edits_with_inverses(&system) {
             // A rejected edit leaves the scenario unchanged.
@@ -75,7 +92,8 @@ fn every_built_in_scenario_keeps_its_fingerprint_after_an_edit_and_its_opposite(
             tried += 1;
             // Equal scenarios have equal runs, so only differing ones need to be run.
             match edited(&changed, &opposite) {
-                Ok(restored) if restored == config || fingerprint(&restored) == fingerprint(&config) => {}
+                Ok(restored)
+                    if restored == config || fingerprint(&restored) == fingerprint(&config) => {}
                 restored => failures.push(format!("{key}: {edit:?}: {:?}", restored.err())),
             }
         }
@@ -103,7 +121,14 @@ fn settings_without_a_control_are_listed() {
     let paths = System::from_config(RunConfig::parse(text).unwrap()).uneditable_paths;
     assert_eq!(
         paths,
-        ["network", "policies.binding", "nodes.0.memory", "workload.0.priority", "workload.0.tasks", "script"]
+        [
+            "network",
+            "policies.binding",
+            "nodes.0.memory",
+            "workload.0.priority",
+            "workload.0.tasks",
+            "script"
+        ]
     );
 }
 
@@ -113,7 +138,10 @@ fn utilisation_law_matches_the_measured_load() {
     let system = System::from_config(config.clone());
     let (title, lines) = explain_load(&system, 0, Lang::En).unwrap();
     assert_eq!(title, "Offered load: 90 %");
-    assert_eq!(lines[1..], ["20 ms here + 2 ms cache + 20 % × 25 ms database", "400 /s × 27 ms = 10.8 of 12 workers."]);
+    assert_eq!(
+        lines[1..],
+        ["20 ms here + 2 ms cache + 20 % × 25 ms database", "400 /s × 27 ms = 10.8 of 12 workers."]
+    );
     let load = TierLoad::measure(&system, &run_to_end(&config).view());
     for (measured, predicted) in load.utilisations.iter().zip([0.9, 0.2, 0.4]) {
         assert!((measured - predicted).abs() < 0.04, "{measured} {predicted}");
@@ -136,12 +164,17 @@ fn every_shape_keeps_the_mean() {
     let shapes = [Shape::service(&system, 0), Shape::arrivals(&system, 0)].into_iter().flatten();
     for edit in shapes.flat_map(|shape| shape.choices(Lang::En)).filter_map(|(.., edit)| edit) {
         let system = System::from_config(edited(&config, &edit).unwrap());
-        let load =
-            system.rates[0].unwrap() * system.scenario().workload[0].service.as_ref().unwrap().mean().as_secs_f64();
+        let load = system.rates[0].unwrap()
+            * system.scenario().workload[0].service.as_ref().unwrap().mean().as_secs_f64();
         assert!((load - 0.5).abs() < 0.005, "{edit:?}: {load}");
-        let params = [Shape::service(&system, 0), Shape::arrivals(&system, 0)].into_iter().flatten();
+        let params =
+            [Shape::service(&system, 0), Shape::arrivals(&system, 0)].into_iter().flatten();
         for (_, path, text) in params.flat_map(|shape| shape.params(Lang::En)) {
-            assert_eq!(edited(&system.config, &Edit::typed(&path, &text)).unwrap(), system.config, "{path}");
+            assert_eq!(
+                edited(&system.config, &Edit::typed(&path, &text)).unwrap(),
+                system.config,
+                "{path}"
+            );
         }
     }
 }
@@ -160,28 +193,42 @@ fn an_autoscaler_uses_the_replicas_that_the_load_needs() {
 
 #[test]
 fn a_call_that_skips_a_column_has_a_slot_in_it() {
-    let system = System::from_config(edited_template(1, &[Edit::Calls(1, vec![Call::to("database")])]));
+    let system =
+        System::from_config(edited_template(1, &[Edit::Calls(1, vec![Call::to("database")])]));
     let columns = columns(&system);
     assert_eq!(columns[1].slots, [Slot::Tier(1), Slot::Passing(0.2)]);
-    assert_eq!(columns[2].wires.iter().map(|wire| wire.ends).collect::<Vec<_>>(), [[0.75, 0.5], [0.25, 0.5]]);
+    assert_eq!(
+        columns[2].wires.iter().map(|wire| wire.ends).collect::<Vec<_>>(),
+        [[0.75, 0.5], [0.25, 0.5]]
+    );
     assert_eq!(system.rates[2], Some(480.0));
 }
 
 #[test]
 fn bad_edits_are_refused_and_typed_text_stays_one_value() {
     let config = edited_template(1, &[]);
-    let error_message = |edit: Edit| library::describe_error(Lang::En, &edited(&config, &edit).unwrap_err());
+    let error_message =
+        |edit: Edit| library::describe_error(Lang::En, &edited(&config, &edit).unwrap_err());
     assert!(error_message(Edit::Calls(2, vec![Call::to("web")])).contains("cycle"));
     assert!(error_message(Edit::Rename(1, "web".to_owned())).contains("already"));
     assert!(error_message(Edit::typed("nodes.0.count", "many")).contains("nodes.0.count"));
-    assert_eq!(edited(&config, &Edit::typed("title", "{a: b} # c")).unwrap().scenario.title, "{a: b} # c");
+    assert_eq!(
+        edited(&config, &Edit::typed("title", "{a: b} # c")).unwrap().scenario.title,
+        "{a: b} # c"
+    );
 }
 
 #[test]
 fn faults_are_removed_or_renamed_with_their_tier() {
     let node = System::from_config(edited_template(1, &[])).tiers[2].first_replica.clone().unwrap();
-    let fault = Edit::Fault(None, Some(Fault { kind: FaultKind::Crash, node, from: Time(5), to: Some(Time(9)) }));
-    let renamed = System::from_config(edited_template(1, &[fault.clone(), Edit::Rename(2, "store".to_owned())]));
+    let fault = Edit::Fault(
+        None,
+        Some(Fault { kind: FaultKind::Crash, node, from: Time(5), to: Some(Time(9)) }),
+    );
+    let renamed = System::from_config(edited_template(
+        1,
+        &[fault.clone(), Edit::Rename(2, "store".to_owned())],
+    ));
     assert_eq!(renamed.faults[0].node, "store1");
     let config = edited_template(1, &[fault, Edit::Remove(2)]);
     assert_eq!(config.scenario.script.len(), 0);
@@ -190,9 +237,11 @@ fn faults_are_removed_or_renamed_with_their_tier() {
 
 #[test]
 fn a_fault_moves_and_stretches_within_the_run() {
-    let fault = Fault { kind: FaultKind::Crash, node: String::new(), from: Time(100), to: Some(Time(300)) };
+    let fault =
+        Fault { kind: FaultKind::Crash, node: String::new(), from: Time(100), to: Some(Time(300)) };
     let moved = |shifts| fault.moved(shifts, Time(1_000));
-    let spans =
-        [[-500, -500], [5_000, 5_000], [0, -900], [0, 900]].map(moved).map(|it| (it.from.0, it.to.map(|to| to.0)));
+    let spans = [[-500, -500], [5_000, 5_000], [0, -900], [0, 900]]
+        .map(moved)
+        .map(|it| (it.from.0, it.to.map(|to| to.0)));
     assert_eq!(spans, [(0, Some(200)), (800, Some(1_000)), (100, Some(110)), (100, None)]);
 }

@@ -3,7 +3,9 @@
 use super::fault::Fault;
 use super::system::{System, TIER_LABEL, Tier, is_builder_service};
 use switchyard::clock::Duration;
-use switchyard::scenario::{Autoscale, Call, Distribution, NodeSpec, RunConfig, Scenario, Shared, Source, from_text};
+use switchyard::scenario::{
+    Autoscale, Call, Distribution, NodeSpec, RunConfig, Scenario, Shared, Source, from_text,
+};
 
 /// The value of every node label that the builder creates.
 const MEMBER: &str = "member";
@@ -15,7 +17,11 @@ pub(super) fn set_calls(config: &mut RunConfig, source: usize, calls: Vec<Call>)
     config.scenario.workload[source].calls = calls.first().map(|call| call.class.clone());
     let additions = config.additions.source_mut(source);
     additions.holds_worker &= !calls.is_empty();
-    additions.calls = if matches!(&calls[..], [only] if *only == Call::to(&only.class)) { Vec::new() } else { calls };
+    additions.calls = if matches!(&calls[..], [only] if *only == Call::to(&only.class)) {
+        Vec::new()
+    } else {
+        calls
+    };
 }
 
 /// Replaces each call to `class` with the calls that `replacement` returns for it.
@@ -23,7 +29,8 @@ fn replace_calls(config: &mut RunConfig, class: &str, replacement: &dyn Fn(Call)
     for source in 0..config.scenario.workload.len() {
         let calls = config.additions.calls(&config.scenario, source);
         if calls.iter().any(|call| call.class == class) {
-            let replace = |call: Call| if call.class == class { replacement(call) } else { vec![call] };
+            let replace =
+                |call: Call| if call.class == class { replacement(call) } else { vec![call] };
             set_calls(config, source, calls.into_iter().flat_map(replace).collect());
         }
     }
@@ -32,24 +39,28 @@ fn replace_calls(config: &mut RunConfig, class: &str, replacement: &dyn Fn(Call)
 /// Adds a tier label to the node groups of `tier`, and returns the label's key.
 fn add_tier_label(scenario: &mut Scenario, tier: &Tier) -> String {
     let key = format!("{TIER_LABEL}{}", tier.name.replace(['=', ' '], "-"));
-    tier.groups.iter().for_each(|group| _ = scenario.nodes[*group].labels.insert(key.clone(), MEMBER.to_owned()));
+    tier.groups
+        .iter()
+        .for_each(|group| _ = scenario.nodes[*group].labels.insert(key.clone(), MEMBER.to_owned()));
     key
 }
 
 /// Removes tier selectors that match all nodes, and then the tier labels that no selector uses.
 fn tidy_labels(scenario: &mut Scenario) {
     let Scenario { nodes, workload, services, .. } = scenario;
-    let key_of =
-        |selector: &String| Some(selector.split_once('=')?.0.to_owned()).filter(|it| it.starts_with(TIER_LABEL));
+    let key_of = |selector: &String| {
+        Some(selector.split_once('=')?.0.to_owned()).filter(|it| it.starts_with(TIER_LABEL))
+    };
     for source in workload.iter_mut() {
         let is_everywhere = |key: String| nodes.iter().all(|spec| spec.labels.contains_key(&key));
         source.nodes.retain(|selector| !key_of(selector).is_some_and(is_everywhere));
     }
     let selected = workload.iter().flat_map(|source| &source.nodes).filter_map(key_of);
-    let used_keys: Vec<_> = selected.chain(services.iter().flat_map(|it| it.node_selector.keys().cloned())).collect();
-    nodes
-        .iter_mut()
-        .for_each(|spec| spec.labels.retain(|key, _| !key.starts_with(TIER_LABEL) || used_keys.contains(key)));
+    let used_keys: Vec<_> =
+        selected.chain(services.iter().flat_map(|it| it.node_selector.keys().cloned())).collect();
+    nodes.iter_mut().for_each(|spec| {
+        spec.labels.retain(|key, _| !key.starts_with(TIER_LABEL) || used_keys.contains(key))
+    });
 }
 
 /// Adds a tier with its own nodes, in front of or behind `source`. The tier becomes the last workload source.
@@ -57,18 +68,27 @@ pub(super) fn add(config: &mut RunConfig, system: &System, source: usize, is_in_
     let scenario = &mut config.scenario;
     for tier in system.tiers.iter().filter(|tier| tier.uses_all_workers) {
         let selector = format!("{}={MEMBER}", add_tier_label(scenario, tier));
-        tier.sources.iter().for_each(|source| scenario.workload[*source].nodes = vec![selector.clone()]);
+        tier.sources
+            .iter()
+            .for_each(|source| scenario.workload[*source].nodes = vec![selector.clone()]);
     }
     // Use letters, because a name that ends with a digit could clash with a replica of another tier.
-    let mut names = (0..).map(|n| format!("tier-{}", char::from(b'b' + (n % 25) as u8).to_string().repeat(1 + n / 25)));
+    let mut names = (0..).map(|n| {
+        format!("tier-{}", char::from(b'b' + (n % 25) as u8).to_string().repeat(1 + n / 25))
+    });
     let is_free = |name: &String| {
         scenario.workload.iter().all(|it| it.class != *name)
             && scenario.nodes.iter().all(|it| it.name.as_ref() != Some(name))
     };
     let name = names.find(is_free).expect("the names do not end");
-    scenario.nodes.push(NodeSpec { name: Some(name.clone()), cpu: NEW_WORKERS, ..NodeSpec::default() });
+    scenario.nodes.push(NodeSpec {
+        name: Some(name.clone()),
+        cpu: NEW_WORKERS,
+        ..NodeSpec::default()
+    });
     let service = Some(Distribution::Exponential { mean: NEW_SERVICE_TIME });
-    let mut new = Source { class: name.clone(), nodes: vec![name.clone()], service, ..Source::default() };
+    let mut new =
+        Source { class: name.clone(), nodes: vec![name.clone()], service, ..Source::default() };
     if is_in_front {
         swap_clients(&mut new, &mut scenario.workload[source]);
         new.calls = Some(scenario.workload[source].class.clone());
@@ -108,20 +128,33 @@ pub(super) fn remove(config: &mut RunConfig, system: &System, source: usize) {
     config.additions.workload.remove(source);
     let scenario = &mut config.scenario;
     let mut old = scenario.workload.remove(source);
-    let first_callee = scenario.workload.iter_mut().find(|it| calls.first().is_some_and(|call| call.class == it.class));
-    if let Some(first_callee) =
-        first_callee.filter(|first_callee| first_callee.arrivals.is_none() && system.graph.depths[source] == 0)
+    let first_callee = scenario
+        .workload
+        .iter_mut()
+        .find(|it| calls.first().is_some_and(|call| call.class == it.class));
+    if let Some(first_callee) = first_callee
+        .filter(|first_callee| first_callee.arrivals.is_none() && system.graph.depths[source] == 0)
     {
         swap_clients(&mut old, first_callee);
     }
-    let others = || (0..).zip(&system.tiers).filter(|(other_index, _)| *other_index != index).map(|(_, other)| other);
-    if tier.sources.len() == 1 && tier.groups.iter().all(|group| others().all(|other| !other.groups.contains(group))) {
+    let others = || {
+        (0..)
+            .zip(&system.tiers)
+            .filter(|(other_index, _)| *other_index != index)
+            .map(|(_, other)| other)
+    };
+    if tier.sources.len() == 1
+        && tier.groups.iter().all(|group| others().all(|other| !other.groups.contains(group)))
+    {
         let names = scenario.node_names();
         let targets_tier = |fault: &Fault| {
-            let selected = scenario.select_workers(&names, std::slice::from_ref(&fault.node)).unwrap_or_default();
+            let selected = scenario
+                .select_workers(&names, std::slice::from_ref(&fault.node))
+                .unwrap_or_default();
             selected.first().is_some_and(|worker| tier.workers.contains(worker))
         };
-        let faults = Fault::all(&scenario.script).into_iter().filter(|(fault, _)| targets_tier(fault));
+        let faults =
+            Fault::all(&scenario.script).into_iter().filter(|(fault, _)| targets_tier(fault));
         let steps: Vec<_> = faults.flat_map(|(_, steps)| steps).collect();
         remove_at(&mut scenario.script, &steps);
         remove_at(&mut scenario.nodes, &tier.groups);
@@ -143,15 +176,27 @@ pub(super) fn rename(config: &mut RunConfig, source: usize, new: &str) {
     });
     let scenario = &mut config.scenario;
     if let Some(mut autoscale) = scenario.autoscale.as_deref().cloned() {
-        autoscale.services.iter_mut().filter(|it| it.class == old).for_each(|it| new.clone_into(&mut it.class));
+        autoscale
+            .services
+            .iter_mut()
+            .filter(|it| it.class == old)
+            .for_each(|it| new.clone_into(&mut it.class));
         scenario.autoscale = Some(Shared::from(autoscale));
     }
-    let Some(spec) = scenario.nodes.iter_mut().find(|spec| spec.name.as_ref() == Some(&old)) else { return };
+    let Some(spec) = scenario.nodes.iter_mut().find(|spec| spec.name.as_ref() == Some(&old)) else {
+        return;
+    };
     spec.name = Some(new.to_owned());
-    let is_member = |name: &str| name.strip_prefix(&old).is_some_and(|rest| rest.bytes().all(|b| b.is_ascii_digit()));
-    let source_selectors =
-        scenario.workload.iter_mut().flat_map(|source| &mut source.nodes).filter(|name| is_member(name));
-    let step_selectors = scenario.script.iter_mut().filter_map(|step| step.input.selector_mut(&is_member));
+    let is_member = |name: &str| {
+        name.strip_prefix(&old).is_some_and(|rest| rest.bytes().all(|b| b.is_ascii_digit()))
+    };
+    let source_selectors = scenario
+        .workload
+        .iter_mut()
+        .flat_map(|source| &mut source.nodes)
+        .filter(|name| is_member(name));
+    let step_selectors =
+        scenario.script.iter_mut().filter_map(|step| step.input.selector_mut(&is_member));
     source_selectors.chain(step_selectors).for_each(|name| name.replace_range(..old.len(), new));
 }
 
@@ -162,7 +207,11 @@ pub(super) fn set_autoscaler(config: &mut RunConfig, tier: &Tier, is_on: bool) {
     match (tier.autoscaler, tier.sources.first(), tier.groups.first()) {
         (Some(index), ..) if !is_on => {
             let name = autoscale.services.remove(index).service;
-            if scenario.services.iter().any(|service| service.name == name && is_builder_service(service)) {
+            if scenario
+                .services
+                .iter()
+                .any(|service| service.name == name && is_builder_service(service))
+            {
                 scenario.services.retain(|service| service.name != name);
             } else {
                 config.additions.source_mut(tier.sources[0]).served_by = Some(name);

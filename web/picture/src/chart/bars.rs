@@ -21,10 +21,11 @@ impl Bars {
         if area.width >= 8.0 {
             return svg.rect(area.inset(0.6, 0.0), (area.height / 4.0).min(3.0), style);
         }
-        let index = self.0.iter().position(|(existing, _)| *existing == style).unwrap_or_else(|| {
-            self.0.push((style, String::new()));
-            self.0.len() - 1
-        });
+        let index =
+            self.0.iter().position(|(existing, _)| *existing == style).unwrap_or_else(|| {
+                self.0.push((style, String::new()));
+                self.0.len() - 1
+            });
         let width = if area.width > 3.0 { area.width - 0.8 } else { area.width };
         let [x, y, width, height] = [area.x, area.y, width, area.height].map(number);
         let _ = write!(self.0[index].1, "M{x} {y}h{width}v{height}H{x}z");
@@ -37,5 +38,10 @@ impl Bars {
 
 /// Draws the first of `texts` that fits on the bar, in the largest font that the bar's height allows.
 pub fn caption_bar(svg: &mut SvgBuilder, area: Area, colour: Colour, texts: &[&str]) {
-    centred_label(svg, area, TextStyle::new((area.height - 3.0).clamp(11.0, 14.0), colour).bold(), texts);
+    centred_label(
+        svg,
+        area,
+        TextStyle::new((area.height - 3.0).clamp(11.0, 14.0), colour).bold(),
+        texts,
+    );
 }

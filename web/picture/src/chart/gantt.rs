@@ -101,7 +101,8 @@ pub fn rows(workers: &[WorkerView], spans: &[&Span]) -> Vec<Row> {
     workers
         .iter()
         .filter_map(|worker| {
-            let [run_lanes, io_lanes] = lane_counts.get(worker.id.index()).copied().unwrap_or_default();
+            let [run_lanes, io_lanes] =
+                lane_counts.get(worker.id.index()).copied().unwrap_or_default();
             if run_lanes == 0 && (has_too_many || worker.health == Health::Removed) {
                 return None;
             }
@@ -144,8 +145,11 @@ impl Gantt<'_> {
         let row = &self.rows[self.rows.binary_search_by_key(&span.node, |row| row.node).ok()?];
         let lane = self.row_area(row).cell(row.lane(span) as usize, [1, row.lanes as usize], 0.0);
         let end = span.end.unwrap_or(self.known_until.max(self.now));
-        let area =
-            bar_area(self.scale, lane.inset(0.0, (lane.height / 10.0).min(2.0)), (span.start.max(from), end.min(to)));
+        let area = bar_area(
+            self.scale,
+            lane.inset(0.0, (lane.height / 10.0).min(2.0)),
+            (span.start.max(from), end.min(to)),
+        );
         (area.width > 0.0).then_some(area)
     }
 
@@ -161,7 +165,8 @@ impl Gantt<'_> {
             let area = self.row_area(row);
             svg.line([area.x, area.bottom(), area.right(), area.bottom()], line);
             for (from, to) in frame.timeline.down_intervals(row.node) {
-                let down = bar_area(scale, area.inset(0.0, 1.0), (from, to.unwrap_or(self.known_until)));
+                let down =
+                    bar_area(scale, area.inset(0.0, 1.0), (from, to.unwrap_or(self.known_until)));
                 let first_element = svg.count();
                 if down.width > 0.5 {
                     svg.hatch(down, 8.0, Style::line(Colour::Bad, 2.0).opacity(0.35));
@@ -196,9 +201,14 @@ impl Gantt<'_> {
                 svg.group_from(first_element, group(span));
             }
             // A bar that the playhead divides is labelled on its longer part.
-            let is_longer =
-                self.area(span, (Time::ZERO, Time::NEVER)).is_some_and(|full_bar| 2.0 * area.width > full_bar.width);
-            if is_longer && area.width > 12.0 && span.stretch == TaskPhase::Run && span.outcome != Outcome::Lost {
+            let is_longer = self
+                .area(span, (Time::ZERO, Time::NEVER))
+                .is_some_and(|full_bar| 2.0 * area.width > full_bar.width);
+            if is_longer
+                && area.width > 12.0
+                && span.stretch == TaskPhase::Run
+                && span.outcome != Outcome::Lost
+            {
                 captions.push((area, (self.caption)(span)));
             }
         }
@@ -219,7 +229,9 @@ fn style(span: &Span) -> Style {
     let colour = Colour::class(span.class.0);
     match span.outcome {
         Outcome::Lost => Style::fill(colour).fill_opacity(0.4).edge(Colour::Bad, 1.4).dash("3 2"),
-        _ if span.stretch == TaskPhase::Io => Style::fill(colour).fill_opacity(0.28).edge(colour, 1.2).dash("2 2"),
+        _ if span.stretch == TaskPhase::Io => {
+            Style::fill(colour).fill_opacity(0.28).edge(colour, 1.2).dash("2 2")
+        }
         _ => Style::fill(colour),
     }
 }
@@ -257,7 +269,14 @@ mod tests {
         });
         let scale = Scale::new(Area::new(0.0, 0.0, 100.0, 40.0), (Time(0), Time(100)));
         let now = Time(50);
-        let chart = Gantt { scale, rows: &rows, now, known_until: now, caption: &|_| String::new(), group: None };
+        let chart = Gantt {
+            scale,
+            rows: &rows,
+            now,
+            known_until: now,
+            caption: &|_| String::new(),
+            group: None,
+        };
         let parts = |node, lane, end: Option<u64>| {
             let task = TaskId(0);
             let class = ClassId(0);
@@ -267,7 +286,8 @@ mod tests {
             let node = NodeId(node);
             let start = Time(40);
             let end = end.map(Time);
-            let span = Span { node, task, stretch, class, attempt: 1, start, end, outcome, lane, started };
+            let span =
+                Span { node, task, stretch, class, attempt: 1, start, end, outcome, lane, started };
             [(Time::ZERO, now), (now, Time::NEVER)].map(|part| chart.area(&span, part))
         };
         assert_eq!(

@@ -34,7 +34,13 @@ pub struct Series<'a, X = Time> {
 
 impl<'a, X: Coordinate> LineChart<'a, X> {
     /// Creates a chart whose vertical axis runs from 0 to `top`.
-    pub fn new(title: &'a str, series: &'a [Series<'a, X>], span: (X, X), top: f64, format: fn(f64) -> String) -> Self {
+    pub fn new(
+        title: &'a str,
+        series: &'a [Series<'a, X>],
+        span: (X, X),
+        top: f64,
+        format: fn(f64) -> String,
+    ) -> Self {
         let y_ticks = [0.0, top / 2.0, top].map(|value| (value, format(value))).into();
         Self { title, series, span, x_ticks: &[], x_name: "", y_ticks }
     }
@@ -47,11 +53,15 @@ impl<'a, X: Coordinate> LineChart<'a, X> {
         // A short chart labels only the ends of its vertical axis.
         let stride = if height < 60.0 { self.y_ticks.len().max(2) - 1 } else { 1 };
         let ticks = || self.y_ticks.iter().step_by(stride);
-        let left = ticks().map(|(_, text)| text_width(small_style(), text) + 8.0).fold(0.0, f64::max);
+        let left =
+            ticks().map(|(_, text)| text_width(small_style(), text) + 8.0).fold(0.0, f64::max);
         let inner = Area::new(area.x + left, y, area.width - left, height);
         let end = |tick: Option<&(f64, String)>| tick.map_or(0.0, |(value, _)| *value);
-        let scale =
-            Scale { area: inner, span: self.span, range: (end(self.y_ticks.first()), end(self.y_ticks.last())) };
+        let scale = Scale {
+            area: inner,
+            span: self.span,
+            range: (end(self.y_ticks.first()), end(self.y_ticks.last())),
+        };
         for (value, text) in ticks() {
             let y = scale.y(*value);
             svg.line([inner.x, y, inner.right(), y], Style::line(Colour::Line, 1.0));
@@ -65,7 +75,10 @@ impl<'a, X: Coordinate> LineChart<'a, X> {
         svg.text(inner.middle().0, inner.bottom() + 36.0, heading_style().middle(), self.x_name);
         self.series.iter().for_each(|series| series.draw(svg, scale));
         for series in self.series {
-            series.points.iter().for_each(|(at, value)| series.draw_marker(svg, (scale.x(*at), scale.y(*value))));
+            series
+                .points
+                .iter()
+                .for_each(|(at, value)| series.draw_marker(svg, (scale.x(*at), scale.y(*value))));
         }
         scale
     }
@@ -76,10 +89,14 @@ impl<'a, X: Coordinate> LineChart<'a, X> {
         let named = || self.series.iter().filter(|series| !series.name.is_empty());
         let entry_width = |series: &Series<X>| text_width(small_style(), series.name) + 34.0;
         let legend_width: f64 = named().map(entry_width).sum();
-        let (mut x, mut y) = if text_width(heading_style(), self.title) + legend_width <= area.width {
+        let (mut x, mut y) = if text_width(heading_style(), self.title) + legend_width <= area.width
+        {
             (area.right() - legend_width + 12.0, area.y + 12.0)
         } else {
-            (area.x, area.y + if self.title.is_empty() || legend_width == 0.0 { 12.0 } else { 29.0 })
+            (
+                area.x,
+                area.y + if self.title.is_empty() || legend_width == 0.0 { 12.0 } else { 29.0 },
+            )
         };
         for series in named() {
             if x > area.x && x + entry_width(series) - 12.5 > area.right() {
@@ -108,7 +125,11 @@ impl<'a, X: Coordinate> Series<'a, X> {
 
     /// Returns the greatest value in `all_series`, but at least `min`.
     pub fn peak(all_series: &[Self], min: f64) -> f64 {
-        all_series.iter().flat_map(|series| &series.points).map(|(_, value)| *value).fold(min, f64::max)
+        all_series
+            .iter()
+            .flat_map(|series| &series.points)
+            .map(|(_, value)| *value)
+            .fold(min, f64::max)
     }
 
     /// Draws the line and the area below it, without axes.
@@ -121,8 +142,9 @@ impl<'a, X: Coordinate> Series<'a, X> {
 
     /// Returns the SVG path data for the area below the line, which must be unbroken.
     pub fn area_path(&self, scale: Scale<X>) -> String {
-        let close =
-            |(at, _): &(X, f64)| format!("{}V{}H{}Z", self.path(scale), number(scale.y(0.0)), number(scale.x(*at)));
+        let close = |(at, _): &(X, f64)| {
+            format!("{}V{}H{}Z", self.path(scale), number(scale.y(0.0)), number(scale.x(*at)))
+        };
         self.points.first().filter(|(_, value)| !value.is_nan()).map(close).unwrap_or_default()
     }
 
@@ -167,7 +189,8 @@ mod tests {
         assert_eq!(stepped.path(scale), "M0 10H10V0H20M30 5H40");
         assert_eq!(Series::new("", points, Style::default()).path(scale), "M0 10L10 0M30 5");
         assert_eq!(
-            Series::stepped("", vec![(1.0, 1.0), (2.0, f64::NAN)], Style::default()).area_path(scale),
+            Series::stepped("", vec![(1.0, 1.0), (2.0, f64::NAN)], Style::default())
+                .area_path(scale),
             "M10 0H20V10H10Z"
         );
     }

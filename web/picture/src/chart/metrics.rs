@@ -63,29 +63,53 @@ impl Chart {
     pub fn draw(&self, svg: &mut SvgBuilder, lang: Lang, area: Area) -> Scale {
         let series = self.series(lang);
         // An empty chart has an axis of whole numbers.
-        let top =
-            self.y_max.unwrap_or_else(|| Some(max(&series)).filter(|max| *max > 0.0).map_or(2.0, ticks::axis_max));
-        LineChart::new(lang.translate(self.title), &series, (Time::ZERO, self.axis_end), top, self.format)
-            .draw(svg, area)
+        let top = self.y_max.unwrap_or_else(|| {
+            Some(max(&series)).filter(|max| *max > 0.0).map_or(2.0, ticks::axis_max)
+        });
+        LineChart::new(
+            lang.translate(self.title),
+            &series,
+            (Time::ZERO, self.axis_end),
+            top,
+            self.format,
+        )
+        .draw(svg, area)
     }
 
     /// Returns a text description with the chart's value at `now` and its maximum.
     pub fn describe(&self, lang: Lang, now: Time) -> String {
         let series = self.series(lang);
-        let latest = |series: &Series| series.points.iter().rfind(|(at, value)| *at <= now && !value.is_nan()).copied();
+        let latest = |series: &Series| {
+            series.points.iter().rfind(|(at, value)| *at <= now && !value.is_nan()).copied()
+        };
         let last = series.iter().filter_map(latest).map(|(_, value)| value).fold(0.0, f64::max);
-        lang.fill(Text::ChartLabel, &[lang.translate(self.title), &(self.format)(last), &(self.format)(max(&series))])
+        lang.fill(
+            Text::ChartLabel,
+            &[lang.translate(self.title), &(self.format)(last), &(self.format)(max(&series))],
+        )
     }
 
     fn series(&self, lang: Lang) -> Vec<Series<'static>> {
-        let group_size =
-            ((self.axis_end.0 as f64 / self.bucket_width.0.max(1) as f64 / self.buckets_max) as usize).max(1);
+        let group_size = ((self.axis_end.0 as f64
+            / self.bucket_width.0.max(1) as f64
+            / self.buckets_max) as usize)
+            .max(1);
         let solid = Style::line(Colour::Accent, 2.0);
-        let styles = [solid, solid.edge(Colour::Class1, 1.8).dash("5 2"), solid.edge(Colour::Class2, 1.8).dash("2 2")];
+        let styles = [
+            solid,
+            solid.edge(Colour::Class1, 1.8).dash("5 2"),
+            solid.edge(Colour::Class2, 1.8).dash("2 2"),
+        ];
         let series = |line: &Line| {
-            let points =
-                bucket_points(downsample(&line.values, group_size), Duration(self.bucket_width.0 * group_size as u64));
-            Series::stepped(line.name.map_or("", |name| lang.translate(name)), points, styles[line.style])
+            let points = bucket_points(
+                downsample(&line.values, group_size),
+                Duration(self.bucket_width.0 * group_size as u64),
+            );
+            Series::stepped(
+                line.name.map_or("", |name| lang.translate(name)),
+                points,
+                styles[line.style],
+            )
         };
         self.lines.iter().map(series).collect()
     }
@@ -113,7 +137,10 @@ pub(crate) fn downsample(values: &[f64], count: usize) -> Vec<f64> {
 pub fn metrics_charts(series: &view::Series, axis_end: Time) -> [Chart; 4] {
     let chart = |title, lines| Chart::new(title, lines, series.width, axis_end);
     let percentile_line = |style, name, values: &[f32]| {
-        let values = values.iter().map(|value| if *value > 0.0 { f64::from(*value) } else { f64::NAN }).collect();
+        let values = values
+            .iter()
+            .map(|value| if *value > 0.0 { f64::from(*value) } else { f64::NAN })
+            .collect();
         Line { style, name: Some(name), values }
     };
     let latency = &series.latency;
@@ -122,14 +149,24 @@ pub fn metrics_charts(series: &view::Series, axis_end: Time) -> [Chart; 4] {
         percentile_line(1, Text::P95, &latency.p95),
         percentile_line(2, Text::P99, &latency.p99),
     ];
-    let tasks =
-        vec![Line::new(1, Some(Text::Waiting), &series.waiting), Line::new(0, Some(Text::Running), &series.running)];
+    let tasks = vec![
+        Line::new(1, Some(Text::Waiting), &series.waiting),
+        Line::new(0, Some(Text::Running), &series.running),
+    ];
     let busy = vec![Line::new(0, None, &series.busy)];
-    let done = Line { style: 0, name: None, values: series.completed.iter().copied().map(f64::from).collect() };
+    let done = Line {
+        style: 0,
+        name: None,
+        values: series.completed.iter().copied().map(f64::from).collect(),
+    };
     let done = vec![done.per_second(series.width)];
     [
         chart(Text::OverTime, tasks),
-        Chart { bucket_width: latency.width, format: format_seconds, ..chart(Text::LatencyOverTime, percentiles) },
+        Chart {
+            bucket_width: latency.width,
+            format: format_seconds,
+            ..chart(Text::LatencyOverTime, percentiles)
+        },
         Chart {
             y_max: Some(1.0),
             format: |share| format!("{} %", format_percent(share)),
@@ -147,15 +184,25 @@ pub fn metrics_charts(series: &view::Series, axis_end: Time) -> [Chart; 4] {
 pub(crate) fn resilience_charts(metrics: &Metrics, axis_end: Time) -> Vec<Chart> {
     let suspicion = |trend: &Trend| {
         let lines = trend.lines.iter().map(|line| Line::new(0, None, line)).collect();
-        Chart { y_max: Some(1.0), buckets_max: 128.0, ..Chart::new(Text::Suspicion, lines, trend.width, axis_end) }
+        Chart {
+            y_max: Some(1.0),
+            buckets_max: 128.0,
+            ..Chart::new(Text::Suspicion, lines, trend.width, axis_end)
+        }
     };
     let requests = metrics.clients().map(|clients| requests_chart(&clients.trend, axis_end));
-    requests.into_iter().chain(metrics.detector().map(|detector| suspicion(&detector.trend))).collect()
+    requests
+        .into_iter()
+        .chain(metrics.detector().map(|detector| suspicion(&detector.trend)))
+        .collect()
 }
 
 pub fn requests_chart(trend: &Trend, axis_end: Time) -> Chart {
-    let line = |style, name, index: usize| Line::new(style, Some(name), &trend.lines[index]).per_second(trend.width);
-    let lines = vec![line(1, Text::Attempts, 1), line(2, Text::Served, 2), line(0, Text::InTime, 3)];
+    let line = |style, name, index: usize| {
+        Line::new(style, Some(name), &trend.lines[index]).per_second(trend.width)
+    };
+    let lines =
+        vec![line(1, Text::Attempts, 1), line(2, Text::Served, 2), line(0, Text::InTime, 3)];
     Chart { buckets_max: 20.0, ..Chart::new(Text::PerSecond, lines, trend.width, axis_end) }
 }
 
@@ -167,6 +214,9 @@ mod tests {
     fn downsample_averages_adjacent_values() {
         assert_eq!(downsample(&[1.0, 3.0, 5.0, 7.0, 9.0], 2), [2.0, 6.0]);
         assert_eq!(downsample(&[1.0, 3.0], 4), [2.0]);
-        assert_eq!(format!("{:?}", downsample(&[f64::NAN, 4.0, f64::NAN, f64::NAN], 2)), "[4.0, NaN]");
+        assert_eq!(
+            format!("{:?}", downsample(&[f64::NAN, 4.0, f64::NAN, f64::NAN], 2)),
+            "[4.0, NaN]"
+        );
     }
 }

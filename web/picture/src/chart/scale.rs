@@ -32,7 +32,10 @@ impl Coordinate for f64 {
     fn ticks((from, to): (Self, Self), count: u64) -> Vec<(Self, String)> {
         let step = ticks::axis_max((to - from) / count as f64);
         let steps = (from / step).ceil() as i32..=(to / step + 1e-9) as i32;
-        steps.map(|steps| f64::from(steps) * step).map(|value| (value, format_trimmed(value, 4))).collect()
+        steps
+            .map(|steps| f64::from(steps) * step)
+            .map(|value| (value, format_trimmed(value, 4)))
+            .collect()
     }
 }
 
@@ -52,7 +55,8 @@ impl<X: Coordinate> Scale<X> {
     }
 
     pub fn x(self, at: X) -> f64 {
-        self.area.x + self.area.width * fraction(at.to_f64(), (self.span.0.to_f64(), self.span.1.to_f64()))
+        self.area.x
+            + self.area.width * fraction(at.to_f64(), (self.span.0.to_f64(), self.span.1.to_f64()))
     }
 
     pub fn y(self, value: f64) -> f64 {
@@ -102,7 +106,9 @@ mod tests {
 
     #[test]
     fn an_axis_of_numbers_has_round_ticks() {
-        let labels = |to: f64| f64::ticks((0.0, to), 6).into_iter().map(|(_, label)| label).collect::<Vec<_>>();
+        let labels = |to: f64| {
+            f64::ticks((0.0, to), 6).into_iter().map(|(_, label)| label).collect::<Vec<_>>()
+        };
         assert_eq!(labels(0.95), ["0", "0.2", "0.4", "0.6", "0.8"]);
         assert_eq!(labels(2.0), ["0", "0.5", "1", "1.5", "2"]);
     }

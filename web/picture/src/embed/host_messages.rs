@@ -55,9 +55,9 @@ pub fn parse_command(verb: &str, argument: &str) -> Result<HostCommand, String> 
             .map_err(|error| format!("seek: {error}")),
         "vary" => Ok(HostCommand::LoadVariant(argument.to_owned())),
         "theme" => Ok(HostCommand::Theme(Theme::from_key(argument))),
-        "act" => {
-            from_text(argument).map(|input| HostCommand::Act(Box::new(input))).map_err(|error| format!("act: {error}"))
-        }
+        "act" => from_text(argument)
+            .map(|input| HostCommand::Act(Box::new(input)))
+            .map_err(|error| format!("act: {error}")),
         other => Err(format!(
             "there is no order {:?}: expected play, pause, reset, state, seek, act, vary or theme",
             switchyard::hint::short(other)
@@ -96,16 +96,23 @@ mod tests {
     #[test]
     fn commands_are_parsed() {
         assert_eq!(parse_command("seek", "12.5s"), Ok(HostCommand::Seek(Time(12_500_000))));
-        assert_eq!(parse_command("act", "crash: w1"), Ok(HostCommand::Act(Box::new(Input::Crash("w1".to_owned())))));
+        assert_eq!(
+            parse_command("act", "crash: w1"),
+            Ok(HostCommand::Act(Box::new(Input::Crash("w1".to_owned()))))
+        );
         assert_eq!(parse_command("act", "{\"crash\": \"w1\"}"), parse_command("act", "crash: w1"));
         assert!(parse_command("act", "smash: w1").unwrap_err().starts_with("act: "));
         assert!(parse_command("fly", "").unwrap_err().contains("expected play, pause"));
-        assert_eq!(parse_command("act", &"x".repeat(30_000)), Err("with: more than 20000 bytes".to_owned()));
+        assert_eq!(
+            parse_command("act", &"x".repeat(30_000)),
+            Err("with: more than 20000 bytes".to_owned())
+        );
     }
 
     #[test]
     fn events_are_sent_once_and_limited_in_number() {
-        let mut session = Session::new(switchyard::builtin::scenario("playground").unwrap()).unwrap();
+        let mut session =
+            Session::new(switchyard::builtin::scenario("playground").unwrap()).unwrap();
         session.seek(Time(500_000));
         let (lines, next) = event_lines(&session, Seq(0));
         assert!(lines.lines().count() as u64 <= EVENTS_MAX, "{lines}");

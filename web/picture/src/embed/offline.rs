@@ -48,14 +48,17 @@ impl OfflinePage<'_> {
         let mut out = String::with_capacity(template.len() + 2 * self.svg.len());
         let mut rest = template;
         for (placeholder, value) in placeholders {
-            let (before, after) =
-                rest.split_once(placeholder).ok_or_else(|| format!("{TEMPLATE} has no {placeholder}"))?;
+            let (before, after) = rest
+                .split_once(placeholder)
+                .ok_or_else(|| format!("{TEMPLATE} has no {placeholder}"))?;
             out += before;
             out += &value;
             rest = after;
         }
         let lines = rest.split_inclusive('\n');
-        out.extend(lines.filter(|line| !line.starts_with(INTERPRETER) || self.options.has_script()));
+        out.extend(
+            lines.filter(|line| !line.starts_with(INTERPRETER) || self.options.has_script()),
+        );
         Ok(out)
     }
 }
@@ -80,9 +83,14 @@ mod tests {
     #[test]
     fn only_a_figure_with_a_script_carries_the_interpreter() {
         let has_interpreter = |field: &str, value: &str| {
-            let options = EmbedOptions::read(|key| (key == field).then(|| value.to_owned())).unwrap();
-            let offline = OfflinePage { options: &options, lang: Lang::En, title: "", svg: "", site: "" };
-            offline.fill(&format!("{TEST_TEMPLATE}\n{INTERPRETER}</script>\n")).unwrap().contains(INTERPRETER)
+            let options =
+                EmbedOptions::read(|key| (key == field).then(|| value.to_owned())).unwrap();
+            let offline =
+                OfflinePage { options: &options, lang: Lang::En, title: "", svg: "", site: "" };
+            offline
+                .fill(&format!("{TEST_TEMPLATE}\n{INTERPRETER}</script>\n"))
+                .unwrap()
+                .contains(INTERPRETER)
         };
         assert!(has_interpreter("exercise", "write-queues"));
         assert!(!has_interpreter("scenario", "convoy-fcfs"));
@@ -93,7 +101,8 @@ mod tests {
         let text = "version: 1\nuntil: 10s\ntitle: \"</title><script>{{ALT}}\"\nnodes: [{name: \"<b>&\", count: 2}]\n";
         let mut player = Player::new(Scenario::parse(text).unwrap()).unwrap();
         let svg = draw(&mut player, Time(1_000_000), &Request::default());
-        let options = EmbedOptions::read(|key| (key == "scenario").then(|| text.to_owned())).unwrap();
+        let options =
+            EmbedOptions::read(|key| (key == "scenario").then(|| text.to_owned())).unwrap();
         let offline = OfflinePage {
             options: &options,
             lang: Lang::Zh,
@@ -102,7 +111,10 @@ mod tests {
             site: "https://a.b/",
         };
         let file = offline.fill(TEST_TEMPLATE).unwrap();
-        assert!(file.starts_with("<html lang=zh-CN data-embed=\"scenario=version%3A+1%0A"), "{file}");
+        assert!(
+            file.starts_with("<html lang=zh-CN data-embed=\"scenario=version%3A+1%0A"),
+            "{file}"
+        );
         assert!(file.contains("<title>&lt;/title&gt;&lt;b&gt;{{ALT}}&quot;</title>"), "{file}");
         assert!(!file.contains("<script"), "{file}");
         assert!(!file.contains("<b>"), "{file}");

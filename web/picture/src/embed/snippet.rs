@@ -78,24 +78,34 @@ impl Snippet<'_> {
 
     fn element(&self) -> String {
         let params = self.options.params();
-        let scenario = params.iter().find(|(name, _)| *name == "scenario").map_or("", |(_, value)| value.as_str());
+        let scenario = params
+            .iter()
+            .find(|(name, _)| *name == "scenario")
+            .map_or("", |(_, value)| value.as_str());
         let others = params.iter().filter(|(name, _)| *name != "scenario");
         let mut attributes = vec![("data-switchyard".to_owned(), scenario.to_owned())];
         attributes.extend(others.map(|(name, value)| (format!("data-{name}"), value.clone())));
         attributes.extend(self.height.map(|height| ("data-height".to_owned(), height.to_string())));
-        let attributes: Vec<_> = attributes.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
+        let attributes: Vec<_> =
+            attributes.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
         // An iframe cannot fetch a file whose path is relative to the host page.
         let frame = if self.options.scenario.starts_with("./") {
             String::new()
         } else {
-            format!("<details><summary>{}</summary>{}</details>\n", attribute_value(self.start_label), self.frame())
+            format!(
+                "<details><summary>{}</summary>{}</details>\n",
+                attribute_value(self.start_label),
+                self.frame()
+            )
         };
-        let script = format!("<script async src=\"{}embed.js\"></script>", attribute_value(self.site));
+        let script =
+            format!("<script async src=\"{}embed.js\"></script>", attribute_value(self.site));
         format!("{}\n{}\n{frame}{script}\n</div>\n", tag("div", &attributes), self.picture())
     }
 
     fn frame(&self) -> String {
-        let height = self.height.unwrap_or_else(|| self.options.height(720.0, None, None)).to_string();
+        let height =
+            self.height.unwrap_or_else(|| self.options.height(720.0, None, None)).to_string();
         let address = self.address();
         let attributes = [
             ("src", &*address),
@@ -158,7 +168,9 @@ pub fn attribute_value(text: &str) -> String {
 mod tests {
     use super::*;
     use html5ever::tendril::StrTendril;
-    use html5ever::tokenizer::{BufferQueue, TagKind, Token, TokenSink, TokenSinkResult, Tokenizer};
+    use html5ever::tokenizer::{
+        BufferQueue, TagKind, Token, TokenSink, TokenSinkResult, Tokenizer,
+    };
     use proptest::prelude::*;
     use std::cell::RefCell;
 
@@ -178,10 +190,9 @@ mod tests {
         fn process_token(&self, token: Token, _line: u64) -> TokenSinkResult<()> {
             match token {
                 Token::TagToken(tag) if tag.kind == TagKind::StartTag => {
-                    let attributes = tag
-                        .attrs
-                        .iter()
-                        .map(|attribute| (attribute.name.local.to_string(), attribute.value.to_string()));
+                    let attributes = tag.attrs.iter().map(|attribute| {
+                        (attribute.name.local.to_string(), attribute.value.to_string())
+                    });
                     self.tags.borrow_mut().push((tag.name.to_string(), attributes.collect()));
                 }
                 Token::CharacterTokens(text) => self.text.borrow_mut().push_str(&text),
@@ -225,7 +236,10 @@ mod tests {
 ";
         assert_eq!(snippet.markup(), expected);
         let picture = Snippet { form: SnippetForm::Picture, playground_url: "", ..snippet.clone() };
-        assert_eq!(picture.markup(), "<img src=\"figure.svg\" alt=\"The leader crashes\" width=\"100%\" />\n");
+        assert_eq!(
+            picture.markup(),
+            "<img src=\"figure.svg\" alt=\"The leader crashes\" width=\"100%\" />\n"
+        );
         let mut relative = options.clone();
         relative.scenario = "./run.txt".to_owned();
         assert!(!Snippet { options: &relative, ..snippet }.markup().contains("iframe"));

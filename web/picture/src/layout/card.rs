@@ -45,8 +45,10 @@ impl Chip {
     /// Returns the chip with its age set to [`Self::ABANDONED`] if the task's client has given up.
     #[must_use]
     pub fn mark_abandoned(self, view: &View) -> Self {
-        let is_abandoned =
-            view.metrics.clients().is_some_and(|clients| clients.abandoned.binary_search(&self.id).is_ok());
+        let is_abandoned = view
+            .metrics
+            .clients()
+            .is_some_and(|clients| clients.abandoned.binary_search(&self.id).is_ok());
         Self { age: if is_abandoned { Self::ABANDONED } else { self.age }, ..self }
     }
 
@@ -74,9 +76,10 @@ pub fn container_class(status: ContainerStatus) -> &'static str {
         ContainerStatus::Pending | ContainerStatus::Placed | ContainerStatus::Pulling => "coming",
         ContainerStatus::Started => "started",
         ContainerStatus::Ready => "ready",
-        ContainerStatus::Unhealthy | ContainerStatus::BackingOff | ContainerStatus::Failed | ContainerStatus::Lost => {
-            "failing"
-        }
+        ContainerStatus::Unhealthy
+        | ContainerStatus::BackingOff
+        | ContainerStatus::Failed
+        | ContainerStatus::Lost => "failing",
         ContainerStatus::Stopping => "ending",
         ContainerStatus::Completed => "completed",
     }
@@ -124,9 +127,15 @@ fn duty(view: &ResilienceView, node: NodeId) -> Option<Text> {
 
 impl WorkerModel {
     /// Creates the model of `worker`, truncating its lists to fit `space`.
-    pub fn new(worker: &WorkerView, view: &View, space: CardSpace, unreachable_label: Option<String>) -> Self {
+    pub fn new(
+        worker: &WorkerView,
+        view: &View,
+        space: CardSpace,
+        unreachable_label: Option<String>,
+    ) -> Self {
         let now = view.now;
-        let containers = view.containers.iter().filter(|container| container.node == Some(worker.id));
+        let containers =
+            view.containers.iter().filter(|container| container.node == Some(worker.id));
         let used = |resource: usize| {
             let used = worker.used[resource];
             let capacity = worker.capacity[resource];
@@ -140,7 +149,11 @@ impl WorkerModel {
             health: worker.health,
             suspected: worker.suspected,
             cordoned: worker.cordoned,
-            duty: view.metrics.resilience.as_ref().and_then(|resilience| duty(resilience, worker.id)),
+            duty: view
+                .metrics
+                .resilience
+                .as_ref()
+                .and_then(|resilience| duty(resilience, worker.id)),
             running: worker
                 .running
                 .iter()
@@ -156,7 +169,9 @@ impl WorkerModel {
                 .map(|task| Chip::new(task, now).mark_abandoned(view))
                 .collect(),
             waiting_count: worker.queue.length,
-            blocked: blocked.map(|blocked| Chip { age: 0, ..Chip::new(&blocked.task, now) }).collect(),
+            blocked: blocked
+                .map(|blocked| Chip { age: 0, ..Chip::new(&blocked.task, now) })
+                .collect(),
             slots: limit.min(space.slots),
             shows_names: view.classes.is_empty() && containers.clone().count() <= space.names,
             container_count: (!view.services.is_empty()).then(|| containers.clone().count()),
@@ -196,10 +211,14 @@ impl WorkerModel {
                 lang.fill(Text::RunningAnd, &[&first.name, &(self.running_count - 1).to_string()])
             }
             (Health::Up | Health::Slow, Some(first)) => first.name.clone(),
-            (Health::Up, None) if self.suspected || self.cordoned => lang.translate(self.health_label().1).to_owned(),
+            (Health::Up, None) if self.suspected || self.cordoned => {
+                lang.translate(self.health_label().1).to_owned()
+            }
             (Health::Up, None) => match self.container_count {
                 None | Some(0) => lang.translate(self.duty.unwrap_or(Text::Idle)).to_owned(),
-                Some(count) => lang.count(count as u64, Text::ContainerCountOne, Text::ContainerCount),
+                Some(count) => {
+                    lang.count(count as u64, Text::ContainerCountOne, Text::ContainerCount)
+                }
             },
             _ => lang.translate(self.health_label().1).to_owned(),
         }

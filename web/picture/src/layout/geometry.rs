@@ -34,8 +34,11 @@ impl Rect {
     pub fn border_point(&self, to: Point) -> Point {
         let from = self.middle();
         let (dx, dy) = (to.x - from.x, to.y - from.y);
-        let fraction_to_edge = |delta: f64, half: f64| if delta == 0.0 { f64::INFINITY } else { half / delta.abs() };
-        let fraction = fraction_to_edge(dx, self.width / 2.0).min(fraction_to_edge(dy, self.height / 2.0)).min(1.0);
+        let fraction_to_edge =
+            |delta: f64, half: f64| if delta == 0.0 { f64::INFINITY } else { half / delta.abs() };
+        let fraction = fraction_to_edge(dx, self.width / 2.0)
+            .min(fraction_to_edge(dy, self.height / 2.0))
+            .min(1.0);
         Point { x: from.x + dx * fraction, y: from.y + dy * fraction }
     }
 
@@ -150,7 +153,10 @@ pub fn worker_track(control: Rect, grid: Rect, card: Rect, gap: f64) -> Track {
     let grid_entry = Point { x: control.middle().x, y: grid.y - gap / 2.0 };
     let mut points = vec![control.disc_border(grid_entry), grid_entry];
     if gap_y > grid_entry.y + 1.0 {
-        points.extend([Point { x: grid.x - gap / 2.0, y: grid_entry.y }, Point { x: grid.x - gap / 2.0, y: gap_y }]);
+        points.extend([
+            Point { x: grid.x - gap / 2.0, y: grid_entry.y },
+            Point { x: grid.x - gap / 2.0, y: gap_y },
+        ]);
     }
     points.extend([turn, end]);
     Track::new(points)

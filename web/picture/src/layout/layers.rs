@@ -90,41 +90,59 @@ impl Layers {
             Slot::Box(_) => across + sizes.gap,
             Slot::Lane(..) => sizes.lane,
         };
-        let layer_breadth = |layer: &[Slot]| layer.iter().map(breadth).sum::<u32>().saturating_sub(sizes.gap);
-        let max_breadth = slots.iter().map(|layer| layer_breadth(layer)).max().unwrap_or(0).max(across);
+        let layer_breadth =
+            |layer: &[Slot]| layer.iter().map(breadth).sum::<u32>().saturating_sub(sizes.gap);
+        let max_breadth =
+            slots.iter().map(|layer| layer_breadth(layer)).max().unwrap_or(0).max(across);
         // The (along, across) coordinates of each item's corner.
         let mut corners = vec![(0, 0); items.len()];
         let mut lanes: BTreeMap<(usize, usize), Vec<(u32, u32)>> = BTreeMap::new();
         for (layer_index, layer) in slots.iter().enumerate() {
             // Short layers are centred, unless there are no dependencies.
             let start = MARGIN + layer_index as u32 * (along + sizes.layer_gap);
-            let mut offset =
-                MARGIN + if has_no_edges { 0 } else { max_breadth.saturating_sub(layer_breadth(layer)) / 2 };
+            let mut offset = MARGIN
+                + if has_no_edges {
+                    0
+                } else {
+                    max_breadth.saturating_sub(layer_breadth(layer)) / 2
+                };
             for slot in layer {
                 match *slot {
                     Slot::Box(index) => corners[index] = (start, offset),
-                    Slot::Lane(from, to) => lanes.entry((from, to)).or_default().push((start, offset)),
+                    Slot::Lane(from, to) => {
+                        lanes.entry((from, to)).or_default().push((start, offset))
+                    }
                 }
                 offset += breadth(slot);
             }
         }
-        let length = MARGIN * 2 + (slots.len().max(1) as u32 - 1) * (along + sizes.layer_gap) + along;
+        let length =
+            MARGIN * 2 + (slots.len().max(1) as u32 - 1) * (along + sizes.layer_gap) + along;
         let (width, height) = sizes.orient((length, MARGIN * 2 + max_breadth));
-        let only_boxes = |layer: &Vec<Slot>| layer.iter().filter_map(|slot| slot.box_index()).collect();
+        let only_boxes =
+            |layer: &Vec<Slot>| layer.iter().filter_map(|slot| slot.box_index()).collect();
         let layers = slots.iter().map(only_boxes).collect();
         let lines = lines(items, &corners, &lanes, sizes);
         let to_position = |corner: &(u32, u32)| {
             let (x, y) = sizes.orient(*corner);
             Position { x, y }
         };
-        Self { layers, positions: corners.iter().map(to_position).collect(), lines, sizes, width, height }
+        Self {
+            layers,
+            positions: corners.iter().map(to_position).collect(),
+            lines,
+            sizes,
+            width,
+            height,
+        }
     }
 
     /// Returns the number of boxes and lanes that a layout of `items` would have.
     pub fn slot_count(items: &[Item]) -> usize {
         let lanes = |item: &Item| {
-            let crossed_layers =
-                |from: &usize| item.layer.saturating_sub(items.get(*from).map_or(0, |from| from.layer) + 1);
+            let crossed_layers = |from: &usize| {
+                item.layer.saturating_sub(items.get(*from).map_or(0, |from| from.layer) + 1)
+            };
             item.dependencies.iter().map(crossed_layers).sum::<usize>()
         };
         items.iter().map(lanes).sum::<usize>() + items.len()
@@ -143,12 +161,20 @@ impl Layers {
     /// Returns the neighbours of `item` as `[left, right, above, below]`.
     pub fn neighbours(&self, item: usize) -> [Option<usize>; 4] {
         let layer_index = self.layers.iter().position(|layer| layer.contains(&item));
-        let Some((layer_index, origin)) = layer_index.zip(self.position(item)) else { return [None; 4] };
+        let Some((layer_index, origin)) = layer_index.zip(self.position(item)) else {
+            return [None; 4];
+        };
         let distance = |other: &usize| {
             let position = self.positions[*other];
-            if self.sizes.is_vertical { position.x.abs_diff(origin.x) } else { position.y.abs_diff(origin.y) }
+            if self.sizes.is_vertical {
+                position.x.abs_diff(origin.x)
+            } else {
+                position.y.abs_diff(origin.y)
+            }
         };
-        let nearest = |layer_index: Option<usize>| self.layers.get(layer_index?)?.iter().copied().min_by_key(distance);
+        let nearest = |layer_index: Option<usize>| {
+            self.layers.get(layer_index?)?.iter().copied().min_by_key(distance)
+        };
         let layer = &self.layers[layer_index];
         let row = layer.iter().position(|other| *other == item).unwrap_or(0);
         let item_in_row = |row: Option<usize>| layer.get(row?).copied();
@@ -191,8 +217,10 @@ fn slots(items: &[Item], rows: usize) -> Vec<Vec<Slot>> {
     for (index, item) in items.iter().enumerate() {
         layers[item.layer].push(Slot::Box(index));
         for from in &item.dependencies {
-            let crossed_layers = items.get(*from).map_or(item.layer, |from| from.layer + 1)..item.layer;
-            crossed_layers.for_each(|layer_index| layers[layer_index].push(Slot::Lane(*from, index)));
+            let crossed_layers =
+                items.get(*from).map_or(item.layer, |from| from.layer + 1)..item.layer;
+            crossed_layers
+                .for_each(|layer_index| layers[layer_index].push(Slot::Lane(*from, index)));
         }
     }
     // The relative position of each slot within its layer, from 0 to 1.
@@ -200,19 +228,25 @@ fn slots(items: &[Item], rows: usize) -> Vec<Vec<Slot>> {
     for (layer_index, layer) in layers.iter_mut().enumerate() {
         let predecessor_position = |from: usize, to: usize| match layer_index {
             0 => 0.0,
-            _ => *positions.get(&Slot::Lane(from, to)).or_else(|| positions.get(&Slot::Box(from))).unwrap_or(&0.5),
+            _ => *positions
+                .get(&Slot::Lane(from, to))
+                .or_else(|| positions.get(&Slot::Box(from)))
+                .unwrap_or(&0.5),
         };
         // Barycentre heuristic: each slot prefers the mean position of its dependencies.
         let preferred_position = |slot: &Slot| match *slot {
             Slot::Lane(from, to) => predecessor_position(from, to),
-            Slot::Box(index) if items[index].dependencies.is_empty() => index as f64 / items.len() as f64,
+            Slot::Box(index) if items[index].dependencies.is_empty() => {
+                index as f64 / items.len() as f64
+            }
             Slot::Box(index) => {
                 let dependencies = &items[index].dependencies;
                 dependencies.iter().map(|from| predecessor_position(*from, index)).sum::<f64>()
                     / dependencies.len() as f64
             }
         };
-        let mut preferences: Vec<(f64, Slot)> = layer.iter().map(|slot| (preferred_position(slot), *slot)).collect();
+        let mut preferences: Vec<(f64, Slot)> =
+            layer.iter().map(|slot| (preferred_position(slot), *slot)).collect();
         preferences.order_by(|a, b| a.0.total_cmp(&b.0).then(a.1.cmp(&b.1)));
         let size = preferences.len().max(1) as f64;
         for (row, (_, slot)) in preferences.iter().enumerate() {
@@ -246,12 +280,16 @@ fn lines(
             let end = (target.0, target.1 + across * (row as u32 + 1) / (count + 1));
             let mut points = vec![(start.0 + along, start.1 + across / 2)];
             for lane in lanes.get(&(from, to)).into_iter().flatten() {
-                points.extend([(lane.0, lane.1 + sizes.lane / 2), (lane.0 + along, lane.1 + sizes.lane / 2)]);
+                points.extend([
+                    (lane.0, lane.1 + sizes.lane / 2),
+                    (lane.0 + along, lane.1 + sizes.lane / 2),
+                ]);
             }
             points.push(end);
             let (x, y) = sizes.orient(end);
             // In a vertical layout, edges end side by side, so each label gets its own text line.
-            let raised = if sizes.is_vertical { LABEL_HEIGHT * (count - 1 - row as u32) } else { 0 };
+            let raised =
+                if sizes.is_vertical { LABEL_HEIGHT * (count - 1 - row as u32) } else { 0 };
             let label = (x.saturating_sub(8), y.saturating_sub(4 + raised));
             lines.push(Line { from, to, path: path(&points, sizes), label });
         }
@@ -295,14 +333,17 @@ pub fn truncate(name: &str, max_chars: usize) -> String {
 mod tests {
     use super::*;
 
-    const SIZES: Sizes = Sizes { cell: (164, 58), layer_gap: 112, gap: 14, lane: 24, rows: 3, is_vertical: false };
+    const SIZES: Sizes =
+        Sizes { cell: (164, 58), layer_gap: 112, gap: 14, lane: 24, rows: 3, is_vertical: false };
 
     /// Parses items from text such as `1:1,2 0 0`. Each word is a layer, optionally followed by dependencies.
     fn items(text: &str) -> Vec<Item> {
         let item = |text: &str| {
             let (layer, dependencies) = text.split_once(':').unwrap_or((text, ""));
-            let dependencies =
-                dependencies.split(',').filter(|need| !need.is_empty()).map(|need| need.parse().unwrap());
+            let dependencies = dependencies
+                .split(',')
+                .filter(|need| !need.is_empty())
+                .map(|need| need.parse().unwrap());
             Item { layer: layer.parse().unwrap(), dependencies: dependencies.collect() }
         };
         text.split(' ').map(item).collect()
@@ -318,7 +359,10 @@ mod tests {
         assert_eq!(layers.width, MARGIN * 2 + 276 + 164);
         assert_eq!(layers.height, MARGIN * 2 + 2 * 58 + 14);
         let vertical = Layers::new(&items(FOUR_ITEMS), Sizes { is_vertical: true, ..SIZES });
-        assert_eq!(vertical.position(3), Some(Position { x: MARGIN + 164 + 14, y: MARGIN + 58 + 112 }));
+        assert_eq!(
+            vertical.position(3),
+            Some(Position { x: MARGIN + 164 + 14, y: MARGIN + 58 + 112 })
+        );
         assert_eq!(vertical.width, MARGIN * 2 + 2 * 164 + 14);
         assert_eq!(vertical.height, MARGIN * 2 + 2 * 58 + 112);
     }
@@ -330,7 +374,11 @@ mod tests {
         assert_eq!(layers.neighbours(3), [Some(2), None, Some(0), None]);
         let vertical = Layers::new(&items(FOUR_ITEMS), Sizes { is_vertical: true, ..SIZES });
         let label_ys: Vec<_> = vertical.lines().take(2).map(|line| line.label.1).collect();
-        assert_eq!(label_ys[1] - label_ys[0], LABEL_HEIGHT, "words of two lines to one box do not run into each other");
+        assert_eq!(
+            label_ys[1] - label_ys[0],
+            LABEL_HEIGHT,
+            "words of two lines to one box do not run into each other"
+        );
         assert_eq!(vertical.neighbours(1), [None, Some(2), None, Some(0)]);
         assert_eq!(vertical.neighbours(9), [None; 4]);
     }
@@ -345,7 +393,10 @@ mod tests {
         let x = MARGIN + 276;
         let y = line.path.split('L').nth(1).unwrap().split(' ').nth(1).unwrap();
         let y: u32 = y.split(|c: char| !c.is_ascii_digit()).next().unwrap().parse().unwrap();
-        assert!(y < middle_box.y || y > middle_box.y + 58, "{y} is beside the box at {middle_box:?}");
+        assert!(
+            y < middle_box.y || y > middle_box.y + 58,
+            "{y} is beside the box at {middle_box:?}"
+        );
         assert!(line.path.contains(&format!("{x} {y}")));
     }
 

@@ -31,14 +31,18 @@ pub fn entry(node: &ControlView, vocabulary: Vocabulary, index: u64) -> LogCell 
         if term == Term(0) {
             return LogCell::Hole;
         }
-        let symbol = node.log.iter().find(|entry| entry.index.0 == index).and_then(|entry| entry.letter);
-        let is_chosen = node.details.as_ref().is_some_and(|details| details.chosen.contains(&Index(index)));
+        let symbol =
+            node.log.iter().find(|entry| entry.index.0 == index).and_then(|entry| entry.letter);
+        let is_chosen =
+            node.details.as_ref().is_some_and(|details| details.chosen.contains(&Index(index)));
         let text = symbol.map_or_else(|| vocabulary.term_label(term), String::from);
         let is_uncommitted = index > replica.commit_index.0 && !is_chosen;
         return LogCell::Entry { term: vocabulary.ordinal(term), text, is_uncommitted };
     }
     match replica.snapshot {
-        Some((until, term)) if index <= until.0 => LogCell::Snapshot { term: vocabulary.ordinal(term) },
+        Some((until, term)) if index <= until.0 => {
+            LogCell::Snapshot { term: vocabulary.ordinal(term) }
+        }
         _ => LogCell::Nothing,
     }
 }

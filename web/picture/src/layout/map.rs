@@ -26,7 +26,11 @@ pub struct MapLayout {
 
 impl MapLayout {
     /// Lays out the workers with the largest tiles that fit. Workers are grouped by region, and regions are stacked vertically.
-    pub fn new<'a>(workers: impl Iterator<Item = (NodeId, RegionId, &'a str)>, width: f64, height: f64) -> Self {
+    pub fn new<'a>(
+        workers: impl Iterator<Item = (NodeId, RegionId, &'a str)>,
+        width: f64,
+        height: f64,
+    ) -> Self {
         let workers: Vec<_> = workers.collect();
         let mut regions: Vec<(RegionId, &str, Vec<usize>)> = Vec::new();
         for (index, (_, region, name)) in workers.iter().enumerate() {
@@ -38,15 +42,20 @@ impl MapLayout {
         let name_height = if regions.len() > 1 { NAME_HEIGHT } else { 0.0 };
         let total_height = |size: f64| {
             let columns = (width / size).floor().max(1.0);
-            regions.iter().map(|region| (region.2.len() as f64 / columns).ceil() * size + name_height).sum::<f64>()
+            regions
+                .iter()
+                .map(|region| (region.2.len() as f64 / columns).ceil() * size + name_height)
+                .sum::<f64>()
         };
         let mut size = 64.0;
         while size > 1.0 && total_height(size) > height {
             size = if size > 8.0 { size - 1.0 } else { size - 0.25 };
         }
         let columns = (width / size).floor().max(1.0) as usize;
-        let mut layout =
-            Self { tiles: vec![Tile { id: NodeId(0), x: 0.0, y: 0.0, size }; workers.len()], names: Vec::new() };
+        let mut layout = Self {
+            tiles: vec![Tile { id: NodeId(0), x: 0.0, y: 0.0, size }; workers.len()],
+            names: Vec::new(),
+        };
         let mut top = 0.0;
         for (_, name, indexes) in &regions {
             if name_height > 0.0 {
@@ -65,7 +74,9 @@ impl MapLayout {
 
     /// Returns the worker whose tile contains the point.
     pub fn at(&self, x: f64, y: f64) -> Option<NodeId> {
-        let inside = |tile: &&Tile| x >= tile.x && y >= tile.y && x < tile.x + tile.size && y < tile.y + tile.size;
+        let inside = |tile: &&Tile| {
+            x >= tile.x && y >= tile.y && x < tile.x + tile.size && y < tile.y + tile.size
+        };
         self.tiles.iter().find(inside).map(|tile| tile.id)
     }
 
@@ -76,7 +87,9 @@ impl MapLayout {
 
     /// Returns the worker nearest to the position `columns` and `rows` away from `current`, or the first worker if there is no current one.
     pub fn neighbour(&self, current: Option<NodeId>, columns: i64, rows: i64) -> Option<NodeId> {
-        let Some(current) = current.and_then(|id| self.tile(id)) else { return self.tiles.first().map(|tile| tile.id) };
+        let Some(current) = current.and_then(|id| self.tile(id)) else {
+            return self.tiles.first().map(|tile| tile.id);
+        };
         let x = current.x + columns as f64 * current.size;
         let y = current.y + rows as f64 * current.size;
         let distance = |tile: &Tile| (tile.x - x).abs() + (tile.y - y).abs();
@@ -84,7 +97,9 @@ impl MapLayout {
             (columns == 0 || (tile.x - current.x) * columns as f64 > 0.0)
                 && (rows == 0 || (tile.y - current.y) * rows as f64 > 0.0)
         });
-        ahead.min_by(|a, b| distance(a).total_cmp(&distance(b))).map_or(Some(current.id), |tile| Some(tile.id))
+        ahead
+            .min_by(|a, b| distance(a).total_cmp(&distance(b)))
+            .map_or(Some(current.id), |tile| Some(tile.id))
     }
 }
 
@@ -148,9 +163,13 @@ mod tests {
 
     fn map_layout(counts: &[u16], width: f64, height: f64) -> MapLayout {
         let names = ["eu", "us", "ap"];
-        let workers = counts.iter().enumerate().flat_map(|(region, count)| (0..*count).map(move |n| (region, n)));
-        let workers =
-            workers.enumerate().map(|(id, (region, _))| (NodeId(id as u16), RegionId(region as u16), names[region]));
+        let workers = counts
+            .iter()
+            .enumerate()
+            .flat_map(|(region, count)| (0..*count).map(move |n| (region, n)));
+        let workers = workers
+            .enumerate()
+            .map(|(id, (region, _))| (NodeId(id as u16), RegionId(region as u16), names[region]));
         MapLayout::new(workers, width, height)
     }
 
@@ -159,12 +178,18 @@ mod tests {
         for counts in [&[60][..], &[500], &[5_000], &[400, 30, 1_200]] {
             let layout = map_layout(counts, 300.0, 340.0);
             assert!(
-                layout.tiles.iter().all(|tile| tile.x + tile.size <= 300.1 && tile.y + tile.size <= 340.1),
+                layout
+                    .tiles
+                    .iter()
+                    .all(|tile| tile.x + tile.size <= 300.1 && tile.y + tile.size <= 340.1),
                 "{counts:?}"
             );
             assert_eq!(layout.names.len(), if counts.len() > 1 { counts.len() } else { 0 });
             for tile in layout.tiles.iter().step_by(37) {
-                assert_eq!(layout.at(tile.x + tile.size / 2.0, tile.y + tile.size / 2.0), Some(tile.id));
+                assert_eq!(
+                    layout.at(tile.x + tile.size / 2.0, tile.y + tile.size / 2.0),
+                    Some(tile.id)
+                );
             }
         }
     }
@@ -174,7 +199,9 @@ mod tests {
         let layout = map_layout(&[100], 100.0, 100.0);
         assert_eq!(layout.tiles[0].size, 10.0);
         assert_eq!(layout.neighbour(None, 1, 0), Some(NodeId(0)));
-        let neighbour = |from, columns, rows| layout.neighbour(Some(NodeId(from)), columns, rows).map(|id| id.0);
+        let neighbour = |from, columns, rows| {
+            layout.neighbour(Some(NodeId(from)), columns, rows).map(|id| id.0)
+        };
         assert_eq!(
             [neighbour(0, 1, 0), neighbour(0, 0, 1), neighbour(11, -1, 0), neighbour(11, 0, -1)],
             [Some(1), Some(10), Some(10), Some(1)]

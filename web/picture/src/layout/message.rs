@@ -32,13 +32,18 @@ pub(crate) fn shape_of(kind: MessageKind) -> &'static str {
         | MessageKind::Operate => "request",
         MessageKind::Reply | MessageKind::Report | MessageKind::Returned => "reply",
         MessageKind::Ack | MessageKind::Redirect | MessageKind::Expired => "reply small",
-        MessageKind::Heartbeat | MessageKind::LeaderBeat | MessageKind::Resilience(_) => "heartbeat",
+        MessageKind::Heartbeat | MessageKind::LeaderBeat | MessageKind::Resilience(_) => {
+            "heartbeat"
+        }
         MessageKind::PreVote | MessageKind::RequestVote | MessageKind::TimeoutNow => "request vote",
         MessageKind::Vote => "reply vote",
-        MessageKind::Append | MessageKind::Snapshot | MessageKind::ReadIndex | MessageKind::Repair(_) => {
-            "request append"
+        MessageKind::Append
+        | MessageKind::Snapshot
+        | MessageKind::ReadIndex
+        | MessageKind::Repair(_) => "request append",
+        MessageKind::AppendReply | MessageKind::SnapshotReply | MessageKind::ReadIndexReply => {
+            "reply append small"
         }
-        MessageKind::AppendReply | MessageKind::SnapshotReply | MessageKind::ReadIndexReply => "reply append small",
         MessageKind::Protocol(name) => match name.purpose() {
             Purpose::Ask => "request vote",
             Purpose::Vote => "reply vote",

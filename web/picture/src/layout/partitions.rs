@@ -30,7 +30,10 @@ pub fn groups(view: &View) -> Vec<usize> {
             if !are_separated(a, b) {
                 let target_group = groups[a].min(groups[b]);
                 let merged_group = groups[a].max(groups[b]);
-                groups.iter_mut().filter(|group| **group == merged_group).for_each(|group| *group = target_group);
+                groups
+                    .iter_mut()
+                    .filter(|group| **group == merged_group)
+                    .for_each(|group| *group = target_group);
             }
         }
     }
@@ -44,7 +47,8 @@ pub fn partition_lines(groups: &[usize]) -> Vec<Line> {
         let (sin, cos) = libm::sincos(TAU * (index as f64 + 0.5) / count as f64);
         [50.0 + radius * sin, 50.0 - radius * cos]
     };
-    let boundaries: Vec<usize> = (0..count).filter(|index| groups[*index] != groups[(index + 1) % count]).collect();
+    let boundaries: Vec<usize> =
+        (0..count).filter(|index| groups[*index] != groups[(index + 1) % count]).collect();
     match boundaries[..] {
         [] => Vec::new(),
         [a, b] => {
@@ -122,7 +126,8 @@ mod tests {
         let text = format!(
             "version: 1\ncontrol: {{raft: {{nodes: 5}}}}\nnodes: [{{count: 2}}]\nuntil: 2s\nscript: [{{at: 1s, {step}}}]\n"
         );
-        let mut world = World::new(&Scenario::parse(&text).expect("it is sound")).expect("it is sound");
+        let mut world =
+            World::new(&Scenario::parse(&text).expect("it is sound")).expect("it is sound");
         world.run(Time::NEVER, &mut ());
         world.view()
     }
@@ -153,9 +158,20 @@ mod tests {
 
     #[test]
     fn clip_centre_keeps_the_centre_free() {
-        assert_eq!(clip_centre([0.0, 50.0, 100.0, 50.0]), [[0.0, 50.0, 30.0, 50.0], [70.0, 50.0, 100.0, 50.0]]);
-        assert_eq!(clip_centre([0.0, 10.0, 100.0, 10.0]), [[0.0, 10.0, 100.0, 10.0]], "it passes far from the middle");
-        assert_eq!(clip_centre([50.0, 1.0, 50.0, 30.0]), [[50.0, 1.0, 50.0, 30.0]], "a ray ends there");
+        assert_eq!(
+            clip_centre([0.0, 50.0, 100.0, 50.0]),
+            [[0.0, 50.0, 30.0, 50.0], [70.0, 50.0, 100.0, 50.0]]
+        );
+        assert_eq!(
+            clip_centre([0.0, 10.0, 100.0, 10.0]),
+            [[0.0, 10.0, 100.0, 10.0]],
+            "it passes far from the middle"
+        );
+        assert_eq!(
+            clip_centre([50.0, 1.0, 50.0, 30.0]),
+            [[50.0, 1.0, 50.0, 30.0]],
+            "a ray ends there"
+        );
     }
 
     #[test]
@@ -168,7 +184,8 @@ mod tests {
     fn unreachable_lists_the_cut_off_control_nodes() {
         let view = view("partition: [[n1, n2], [n3, n4, n5, w1, gateway]]");
         let unreachable = unreachable(&view);
-        let cut_off: Vec<u8> = unreachable[&Site::Worker(NodeId(0))].iter().map(|id| id.0).collect();
+        let cut_off: Vec<u8> =
+            unreachable[&Site::Worker(NodeId(0))].iter().map(|id| id.0).collect();
         assert_eq!(cut_off, [0, 1]);
         assert!(unreachable.contains_key(&Site::Gateway));
         assert!(!unreachable.contains_key(&Site::Worker(NodeId(1))));

@@ -53,8 +53,11 @@ pub struct Interval {
 
 /// Formats `value` (in seconds) as whole milliseconds or as seconds, with non-breaking spaces.
 pub fn format_short_time(value: f64) -> String {
-    let text =
-        if value < 1.0 { format!("{} ms", format_decimal(value * 1_000.0, 0)) } else { numbers::format_seconds(value) };
+    let text = if value < 1.0 {
+        format!("{} ms", format_decimal(value * 1_000.0, 0))
+    } else {
+        numbers::format_seconds(value)
+    };
     text.replace(' ', "\u{a0}")
 }
 
@@ -82,27 +85,40 @@ pub fn lane_names(lanes: &[Frame], lang: Lang) -> Vec<String> {
 
 /// Returns the time since the fault of the lane's leader, or `None` if there was none or the lane answers again.
 fn unavailable_for(lane: &Frame) -> Option<Duration> {
-    probe_metrics(lane).failover.filter(|it| it.answered.is_none()).map(|it| lane.view.now.since(it.fault))
+    probe_metrics(lane)
+        .failover
+        .filter(|it| it.answered.is_none())
+        .map(|it| lane.view.now.since(it.fault))
 }
 
 /// Returns a sentence that compares the lanes, or `None` before any failover or safety violation.
 pub fn headline(lanes: &[Frame], lang: Lang) -> Option<String> {
     let names = lane_names(lanes, lang);
-    if let Some((name, violation)) = names.iter().zip(lanes).find_map(|(name, lane)| Some((name, lane.view.broken?))) {
-        return Some(lang.fill(Text::LaneBroke, &[name, lang.translate(invariant_text(violation.invariant))]));
+    if let Some((name, violation)) =
+        names.iter().zip(lanes).find_map(|(name, lane)| Some((name, lane.view.broken?)))
+    {
+        return Some(
+            lang.fill(
+                Text::LaneBroke,
+                &[name, lang.translate(invariant_text(violation.invariant))],
+            ),
+        );
     }
     lanes.iter().find_map(|lane| probe_metrics(lane).failover)?;
     let names_where = |predicate: &dyn Fn(&Frame) -> bool| {
         let chosen = names.iter().zip(lanes).filter(|(_, lane)| predicate(lane));
         lang.list(&chosen.map(|(name, _)| name.clone()).collect::<Vec<_>>())
     };
-    let is_unavailable = |lane: &Frame| unavailable_for(lane).is_some() || probe_metrics(lane).unavailable;
+    let is_unavailable =
+        |lane: &Frame| unavailable_for(lane).is_some() || probe_metrics(lane).unavailable;
     let available = names_where(&|lane| !is_unavailable(lane));
     let unavailable = names_where(&is_unavailable);
     let outages = || lanes.iter().map(|lane| probe_metrics(lane).last_outage);
-    let [shortest, longest] = [outages().reduce(f64::min)?, outages().reduce(f64::max)?].map(format_short_time);
-    let names_with_outage =
-        |time: &str| names_where(&|lane| format_short_time(probe_metrics(lane).last_outage) == time);
+    let [shortest, longest] =
+        [outages().reduce(f64::min)?, outages().reduce(f64::max)?].map(format_short_time);
+    let names_with_outage = |time: &str| {
+        names_where(&|lane| format_short_time(probe_metrics(lane).last_outage) == time)
+    };
     Some(if available.is_empty() {
         lang.translate(Text::LanesWho).to_owned()
     } else if !unavailable.is_empty() {
@@ -110,22 +126,32 @@ pub fn headline(lanes: &[Frame], lang: Lang) -> Option<String> {
     } else if shortest == longest {
         lang.fill(Text::LanesAlike, &[&shortest])
     } else {
-        lang.fill(Text::LanesAll, &[&names_with_outage(&shortest), &shortest, &names_with_outage(&longest), &longest])
+        lang.fill(
+            Text::LanesAll,
+            &[&names_with_outage(&shortest), &shortest, &names_with_outage(&longest), &longest],
+        )
     })
 }
 
 /// Returns a cell that shows whether `lane` answers requests.
 pub fn status(lane: &Frame, lang: Lang) -> Cell {
     let probe = probe_metrics(lane);
-    let bad = |text, value: &str| Cell { is_bad: true, ..text_cell(format!("× {}", lang.fill(text, &[value]))) };
+    let bad = |text, value: &str| Cell {
+        is_bad: true,
+        ..text_cell(format!("× {}", lang.fill(text, &[value])))
+    };
     let outage = format_short_time(probe.last_outage);
     match (lane.view.broken, unavailable_for(lane)) {
-        (Some(violation), _) => bad(Text::LaneBroken, lang.translate(invariant_text(violation.invariant))),
+        (Some(violation), _) => {
+            bad(Text::LaneBroken, lang.translate(invariant_text(violation.invariant)))
+        }
         _ if probe.unavailable => bad(Text::LaneSilent, &outage),
         (_, Some(waited)) => bad(Text::LaneSilent, &format_short_time(waited.as_secs_f64())),
         _ if !has_probe(lane) => Cell::default(),
         _ if probe.answered == 0 => text_cell(lang.translate(Text::LaneStarts)),
-        _ if probe.failover.is_some() => text_cell(format!("✓ {}", lang.fill(Text::LaneAnswersAgain, &[&outage]))),
+        _ if probe.failover.is_some() => {
+            text_cell(format!("✓ {}", lang.fill(Text::LaneAnswersAgain, &[&outage])))
+        }
         _ => text_cell(format!("✓ {}", lang.translate(Text::LaneAnswers))),
     }
 }
@@ -136,24 +162,41 @@ fn has_probe(lane: &Frame) -> bool {
 
 /// Returns the phases of the failover since the last fault of the lane's leader.
 pub fn failover(lane: &Frame, lang: Lang) -> Vec<Interval> {
-    let Some((Failover { fault, phases, answered }, profile)) = probe_metrics(lane).failover.zip(profile(&lane.view))
+    let Some((Failover { fault, phases, answered }, profile)) =
+        probe_metrics(lane).failover.zip(profile(&lane.view))
     else {
         return Vec::new();
     };
-    let later =
-        (1..).zip(phases).filter_map(|(phase, at)| Some((phase, phrase(lang, profile.failover[phase - 1]), at?)));
-    let begins: Vec<_> = [(0, lang.translate(Text::Silence), fault)].into_iter().chain(later).collect();
+    let later = (1..)
+        .zip(phases)
+        .filter_map(|(phase, at)| Some((phase, phrase(lang, profile.failover[phase - 1]), at?)));
+    let begins: Vec<_> =
+        [(0, lang.translate(Text::Silence), fault)].into_iter().chain(later).collect();
     let ends = begins.iter().skip(1).map(|(.., at)| *at).chain([answered.unwrap_or(lane.view.now)]);
-    begins.iter().zip(ends).map(|(&(phase, name, at), end)| Interval { name, phase, length: end.since(at) }).collect()
+    begins
+        .iter()
+        .zip(ends)
+        .map(|(&(phase, name, at), end)| Interval { name, phase, length: end.since(at) })
+        .collect()
 }
 
 /// Returns an axis length that fits every lane's failover. The length grows by doubling, so that the bars are not rescaled in every frame.
 pub fn failover_axis_length(lanes: &[Frame]) -> Duration {
     const SCALE_MIN_US: u64 = 400_000;
-    let elapsed =
-        |lane: &Frame| probe_metrics(lane).failover.map(|it| it.answered.unwrap_or(lane.view.now).since(it.fault).0);
+    let elapsed = |lane: &Frame| {
+        probe_metrics(lane)
+            .failover
+            .map(|it| it.answered.unwrap_or(lane.view.now).since(it.fault).0)
+    };
     Duration(
-        lanes.iter().filter_map(elapsed).max().unwrap_or(0).div_ceil(SCALE_MIN_US).next_power_of_two() * SCALE_MIN_US,
+        lanes
+            .iter()
+            .filter_map(elapsed)
+            .max()
+            .unwrap_or(0)
+            .div_ceil(SCALE_MIN_US)
+            .next_power_of_two()
+            * SCALE_MIN_US,
     )
 }
 
@@ -175,15 +218,23 @@ pub fn entry_letter(entry: &EntryView) -> Option<char> {
 /// Returns the index of the `ROSETTA` row that describes the lane's latest activity.
 fn current_row(lane: &Frame) -> Option<usize> {
     let is_candidate = |node: &ControlView| {
-        node.health != Health::Crashed && matches!(node.replica.role, Role::PreCandidate | Role::Candidate)
+        node.health != Health::Crashed
+            && matches!(node.replica.role, Role::PreCandidate | Role::Candidate)
     };
     let trace = lane.trace();
-    let mut recent = trace.until(lane.view.next).rev().take_while(|event| lane.view.now.since(event.at) <= RECENT);
+    let mut recent = trace
+        .until(lane.view.next)
+        .rev()
+        .take_while(|event| lane.view.now.since(event.at) <= RECENT);
     match lane.leader() {
-        _ if recent.any(|event| event.kind.milestone() == Some(Milestone::Committed)) => Some(COMMIT_ROW),
+        _ if recent.any(|event| event.kind.milestone() == Some(Milestone::Committed)) => {
+            Some(COMMIT_ROW)
+        }
         Some(leader) if !leader.serving => Some(UNCOMMITTED_ENTRIES_ROW),
         _ if lane.view.control.iter().any(is_candidate) => Some(ELECTION_ROW),
-        Some(leader) => (leader.replica.last_index > leader.replica.commit_index).then_some(REPLICATION_ROW),
+        Some(leader) => {
+            (leader.replica.last_index > leader.replica.commit_index).then_some(REPLICATION_ROW)
+        }
         None => Some(LEADER_ROW),
     }
 }
@@ -203,17 +254,25 @@ pub fn live_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
                 let latest = nodes.map(|node| node.current_term).max().unwrap_or_default();
                 format!("{word} {}", Vocabulary::from_view(&lane.view, lang).term_label(latest))
             }
-            LEADER_ROW => lane
-                .leader()
-                .map_or_else(|| lang.translate(Text::NobodyYet).to_owned(), |it| format!("{word} {}", it.name)),
-            COMMIT_ROW => format!("{word} {}", nodes.map(|node| node.commit_index.0).max().unwrap_or(0)),
+            LEADER_ROW => lane.leader().map_or_else(
+                || lang.translate(Text::NobodyYet).to_owned(),
+                |it| format!("{word} {}", it.name),
+            ),
+            COMMIT_ROW => {
+                format!("{word} {}", nodes.map(|node| node.commit_index.0).max().unwrap_or(0))
+            }
             _ => word.to_owned(),
         };
         let note = if is_current { lang.translate(Text::JustNow) } else { "" };
         Cell { is_current, note: note.to_owned(), ..text_cell(text) }
     };
-    let cells =
-        |row| lanes.iter().zip(&current_rows).map(|(lane, current)| cell(lane, row, *current == Some(row))).collect();
+    let cells = |row| {
+        lanes
+            .iter()
+            .zip(&current_rows)
+            .map(|(lane, current)| cell(lane, row, *current == Some(row)))
+            .collect()
+    };
     LIVE_ROWS.map(|row| Row { label: phrase(lang, ROSETTA[row]), cells: cells(row) }).into()
 }
 
@@ -234,8 +293,14 @@ pub fn cost_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
         Row { label: phrase(lang, ROSETTA[row]), cells: lanes.iter().map(cell).collect() }
     };
     let outage = |lane: &Frame| {
-        let timeout = lane.session().scenario().compare.as_ref().map(|it| format_short_time(it.timeout.as_secs_f64()));
-        let note = timeout.map(|timeout| lang.fill(Text::SlowerThan, &[&timeout])).unwrap_or_default();
+        let timeout = lane
+            .session()
+            .scenario()
+            .compare
+            .as_ref()
+            .map(|it| format_short_time(it.timeout.as_secs_f64()));
+        let note =
+            timeout.map(|timeout| lang.fill(Text::SlowerThan, &[&timeout])).unwrap_or_default();
         Cell { note, ..text_cell(format_short_time(probe_metrics(lane).total_outage)) }
     };
     vec![
@@ -246,14 +311,20 @@ pub fn cost_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
         Row { label: lang.translate(Text::AllOutages), cells: lanes.iter().map(outage).collect() },
         predicted_row(MESSAGES_ROW, |lane| probe_metrics(lane).messages),
         predicted_row(ROUND_TRIPS_ROW, |lane| probe_metrics(lane).round_trips),
-        predicted_row(DISK_WRITES_ROW, |lane| probe_metrics(lane).disk_writes / lane.view.control.len() as f64),
-        measured_row(Text::LostWrites, |it| Cell { is_bad: it.lost > 0, ..text_cell(it.lost.to_string()) }),
+        predicted_row(DISK_WRITES_ROW, |lane| {
+            probe_metrics(lane).disk_writes / lane.view.control.len() as f64
+        }),
+        measured_row(Text::LostWrites, |it| Cell {
+            is_bad: it.lost > 0,
+            ..text_cell(it.lost.to_string())
+        }),
     ]
 }
 
 /// Returns the rows of the terminology table that are in neither [`live_rows`] nor [`cost_rows`].
 pub fn other_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
-    let is_measured = |row| (MESSAGES_ROW..=DISK_WRITES_ROW).contains(&row) && lanes.iter().any(has_probe);
+    let is_measured =
+        |row| (MESSAGES_ROW..=DISK_WRITES_ROW).contains(&row) && lanes.iter().any(has_probe);
     let rows = (0..ROSETTA.len()).filter(|row| !LIVE_ROWS.contains(row) && !is_measured(*row));
     let cells = |row| lanes.iter().map(|lane| text_cell(row_phrase(lane, lang, row))).collect();
     rows.map(|row| Row { label: phrase(lang, ROSETTA[row]), cells: cells(row) }).collect()
@@ -263,17 +334,25 @@ pub fn other_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
 pub fn conditions_text(run: &Frame, lang: Lang) -> String {
     let session = run.session();
     let scenario = session.scenario();
-    let latency = scenario.network.latency.as_ref().map_or(Duration::from_millis(1), |latency| latency.mean());
+    let latency = scenario
+        .network
+        .latency
+        .as_ref()
+        .map_or(Duration::from_millis(1), |latency| latency.mean());
     let mut sentences = vec![lang.fill(Text::SameForAll, &[&format_duration(latency)])];
     let probed = scenario.compare.iter().filter(|compare| !compare.probe.is_zero());
     sentences.extend(probed.map(|compare| {
-        lang.fill(Text::ProbeSaid, &[&format_duration(compare.probe), &format_duration(compare.timeout)])
+        lang.fill(
+            Text::ProbeSaid,
+            &[&format_duration(compare.probe), &format_duration(compare.timeout)],
+        )
     }));
     let mut times: Vec<(String, Vec<String>)> = Vec::new();
     for (control, name) in scenario.compared().iter().zip(lane_names(&run.protocol_frames, lang)) {
         for (param, value) in control.params() {
             let Value::Duration(time) = value else { continue };
-            let time = format!("{} {}", param_name(lang, control.key(), param), format_duration(*time));
+            let time =
+                format!("{} {}", param_name(lang, control.key(), param), format_duration(*time));
             match times.iter_mut().find(|(existing, _)| *existing == time) {
                 Some((_, lanes)) => lanes.push(name.clone()),
                 None => times.push((time, vec![name.clone()])),
@@ -281,12 +360,22 @@ pub fn conditions_text(run: &Frame, lang: Lang) -> String {
         }
     }
     let format_timer = |(time, lanes): (String, Vec<_>)| {
-        if lanes.len() == run.protocol_frames.len() { time } else { format!("{time} ({})", lang.list(&lanes)) }
+        if lanes.len() == run.protocol_frames.len() {
+            time
+        } else {
+            format!("{time} ({})", lang.list(&lanes))
+        }
     };
-    sentences.push(lang.fill(
-        Text::Timers,
-        &[&times.into_iter().map(format_timer).collect::<Vec<_>>().join(lang.translate(Text::ListComma))],
-    ));
+    sentences.push(
+        lang.fill(
+            Text::Timers,
+            &[&times
+                .into_iter()
+                .map(format_timer)
+                .collect::<Vec<_>>()
+                .join(lang.translate(Text::ListComma))],
+        ),
+    );
     sentences.join(if lang == Lang::Zh { "" } else { " " })
 }
 
@@ -298,7 +387,8 @@ mod tests {
     use switchyard::clock::Time;
 
     fn lanes_at(key: &str, millis: u64) -> Vec<Frame> {
-        let mut player = Player::new(builtin::scenario(key).expect("it is built in")).expect("it is sound");
+        let mut player =
+            Player::new(builtin::scenario(key).expect("it is built in")).expect("it is sound");
         player.seek(Time(millis * 1_000));
         player.settled_frame().protocol_frames.clone()
     }
@@ -307,12 +397,21 @@ mod tests {
     fn the_headline_and_the_marked_cells_follow_a_failover() {
         let state_at = |millis| {
             let lanes = lanes_at("protocols-crash", millis);
-            (headline(&lanes, Lang::En).unwrap_or_default(), lanes.iter().filter_map(current_row).collect::<Vec<_>>())
+            (
+                headline(&lanes, Lang::En).unwrap_or_default(),
+                lanes.iter().filter_map(current_row).collect::<Vec<_>>(),
+            )
         };
         assert_eq!(state_at(500), (String::new(), vec![COMMIT_ROW; 3]));
-        assert_eq!(state_at(700), ("The leader is gone. Which lane answers first?".to_owned(), vec![LEADER_ROW; 3]));
+        assert_eq!(
+            state_at(700),
+            ("The leader is gone. Which lane answers first?".to_owned(), vec![LEADER_ROW; 3])
+        );
         let expected = "Answering again: Raft and Multi-Paxos. Not yet: Zab.";
-        assert_eq!(state_at(850), (expected.to_owned(), vec![COMMIT_ROW, COMMIT_ROW, ELECTION_ROW]));
+        assert_eq!(
+            state_at(850),
+            (expected.to_owned(), vec![COMMIT_ROW, COMMIT_ROW, ELECTION_ROW])
+        );
         assert!(state_at(1_200).0.starts_with("All answer again: Raft and Multi-Paxos after 209"));
     }
 
@@ -321,6 +420,9 @@ mod tests {
         let lanes = lanes_at("protocols-slow-clock", 1_400);
         let expected = "Primary-backup B violated safety: one lease at a time.";
         assert_eq!(headline(&lanes, Lang::En).as_deref(), Some(expected));
-        assert_eq!(lanes.iter().map(|lane| status(lane, Lang::En).is_bad).collect::<Vec<_>>(), [false, true]);
+        assert_eq!(
+            lanes.iter().map(|lane| status(lane, Lang::En).is_bad).collect::<Vec<_>>(),
+            [false, true]
+        );
     }
 }

@@ -55,11 +55,14 @@ impl ControlNodeModel {
     pub fn new(node: &ControlView, nodes: &[ControlView], vocabulary: Vocabulary) -> Self {
         let replica = &node.replica;
         let seat_index = |id: ReplicaId| nodes.iter().position(|other| other.id == id);
-        let is_campaigning =
-            matches!(replica.role, Role::Candidate | Role::PreCandidate) && node.health != Health::Crashed;
+        let is_campaigning = matches!(replica.role, Role::Candidate | Role::PreCandidate)
+            && node.health != Health::Crashed;
         let ballots = |set: ReplicaSet, kind| {
-            let peers =
-                set.iter().filter(|id| *id != node.id && is_campaigning).filter_map(seat_index).collect::<Vec<_>>();
+            let peers = set
+                .iter()
+                .filter(|id| *id != node.id && is_campaigning)
+                .filter_map(seat_index)
+                .collect::<Vec<_>>();
             peers.into_iter().map(move |seat_index| Ballot { seat_index, kind })
         };
         let votes = &replica.votes;
@@ -74,7 +77,8 @@ impl ControlNodeModel {
             role_label: vocabulary.role_label(node),
             leased: node.lease.is_some(),
             stale: node.stale,
-            has_timer: node.election.is_some() && replica.role != Role::Leader || node.lease.is_some(),
+            has_timer: node.election.is_some() && replica.role != Role::Leader
+                || node.lease.is_some(),
             health: node.health,
             ballots: ballots(votes.granted, "granted")
                 .chain(ballots(votes.refused, "refused"))
@@ -145,17 +149,23 @@ pub fn centre_label(frame: &Frame, lang: Lang) -> Option<[String; 3]> {
     let vocabulary = Vocabulary::from_view(&frame.view, lang);
     let term = alive().map(|node| node.replica.current_term).max().unwrap_or_default();
     let leader = frame.leader().filter(|leader| !leader.stale);
-    let candidate =
-        alive().filter(|node| node.replica.role == Role::Candidate).max_by_key(|node| node.replica.current_term);
+    let candidate = alive()
+        .filter(|node| node.replica.role == Role::Candidate)
+        .max_by_key(|node| node.replica.current_term);
     let committed = nodes.iter().map(|node| node.replica.commit_index.0).max().unwrap_or(0);
     let status = match (leader, candidate) {
         (Some(leader), _) => lang.fill(Text::RingLeads, &[&leader.name]),
-        (None, Some(candidate)) if candidate.details.is_some() => lang.fill(Text::RingAsks, &[&candidate.name]),
+        (None, Some(candidate)) if candidate.details.is_some() => {
+            lang.fill(Text::RingAsks, &[&candidate.name])
+        }
         (None, Some(candidate)) => {
             let votes = &candidate.replica.votes;
             let granted = votes.granted.len();
             let needed = candidate.replica.membership.voters.len() / 2 + 1;
-            lang.fill(Text::RingVotes, &[&candidate.name, &granted.to_string(), &needed.to_string()])
+            lang.fill(
+                Text::RingVotes,
+                &[&candidate.name, &granted.to_string(), &needed.to_string()],
+            )
         }
         (None, None) => lang.translate(Text::RingNobody).to_owned(),
     };

@@ -24,13 +24,20 @@ impl StageLayout {
     /// Returns the track for messages between two sites, or `None` if either has no position.
     pub fn track(&self, from: Site, to: Site) -> Option<Track> {
         let rect_of = |site: Site| {
-            self.rects.get(&site).copied().or_else(|| matches!(site, Site::Control(_)).then_some(self.hub))
+            self.rects
+                .get(&site)
+                .copied()
+                .or_else(|| matches!(site, Site::Control(_)).then_some(self.hub))
         };
         let start = rect_of(from)?;
         let end = rect_of(to)?;
         let (track, forward) = match (from, to) {
-            (Site::Client(_), _) => (geometry::client_track(start, end, self.clients_in_column), true),
-            (_, Site::Client(_)) => (geometry::client_track(end, start, self.clients_in_column), false),
+            (Site::Client(_), _) => {
+                (geometry::client_track(start, end, self.clients_in_column), true)
+            }
+            (_, Site::Client(_)) => {
+                (geometry::client_track(end, start, self.clients_in_column), false)
+            }
             (_, Site::Worker(_)) => (geometry::worker_track(start, self.grid, end, GAP), true),
             (Site::Worker(_), _) => (geometry::worker_track(end, self.grid, start, GAP), false),
             (Site::Control(_), Site::Control(_)) => (geometry::chord(start, end), true),
@@ -44,13 +51,18 @@ impl StageLayout {
     pub fn rails(&self) -> String {
         let StageLayout { hub, grid, ref rects, .. } = *self;
         let gateway = rects.get(&Site::Gateway);
-        let mut path = gateway.map_or_else(String::new, |gateway| geometry::straight(*gateway, hub).path());
+        let mut path =
+            gateway.map_or_else(String::new, |gateway| geometry::straight(*gateway, hub).path());
         for (site, rect) in rects {
             match (site, gateway) {
                 (Site::Client(_), Some(gateway)) => {
-                    path.push_str(&geometry::client_track(*rect, *gateway, self.clients_in_column).path());
+                    path.push_str(
+                        &geometry::client_track(*rect, *gateway, self.clients_in_column).path(),
+                    );
                 }
-                (Site::Worker(_), _) => path.push_str(&geometry::worker_track(hub, grid, *rect, GAP).path()),
+                (Site::Worker(_), _) => {
+                    path.push_str(&geometry::worker_track(hub, grid, *rect, GAP).path())
+                }
                 _ => {}
             }
         }

@@ -9,7 +9,11 @@ use switchyard::session::Advanced;
 
 impl Player {
     /// Plays to the next cue, or to the end of the run. Only the end of a long interval is played. Jumps directly to the cue if `reduced_motion` is set or playback is already heading for it. Returns false if the run is over, or if no cue was found before `is_out_of_time` returned true.
-    pub fn play_to_cue(&mut self, reduced_motion: bool, is_out_of_time: impl FnMut() -> bool) -> bool {
+    pub fn play_to_cue(
+        &mut self,
+        reduced_motion: bool,
+        is_out_of_time: impl FnMut() -> bool,
+    ) -> bool {
         if let Some(target) = self.target_cue.take() {
             self.pause_at(target);
             return true;
@@ -62,7 +66,10 @@ impl Player {
             }
             match session.advance_until(next_time.unwrap_or(Time::NEVER), BATCH, &mut watch) {
                 Advanced::Stopped(hit) => {
-                    let condition = watch.predicates().nth(hit.sentence).map(|condition| condition.text().to_owned());
+                    let condition = watch
+                        .predicates()
+                        .nth(hit.sentence)
+                        .map(|condition| condition.text().to_owned());
                     cues.update(session.revision(), session.trace());
                     cues.add_stop(&condition.unwrap_or_default(), session.now(), hit.event);
                     break cues.next_time(now);
@@ -99,7 +106,12 @@ mod tests {
     /// Describes the current cue and the time in seconds. Questions have a question mark.
     fn describe_cue(player: &mut Player) -> String {
         let frame = player.frame();
-        let word = match frame.cues.as_ref().and_then(|cues| cues.last(frame.view.now)).map(|cue| &cue.topic) {
+        let word = match frame
+            .cues
+            .as_ref()
+            .and_then(|cues| cues.last(frame.view.now))
+            .map(|cue| &cue.topic)
+        {
             None => "start",
             Some(CueTopic::Leader(_)) => "leader?",
             Some(CueTopic::Vote(_)) => "vote?",
@@ -125,7 +137,11 @@ mod tests {
     fn questions_precede_answers_and_cues_are_the_same_backwards() {
         let mut player = presenting_player("leader-crash");
         let forward = visit_all_cues(&mut player);
-        assert_eq!(forward[..5], ["start 0", "event 0", "leader? 6", "event 6", "leader? 16"], "{forward:?}");
+        assert_eq!(
+            forward[..5],
+            ["start 0", "event 0", "leader? 6", "event 6", "leader? 16"],
+            "{forward:?}"
+        );
         let mut backward = vec![describe_cue(&mut player)];
         while player.frame().view.now > Time::ZERO {
             player.back_to_cue();
@@ -154,7 +170,11 @@ mod tests {
     #[test]
     fn each_choice_among_a_few_listed_tasks_is_a_question() {
         let forward = visit_all_cues(&mut presenting_player("shortest-remaining-time"));
-        assert_eq!(forward[..5], ["start 0", "next? 0", "event 1", "next? 4", "event 5"], "{forward:?}");
+        assert_eq!(
+            forward[..5],
+            ["start 0", "next? 0", "event 1", "next? 4", "event 5"],
+            "{forward:?}"
+        );
     }
 
     #[test]

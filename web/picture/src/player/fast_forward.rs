@@ -32,11 +32,18 @@ impl Highlights {
         let marks = final_frame.timeline.marks();
         let session = final_frame.session();
         let turning_time = turning_point(marks).unwrap_or(Time::NEVER);
-        let mut times: Vec<_> = marks.iter().map(|mark| mark.at).filter(|at| *at >= turning_time).collect();
+        let mut times: Vec<_> =
+            marks.iter().map(|mark| mark.at).filter(|at| *at >= turning_time).collect();
         if is_exercise(session.scenario()) {
-            times.extend(session.spans().iter().flat_map(|span| [span.start, span.end.unwrap_or(span.start)]));
+            times.extend(
+                session
+                    .spans()
+                    .iter()
+                    .flat_map(|span| [span.start, span.end.unwrap_or(span.start)]),
+            );
         }
-        let has_only_tasks = final_frame.view.control.is_empty() && final_frame.view.services.is_empty();
+        let has_only_tasks =
+            final_frame.view.control.is_empty() && final_frame.view.services.is_empty();
         let arrival = final_frame.timeline.arrival(TaskId(0)).filter(|_| has_only_tasks);
         let opening = arrival.map_or(Time::ZERO, |(_, at, _)| at).min(turning_time);
         switchyard::order::sort_by_key(&mut times, |at| (at.0, 0));
@@ -53,7 +60,9 @@ impl Highlights {
             None => (after(self.opening, OPENING_S), *coming.first()?),
         };
         let to = Time(next.0.saturating_sub(chosen.simulated_micros(RUN_UP_S)));
-        let speed = (from..to).contains(&now).then(|| Speed::for_playback_time(to.since(from), FAST_FORWARD_US))?;
+        let speed = (from..to)
+            .contains(&now)
+            .then(|| Speed::for_playback_time(to.since(from), FAST_FORWARD_US))?;
         (speed > chosen).then_some((speed, to))
     }
 }
@@ -78,9 +87,14 @@ impl Player {
             && !self.is_speed_chosen
             && eased == self.speed
             && session.inputs().is_empty();
-        let final_frame =
-            self.lookahead.as_ref().and_then(|ahead| ahead.final_frame.as_ref()).filter(|_| may_fast_forward);
-        final_frame.and_then(|(_, highlights)| highlights.speed(session.now(), eased)).unwrap_or((eased, Time::NEVER))
+        let final_frame = self
+            .lookahead
+            .as_ref()
+            .and_then(|ahead| ahead.final_frame.as_ref())
+            .filter(|_| may_fast_forward);
+        final_frame
+            .and_then(|(_, highlights)| highlights.speed(session.now(), eased))
+            .unwrap_or((eased, Time::NEVER))
     }
 }
 
@@ -119,20 +133,26 @@ mod tests {
         let late = |(key, _): &(&str, &str)| {
             let (mut player, final_frame) = player_and_final_frame(key);
             let first = final_frame.timeline.arrival(TaskId(0)).map(|(_, at, _)| at);
-            let watched = watch(&mut player, turning_point(final_frame.timeline.marks()).or(first)?);
+            let watched =
+                watch(&mut player, turning_point(final_frame.timeline.marks()).or(first)?);
             (watched > Duration::from_secs(10)).then(|| format!("{key}: {watched}"))
         };
-        let late: Vec<_> = builtin::SCENARIOS.iter().step_by(cases(12, 1)).filter_map(late).collect();
+        let late: Vec<_> =
+            builtin::SCENARIOS.iter().step_by(cases(12, 1)).filter_map(late).collect();
         assert_eq!(late, [""; 0]);
     }
 
     #[test]
     fn key_events_play_at_the_chosen_speed() {
-        let key_events =
-            [("sessions-ketama", Text::MarkLeaves), ("mapreduce", Text::MarkCopy), ("detect-swim", Text::MarkCrashes)];
+        let key_events = [
+            ("sessions-ketama", Text::MarkLeaves),
+            ("mapreduce", Text::MarkCopy),
+            ("detect-swim", Text::MarkCrashes),
+        ];
         for (key, name) in key_events {
             let (mut player, final_frame) = player_and_final_frame(key);
-            let at = final_frame.timeline.marks().iter().find(|mark| mark.name == name).expect(key).at;
+            let at =
+                final_frame.timeline.marks().iter().find(|mark| mark.name == name).expect(key).at;
             assert!(watch(&mut player, at) <= Duration::from_secs(10), "{key}");
             assert_eq!(player.frame().speed, player.frame().chosen_speed, "{key}");
         }

@@ -28,14 +28,16 @@ impl Player {
         let session = self.session.borrow();
         self.picture_kind = switchyard::subject::PictureKind::from_scenario(session.scenario());
         let names = session.names();
-        let remaining = self.watch.predicates().filter(|predicate| predicate.check(&names).is_ok()).cloned();
+        let remaining =
+            self.watch.predicates().filter(|predicate| predicate.check(&names).is_ok()).cloned();
         self.watch = Watch::new(remaining.collect::<Vec<_>>());
     }
 
     /// Undoes the last action, or redoes one if `redo` is set. If there was such an action, pauses and returns it.
     pub fn undo(&mut self, redo: bool) -> Option<Deed> {
         let previous_run = self.session.borrow().run();
-        let action = if redo { self.session.borrow_mut().redo() } else { self.session.borrow_mut().undo() };
+        let action =
+            if redo { self.session.borrow_mut().redo() } else { self.session.borrow_mut().undo() };
         if action.is_some() {
             self.playing = false;
             self.carry = TimeRemainder::default();
@@ -60,8 +62,10 @@ impl Player {
         let predicate = Predicate::parse(condition)?;
         let session = self.session.borrow();
         predicate.check(&session.names())?;
-        let others = self.watch.predicates().filter(|other| other.text() != predicate.text()).cloned();
-        self.watch = Watch::new(others.chain([predicate.clone()]).take(STOPS_MAX).collect::<Vec<_>>());
+        let others =
+            self.watch.predicates().filter(|other| other.text() != predicate.text()).cloned();
+        self.watch =
+            Watch::new(others.chain([predicate.clone()]).take(STOPS_MAX).collect::<Vec<_>>());
         Ok(())
     }
 
@@ -73,7 +77,8 @@ impl Player {
     /// Removes the stop condition at `index`.
     pub fn remove_stop(&mut self, index: usize) {
         let remaining = self.watch.predicates().enumerate().filter(|(other, _)| *other != index);
-        self.watch = Watch::new(remaining.map(|(_, predicate)| predicate.clone()).collect::<Vec<_>>());
+        self.watch =
+            Watch::new(remaining.map(|(_, predicate)| predicate.clone()).collect::<Vec<_>>());
     }
 
     /// Takes the stop condition that has just paused the run, with the event that satisfied it.

@@ -66,20 +66,27 @@ impl Player {
     /// Enables the lookahead, restarting it if the scenario or inputs have changed. If `enabled` is false, discards it.
     pub fn look_ahead(&mut self, enabled: bool) {
         let session = self.session.borrow();
-        let is_current = |ahead: &Lookahead| ahead.run_id == self.run_id && ahead.inputs == session.inputs();
+        let is_current =
+            |ahead: &Lookahead| ahead.run_id == self.run_id && ahead.inputs == session.inputs();
         let start = || Lookahead::new(session.to_config(), self.run_id, session.inputs());
-        self.lookahead = enabled.then(|| self.lookahead.take().filter(is_current).unwrap_or_else(start));
+        self.lookahead =
+            enabled.then(|| self.lookahead.take().filter(is_current).unwrap_or_else(start));
     }
 
     /// Returns whether the lookahead has work left.
     pub fn is_looking_ahead(&self) -> bool {
-        self.lookahead.is_some() && self.lookahead.iter().chain(&self.baseline).any(|run| run.player.is_some())
+        self.lookahead.is_some()
+            && self.lookahead.iter().chain(&self.baseline).any(|run| run.player.is_some())
     }
 
     /// Simulates ahead until `is_out_of_time` returns true. Returns whether this call finished the work.
     pub fn work_ahead(&mut self, mut is_out_of_time: impl FnMut() -> bool) -> bool {
         self.is_looking_ahead()
-            && self.lookahead.iter_mut().chain(&mut self.baseline).all(|run| run.work(&mut is_out_of_time))
+            && self
+                .lookahead
+                .iter_mut()
+                .chain(&mut self.baseline)
+                .all(|run| run.work(&mut is_out_of_time))
     }
 
     /// Compares the run with `origin`, from which it differs in one setting.
@@ -92,8 +99,8 @@ impl Player {
     /// # Errors
     /// Returns an error if `config` is invalid, like [`Player::load`].
     pub fn load_variant(&mut self, config: RunConfig, origin: RunConfig) -> Result<(), String> {
-        let follows_variant =
-            self.variant_run_id == Some(self.run_id) && self.session.borrow().undoable() == Some(&Deed::Edited);
+        let follows_variant = self.variant_run_id == Some(self.run_id)
+            && self.session.borrow().undoable() == Some(&Deed::Edited);
         let computed = [self.baseline.take(), self.lookahead.take()];
         let is_varied = config != origin;
         if let Err(problem) = self.load(config) {
@@ -106,10 +113,13 @@ impl Player {
             self.session.borrow_mut().merge_last_action();
         }
         let is_origin = |frame: Frame| *frame.session().config() == origin;
-        let origin_run = computed.into_iter().flatten().find(|run| run.frame().is_some_and(is_origin));
+        let origin_run =
+            computed.into_iter().flatten().find(|run| run.frame().is_some_and(is_origin));
         match (origin_run, is_varied) {
             (Some(origin_run), true) => self.baseline = Some(origin_run),
-            (Some(origin_run), false) => self.lookahead = Some(Lookahead { run_id: self.run_id, ..origin_run }),
+            (Some(origin_run), false) => {
+                self.lookahead = Some(Lookahead { run_id: self.run_id, ..origin_run })
+            }
             (None, true) => self.set_baseline(origin),
             (None, false) => {}
         }
@@ -146,7 +156,8 @@ mod tests {
         player.act(Input::Crash("w1".to_owned())).unwrap();
         let final_frame = player.frame_after_lookahead().final_frame.clone().unwrap();
         player.seek(Time::NEVER);
-        let fingerprints = [&untouched, &final_frame, &player.frame()].map(|frame| frame.session().fingerprint());
+        let fingerprints =
+            [&untouched, &final_frame, &player.frame()].map(|frame| frame.session().fingerprint());
         assert!(fingerprints[0] != fingerprints[1]);
         assert!(fingerprints[1] == fingerprints[2]);
         player.look_ahead(false);
@@ -168,7 +179,8 @@ mod tests {
     #[test]
     fn first_variant_after_a_reload_can_be_undone() {
         let origin = builtin::scenario("convoy-fcfs").unwrap();
-        let [reloaded, variant] = ["sjf", "lifo"].map(|queue| origin.with(&[("policies.queue", queue)]).unwrap());
+        let [reloaded, variant] =
+            ["sjf", "lifo"].map(|queue| origin.with(&[("policies.queue", queue)]).unwrap());
         let mut player = Player::new(reloaded.clone()).unwrap();
         player.set_baseline(origin.clone().into());
         player.load_variant(variant.into(), origin.into()).unwrap();
@@ -180,10 +192,21 @@ mod tests {
     fn a_run_that_is_changed_by_hand_has_no_baseline() {
         let origin = builtin::scenario("convoy-fcfs").unwrap();
         let mut player = Player::new(origin.clone()).unwrap();
-        player.load_variant(origin.with(&[("policies.queue", "sjf")]).unwrap().into(), origin.clone().into()).unwrap();
-        assert_eq!(*player.frame_after_lookahead().baseline.as_ref().unwrap().session().scenario(), origin);
+        player
+            .load_variant(
+                origin.with(&[("policies.queue", "sjf")]).unwrap().into(),
+                origin.clone().into(),
+            )
+            .unwrap();
+        assert_eq!(
+            *player.frame_after_lookahead().baseline.as_ref().unwrap().session().scenario(),
+            origin
+        );
         assert!(player.load_variant(RunConfig::default(), origin.into()).is_err());
-        assert!(player.frame_after_lookahead().baseline.is_some(), "a value that is refused leaves the comparison");
+        assert!(
+            player.frame_after_lookahead().baseline.is_some(),
+            "a value that is refused leaves the comparison"
+        );
         player.act(Input::Pause(player.view().workers[0].name.clone())).unwrap();
         assert!(player.frame_after_lookahead().baseline.is_none());
     }

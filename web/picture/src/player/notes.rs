@@ -19,7 +19,10 @@ impl NotesCache {
         let due = scenario.script.iter().chain(inputs).filter(|step| step.at <= now).count();
         let key = Some((run, session.revision(), due, session.world().skipped_steps().len()));
         if self.key != key {
-            *self = Self { key, notes: session.world().notes_after(session.config().notes_at(now, inputs)).into() };
+            *self = Self {
+                key,
+                notes: session.world().notes_after(session.config().notes_at(now, inputs)).into(),
+            };
         }
         Rc::clone(&self.notes)
     }
@@ -36,9 +39,15 @@ mod tests {
         let scenario = "{version: 1, until: 9s, nodes: [{}], workload: [{tasks: [{work: 1}]}],
             policies: {binding: late, place: best_fit}, script: [{at: 2s, set_queue: easy}, {at: 4s, set_queue: sjf}]}";
         let mut player = Player::new(library::parse(scenario).unwrap()).unwrap();
-        for (seconds, paths) in [(1, &[][..]), (3, &["policies.place"]), (5, &[]), (3, &["policies.place"])] {
+        for (seconds, paths) in
+            [(1, &[][..]), (3, &["policies.place"]), (5, &[]), (3, &["policies.place"])]
+        {
             player.session.borrow_mut().seek(Time(seconds * 1_000_000));
-            assert_eq!(player.frame().notes.iter().map(|note| &*note.path).collect::<Vec<_>>(), paths, "{seconds} s");
+            assert_eq!(
+                player.frame().notes.iter().map(|note| &*note.path).collect::<Vec<_>>(),
+                paths,
+                "{seconds} s"
+            );
         }
     }
 

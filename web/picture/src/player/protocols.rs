@@ -26,7 +26,11 @@ impl Player {
             return;
         }
         let settings = of_protocols(session.scenario());
-        let lanes = if settings.is_empty() { None } else { Lanes::from_settings(&session.to_config(), &settings).ok() };
+        let lanes = if settings.is_empty() {
+            None
+        } else {
+            Lanes::from_settings(&session.to_config(), &settings).ok()
+        };
         self.protocols = lanes.map(|lanes| ProtocolLanes {
             lanes: match existing {
                 Some(existing) => lanes.inherit_shown(&existing.lanes),

@@ -25,9 +25,11 @@ impl Player {
         let at = link.at;
         let marks = std::mem::take(&mut link.marks);
         let engine = hint::short(&link.engine);
-        let link_fingerprints = link.fingerprint.take().map(|hash| LinkFingerprints { at, hash, marks, engine });
+        let link_fingerprints =
+            link.fingerprint.take().map(|hash| LinkFingerprints { at, hash, marks, engine });
         let deferred_seek = link.has_script().then(|| std::mem::take(&mut link.at));
-        let mut player = Self::from_session(run_link.open().map_err(|problem| problem.to_string())?.0);
+        let mut player =
+            Self::from_session(run_link.open().map_err(|problem| problem.to_string())?.0);
         if let Some(at) = deferred_seek {
             player.seek(at);
         }
@@ -40,14 +42,16 @@ impl Player {
             self.link_fingerprints.take_if(|_| self.seek_target.is_none())?;
         let session = self.session.borrow();
         let has_arrived = session.now() == at || session.now() < at && session.is_over();
-        (has_arrived && hash != session.fingerprint().value()).then(|| (session.find_divergence(&marks), engine))
+        (has_arrived && hash != session.fingerprint().value())
+            .then(|| (session.find_divergence(&marks), engine))
     }
 
     /// Seeks to `to`, but not beyond the end of the run. A scripted run may [lag](Self::is_lagging) for a while.
     pub fn seek(&mut self, to: Time) {
         let has_script = {
             let session = self.session.borrow();
-            session.scenario().has_script() || session.inputs().iter().any(|step| step.input.has_script())
+            session.scenario().has_script()
+                || session.inputs().iter().any(|step| step.input.has_script())
         };
         self.seek_within(to, if has_script { SEEK_BATCH } else { u64::MAX });
     }
@@ -85,7 +89,11 @@ impl Player {
     }
 
     /// Continues a seek until `is_out_of_time` returns true. Returns whether the seek has finished.
-    pub(super) fn continue_seek(&mut self, to: Time, is_out_of_time: &mut dyn FnMut() -> bool) -> bool {
+    pub(super) fn continue_seek(
+        &mut self,
+        to: Time,
+        is_out_of_time: &mut dyn FnMut() -> bool,
+    ) -> bool {
         let mut session = self.session.borrow_mut();
         while !session.advance(to, BATCH) && !session.is_over() {
             if is_out_of_time() {
@@ -123,7 +131,9 @@ mod tests {
         let scenario = builtin::scenario("single-queue").unwrap().scripted(Role::Queue, slow);
         let at = Time(200_000_000);
         let mut player =
-            crate::share::read(&Link { at, fingerprint: Some(1), ..Link::to(scenario) }.encode()).unwrap().player;
+            crate::share::read(&Link { at, fingerprint: Some(1), ..Link::to(scenario) }.encode())
+                .unwrap()
+                .player;
         let opened = player.view().now;
         assert!(player.is_lagging(), "{opened}");
         assert!(opened < at, "{opened}");

@@ -43,7 +43,9 @@ impl Easing {
     /// Returns the actual playback speed, given the user's `chosen` speed.
     pub fn effective_speed(&self, chosen: Speed) -> Speed {
         match self.slow {
-            Some(slow) if self.enabled && !self.overridden && self.slowed_for < SLOW_MOTION_MAX => slow.min(chosen),
+            Some(slow) if self.enabled && !self.overridden && self.slowed_for < SLOW_MOTION_MAX => {
+                slow.min(chosen)
+            }
             _ => chosen,
         }
     }
@@ -51,7 +53,8 @@ impl Easing {
     /// Accounts for `elapsed` real time of playback at the `chosen` speed.
     pub fn advance(&mut self, elapsed: Duration, chosen: Speed) {
         let speed = self.effective_speed(chosen);
-        self.since_election = if self.slow.is_some() { Duration::ZERO } else { self.since_election + elapsed };
+        self.since_election =
+            if self.slow.is_some() { Duration::ZERO } else { self.since_election + elapsed };
         if speed < chosen {
             self.slowed_for += elapsed;
         } else if self.since_election >= ELECTION_GAP {
@@ -72,7 +75,8 @@ impl Easing {
     /// Updates slow motion for a protocol comparison. It lasts from the first campaign after a fault until all protocols answer again, but at most `CAMPAIGN` for each.
     pub fn observe_lanes(&mut self, lanes: &[LaneState]) {
         let since_campaign = |lane: &LaneState| {
-            let failover = lane.view.metrics.probe?.failover.filter(|failover| failover.answered.is_none())?;
+            let failover =
+                lane.view.metrics.probe?.failover.filter(|failover| failover.answered.is_none())?;
             Some(lane.view.now.since(failover.phases.into_iter().flatten().next()?))
         };
         let is_electing = lanes.iter().filter_map(since_campaign).any(|elapsed| elapsed < CAMPAIGN);
@@ -92,17 +96,29 @@ fn slow_speed(view: &View, timeline: &Timeline) -> Option<Speed> {
     let live_nodes = || view.control.iter().filter(|node| node.health != Health::Crashed);
     let has_leader = live_nodes().any(|node| node.replica.role == Role::Leader && !node.stale);
     // Do not slow down the first election of a run with tasks: the viewer is waiting for the tasks.
-    let is_first_election =
-        !timeline.marks().iter().any(|notable| notable.kind == MarkKind::Elected && notable.seq < view.next);
-    if view.control.len() < 2 || has_leader || (is_first_election && !view.classes.is_empty()) || !can_elect(view) {
+    let is_first_election = !timeline
+        .marks()
+        .iter()
+        .any(|notable| notable.kind == MarkKind::Elected && notable.seq < view.next);
+    if view.control.len() < 2
+        || has_leader
+        || (is_first_election && !view.classes.is_empty())
+        || !can_elect(view)
+    {
         return None;
     }
-    let timeout = live_nodes().filter_map(|node| node.election.map(|timer| timer.due.since(timer.set))).min()?;
+    let timeout = live_nodes()
+        .filter_map(|node| node.election.map(|timer| timer.due.since(timer.set)))
+        .min()?;
     // After a split vote the candidates only wait for their timers.
     let has_activity = live_nodes().any(|node| node.unsynced > 0)
-        || view.messages.iter().any(|it| matches!((it.from, it.to), (Site::Control(_), Site::Control(_))));
-    let is_voting =
-        has_activity && live_nodes().any(|node| matches!(node.replica.role, Role::Candidate | Role::PreCandidate));
+        || view
+            .messages
+            .iter()
+            .any(|it| matches!((it.from, it.to), (Site::Control(_), Site::Control(_))));
+    let is_voting = has_activity
+        && live_nodes()
+            .any(|node| matches!(node.replica.role, Role::Candidate | Role::PreCandidate));
     Some(Speed::for_playback_time(timeout, if is_voting { VOTING_US } else { WAITING_US }))
 }
 

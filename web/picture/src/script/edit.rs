@@ -57,7 +57,12 @@ fn new_line(indent: &str, before: &str, after: &str, selection: Range<usize>) ->
 }
 
 /// Applies `shift` to each line that the selection touches. The first such line begins at `start`.
-fn shift_lines(source: &str, start: usize, selection: Range<usize>, shift: fn(&str) -> String) -> Edit {
+fn shift_lines(
+    source: &str,
+    start: usize,
+    selection: Range<usize>,
+    shift: fn(&str) -> String,
+) -> Edit {
     let last = selection.end - usize::from(source[selection.clone()].ends_with('\n'));
     let end = source[last..].find('\n').map_or(source.len(), |end| last + end);
     let text = source[start..end].split('\n').map(shift).collect::<Vec<_>>().join("\n");
@@ -76,20 +81,33 @@ pub fn fault_range(source: &str, fault: &Fault) -> Option<Range<usize>> {
     let line_index = (fault.line as usize).checked_sub(1)?;
     let start: usize = source.split('\n').take(line_index).map(|line| line.len() + 1).sum();
     let line = source.split('\n').nth(line_index)?;
-    let column = line.char_indices().nth((fault.column as usize).saturating_sub(1)).map_or(line.len(), |it| it.0);
+    let column = line
+        .char_indices()
+        .nth((fault.column as usize).saturating_sub(1))
+        .map_or(line.len(), |it| it.0);
     let (offset, length) = match &fault.fix {
         Some((misspelled, _)) => {
-            let joins = |left: &str, right: &str| left.ends_with(is_word) && right.starts_with(is_word);
+            let joins =
+                |left: &str, right: &str| left.ends_with(is_word) && right.starts_with(is_word);
             let is_whole_word = |offset: &usize| {
-                !joins(&line[..*offset], misspelled) && !joins(misspelled, &line[offset + misspelled.len()..])
+                !joins(&line[..*offset], misspelled)
+                    && !joins(misspelled, &line[offset + misspelled.len()..])
             };
-            let offsets = line.match_indices(misspelled.as_str()).map(|(offset, _)| offset).filter(is_whole_word);
+            let offsets = line
+                .match_indices(misspelled.as_str())
+                .map(|(offset, _)| offset)
+                .filter(is_whole_word);
             (offsets.min_by_key(|offset| offset.abs_diff(column))?, misspelled.len())
         }
         None if fault.column == 0 => return None,
         None => {
             let rest = &line[column..];
-            (column, rest.find(|it| !is_word(it)).unwrap_or(rest.len()).max(rest.chars().next()?.len_utf8()))
+            (
+                column,
+                rest.find(|it| !is_word(it))
+                    .unwrap_or(rest.len())
+                    .max(rest.chars().next()?.len_utf8()),
+            )
         }
     };
     Some(start + offset..start + offset + length)
@@ -155,7 +173,10 @@ mod tests {
         let fault = |line| Fault::new(line, "").fixing("wor", Some("work"));
         let source = "// 等 wor\nworth + task.wor";
         assert_eq!(fix(source, &fault(2)).unwrap().apply(source), "// 等 wor\nworth + task.work");
-        assert_eq!([fix("worth", &fault(1)), fix(source, &fault(3)), fix(source, &fault(0))], [None, None, None]);
+        assert_eq!(
+            [fix("worth", &fault(1)), fix(source, &fault(3)), fix(source, &fault(0))],
+            [None, None, None]
+        );
     }
 
     #[test]

@@ -94,9 +94,12 @@ const fn count(label: Text, metric: &'static str) -> Measure {
     Measure { label, is_time: false, metric }
 }
 
-const WAITS: &[Measure] = &[time(Text::RivalMeanWait, "all.wait.mean"), time(Text::RivalLongestWait, "all.wait.max")];
-const TURNAROUNDS: &[Measure] =
-    &[time(Text::RivalMeanTurnaround, "all.turnaround.mean"), time(Text::RivalTail, "all.turnaround.p99")];
+const WAITS: &[Measure] =
+    &[time(Text::RivalMeanWait, "all.wait.mean"), time(Text::RivalLongestWait, "all.wait.max")];
+const TURNAROUNDS: &[Measure] = &[
+    time(Text::RivalMeanTurnaround, "all.turnaround.mean"),
+    time(Text::RivalTail, "all.turnaround.p99"),
+];
 const REQUESTS: &[Measure] = &[
     count(Text::RivalFailed, "clients.failed"),
     count(Text::RivalAttempts, "clients.amplification"),
@@ -179,15 +182,22 @@ impl Rivals {
             rows.iter().find(|row| row.author == author && *row.config == *config).cloned()
         };
         let row = |author, config: RunConfig| {
-            earlier_row(author, &config).unwrap_or_else(|| Row { author, outcome: None, config: Rc::new(config) })
+            earlier_row(author, &config).unwrap_or_else(|| Row {
+                author,
+                outcome: None,
+                config: Rc::new(config),
+            })
         };
         let builtin = rival_keys(role).iter().filter_map(|key| {
             let mut config = config.clone();
             config.scenario.policies = with_builtin(&config.scenario.policies, role, key)?;
             Some(row(ScheduleAuthor::Builtin(key), config))
         });
-        let mut rows: Vec<_> = [row(ScheduleAuthor::UserScript, config.clone())].into_iter().chain(builtin).collect();
-        rows.extend(rows.get(1).and_then(|simplest| earlier_row(ScheduleAuthor::Optimum, &simplest.config)));
+        let mut rows: Vec<_> =
+            [row(ScheduleAuthor::UserScript, config.clone())].into_iter().chain(builtin).collect();
+        rows.extend(
+            rows.get(1).and_then(|simplest| earlier_row(ScheduleAuthor::Optimum, &simplest.config)),
+        );
         Self { role, rows, running: None }
     }
 
@@ -195,8 +205,13 @@ impl Rivals {
     pub fn work(&mut self, mut is_out_of_time: impl FnMut() -> bool) -> bool {
         while let Some(index) = self.rows.iter().position(|row| row.outcome.is_none()) {
             let config = Rc::clone(&self.rows[index].config);
-            let start_run =
-                || Some((Session::from_config_with_event_limit(RunConfig::clone(&config), EVENTS_MAX).ok()?, 0));
+            let start_run = || {
+                Some((
+                    Session::from_config_with_event_limit(RunConfig::clone(&config), EVENTS_MAX)
+                        .ok()?,
+                    0,
+                ))
+            };
             let Some((mut session, steps)) = self.running.take().or_else(start_run) else {
                 // The scenario does not allow this policy.
                 self.rows.remove(index);
@@ -204,9 +219,14 @@ impl Rivals {
             };
             if session.advance(Time::NEVER, BATCH) || session.is_over() {
                 let outcome = outcome(&session, self.role);
-                let is_fcfs = self.role == Role::Queue && self.rows[index].author == ScheduleAuthor::Builtin("fcfs");
+                let is_fcfs = self.role == Role::Queue
+                    && self.rows[index].author == ScheduleAuthor::Builtin("fcfs");
                 let best = is_fcfs.then(|| optimum(&session, &outcome)).flatten();
-                self.rows.extend(best.map(|best| Row { author: ScheduleAuthor::Optimum, outcome: Some(best), config }));
+                self.rows.extend(best.map(|best| Row {
+                    author: ScheduleAuthor::Optimum,
+                    outcome: Some(best),
+                    config,
+                }));
                 self.rows[index].outcome = Some(outcome);
             } else if steps >= STEPS_MAX {
                 self.rows[index].outcome = Some(Outcome::TooLong);
@@ -226,7 +246,9 @@ fn outcome(session: &Session, role: Role) -> Outcome {
         return Outcome::Halted(halt.fault.clone());
     }
     let view = session.view();
-    let value = |measure: &Measure| expect::measured(&view, session.world(), &measure.metric_in(session.scenario()));
+    let value = |measure: &Measure| {
+        expect::measured(&view, session.world(), &measure.metric_in(session.scenario()))
+    };
     let values = measures(role).iter().map(value).collect();
     let is_small = role == Role::Queue && view.tally.arrived <= JOBS_MAX as u64;
     Outcome::Done {
@@ -239,13 +261,22 @@ fn outcome(session: &Session, role: Role) -> Outcome {
 /// Returns the run's Gantt bars, or `None` if tasks overlap or there are too many bars.
 fn bars(session: &Session) -> Option<Vec<Bar>> {
     let mut bars: Vec<Bar> = Vec::new();
-    for span in session.spans().iter().filter(|span| span.stretch == TaskPhase::Run && span.end != Some(span.start)) {
+    for span in session
+        .spans()
+        .iter()
+        .filter(|span| span.stretch == TaskPhase::Run && span.end != Some(span.start))
+    {
         let end = span.end.unwrap_or(session.now());
         let is_full = bars.len() == BARS_MAX;
         match bars.last_mut() {
             Some(last) if last.end > span.start || is_full => return None,
             Some(last) if last.task == span.task && last.end == span.start => last.end = end,
-            _ => bars.push(Bar { task: span.task, name: session.task_name(span.task), start: span.start, end }),
+            _ => bars.push(Bar {
+                task: span.task,
+                name: session.task_name(span.task),
+                start: span.start,
+                end,
+            }),
         }
     }
     Some(bars)
@@ -256,12 +287,15 @@ fn optimum(session: &Session, fcfs_outcome: &Outcome) -> Option<Outcome> {
     let Outcome::Done { bars, work, .. } = fcfs_outcome else { return None };
     let scenario = session.scenario();
     let view = session.view();
-    let tasks_are_independent = scenario
-        .workload
-        .iter()
-        .all(|source| source.clients.is_none() && source.tasks.iter().all(|task| task.after.is_empty()));
+    let tasks_are_independent = scenario.workload.iter().all(|source| {
+        source.clients.is_none() && source.tasks.iter().all(|task| task.after.is_empty())
+    });
     let has_one_processor = matches!(&view.workers[..], [only] if only.capacity[0] <= 1.0);
-    if !tasks_are_independent || !has_one_processor || !scenario.script.is_empty() || bars.is_empty() {
+    if !tasks_are_independent
+        || !has_one_processor
+        || !scenario.script.is_empty()
+        || bars.is_empty()
+    {
         return None;
     }
     let mut jobs = Vec::new();
@@ -277,8 +311,11 @@ fn optimum(session: &Session, fcfs_outcome: &Outcome) -> Option<Outcome> {
     let starts = least_wait(&jobs).filter(|starts| starts.len() as u64 == view.tally.arrived)?;
     let waits = || starts.iter().zip(&jobs).map(|(start, job)| start.since(job.release));
     let mean = waits().sum::<Duration>().as_secs_f64() / jobs.len() as f64;
-    let reschedule =
-        |((bar, start), job): ((&Bar, &Time), &Job)| Bar { start: *start, end: *start + job.length, ..bar.clone() };
+    let reschedule = |((bar, start), job): ((&Bar, &Time), &Job)| Bar {
+        start: *start,
+        end: *start + job.length,
+        ..bar.clone()
+    };
     Some(Outcome::Done {
         values: vec![Some(mean), waits().max().map(Duration::as_secs_f64)],
         bars: bars.iter().zip(&starts).zip(&jobs).map(reschedule).collect(),

@@ -26,8 +26,7 @@ pub struct Token<'a> {
     pub text: &'a str,
 }
 
-const KEYWORDS: &str =
-    "fn let const if else switch for in while loop do until break continue return throw try catch this";
+const KEYWORDS: &str = "fn let const if else switch for in while loop do until break continue return throw try catch this";
 
 /// Returns the tokens of each line of `source`.
 pub fn lines(source: &str) -> Vec<Vec<Token<'_>>> {
@@ -55,10 +54,16 @@ pub fn is_word(character: char) -> bool {
 
 /// Returns the kind and the length in bytes of the token at the start of `rest`.
 fn token(first: char, rest: &str, before: &str) -> (Kind, usize) {
-    let length_while = |predicate: fn(char) -> bool| rest.find(|character| !predicate(character)).unwrap_or(rest.len());
+    let length_while = |predicate: fn(char) -> bool| {
+        rest.find(|character| !predicate(character)).unwrap_or(rest.len())
+    };
     match first {
-        '/' if rest.starts_with("//") => (Kind::Comment, length_while(|character| character != '\n')),
-        '/' if rest.starts_with("/*") => (Kind::Comment, rest[2..].find("*/").map_or(rest.len(), |end| end + 4)),
+        '/' if rest.starts_with("//") => {
+            (Kind::Comment, length_while(|character| character != '\n'))
+        }
+        '/' if rest.starts_with("/*") => {
+            (Kind::Comment, rest[2..].find("*/").map_or(rest.len(), |end| end + 4))
+        }
         '"' | '\'' | '`' => (Kind::Literal, string_length(first, rest)),
         _ if first.is_whitespace() => (Kind::Plain, length_while(char::is_whitespace)),
         _ if is_word(first) => {
@@ -106,12 +111,19 @@ mod tests {
             Kind::Plain => token.text.to_owned(),
             kind => format!("{}[{}]", &format!("{kind:?}")[..1], token.text),
         };
-        lines(source).iter().map(|line| line.iter().map(token).collect::<String>()).collect::<Vec<_>>().join("\n")
+        lines(source)
+            .iter()
+            .map(|line| line.iter().map(token).collect::<String>())
+            .collect::<Vec<_>>()
+            .join("\n")
     }
 
     #[test]
     fn tokens_have_their_kinds() {
-        assert_eq!(marked("fn f(t) { t.work * 2 } // if"), "K[fn] f(t) { t.F[work] * L[2] } C[// if]");
+        assert_eq!(
+            marked("fn f(t) { t.work * 2 } // if"),
+            "K[fn] f(t) { t.F[work] * L[2] } C[// if]"
+        );
         assert_eq!(marked("for i in 0..n { 1.5 }"), "K[for] i K[in] L[0]..n { L[1]L[.]L[5] }");
         assert_eq!(marked(r#""a\"// b" iffy"#), r#"L["a\"// b"] iffy"#);
         assert_eq!(marked("/* a\nb */ \"open\nlet"), "C[/* a]\nC[b */] L[\"open]\nK[let]");
@@ -120,7 +132,9 @@ mod tests {
     #[test]
     fn tokens_concatenate_to_the_source() {
         for source in ["", "\n\n", "/*/", "'", "`a\n\n", "等待 “x” 😀.é\t1.", "\"\\"] {
-            let texts = lines(source).into_iter().map(|line| line.iter().map(|token| token.text).collect::<String>());
+            let texts = lines(source)
+                .into_iter()
+                .map(|line| line.iter().map(|token| token.text).collect::<String>());
             assert_eq!(texts.collect::<Vec<_>>().join("\n"), source);
         }
     }

@@ -24,10 +24,14 @@ pub fn judgement(lang: Lang, judged: &Judged) -> String {
     // A value that misses its bound must not look equal to it.
     let is_distinguishable = |digits: &u32| {
         let formatted = |value: Option<f64>| value.map(|value| format_trimmed(value, *digits));
-        judged.passed || [judged.min, judged.max].into_iter().all(|bound| formatted(bound) != formatted(judged.value))
+        judged.passed
+            || [judged.min, judged.max]
+                .into_iter()
+                .all(|bound| formatted(bound) != formatted(judged.value))
     };
     let digits = (3..9).find(is_distinguishable).unwrap_or(3);
-    let [value, min, max] = [judged.value, judged.min, judged.max].map(|it| it.map(|it| format_trimmed(it, digits)));
+    let [value, min, max] =
+        [judged.value, judged.min, judged.max].map(|it| it.map(|it| format_trimmed(it, digits)));
     let bound = match (min, max) {
         (Some(min), Some(max)) if min == max => min,
         (Some(min), Some(max)) => lang.fill(Text::CodeBetween, &[&min, &max]),
@@ -53,7 +57,8 @@ impl Row {
 impl Rivals {
     /// Returns the work totals of `row` if it leaves far more unfinished than another row. Its times then cover only the finished tasks, so it cannot win.
     pub fn shortfall(&self, row: &Row) -> Option<Work> {
-        let totals: Vec<_> = [row.work()?].into_iter().chain(self.rows.iter().filter_map(Row::work)).collect();
+        let totals: Vec<_> =
+            [row.work()?].into_iter().chain(self.rows.iter().filter_map(Row::work)).collect();
         shortfalls(&totals)[0]
     }
 
@@ -68,21 +73,30 @@ impl Rivals {
 
     /// Returns a sentence on how the script performed, or `None` until all runs have finished.
     pub fn verdict(&self, lang: Lang) -> Option<String> {
-        let script_row = self.rows.first().filter(|_| self.rows.iter().all(|row| row.outcome.is_some()))?;
+        let script_row =
+            self.rows.first().filter(|_| self.rows.iter().all(|row| row.outcome.is_some()))?;
         match &script_row.outcome {
-            Some(Outcome::Halted(fault)) => return Some(lang.fill(Text::RivalHalts, &[&fault_sentence(lang, fault)])),
+            Some(Outcome::Halted(fault)) => {
+                return Some(lang.fill(Text::RivalHalts, &[&fault_sentence(lang, fault)]));
+            }
             Some(Outcome::TooLong) => return Some(lang.translate(Text::RivalTooLong).to_owned()),
             _ => {}
         }
         if let Some(work) = self.shortfall(script_row) {
-            return Some(
-                lang.fill(Text::RivalUndone, &[&format_trimmed(work.undone, 0), &format_trimmed(work.offered, 0)]),
-            );
+            return Some(lang.fill(
+                Text::RivalUndone,
+                &[&format_trimmed(work.undone, 0), &format_trimmed(work.offered, 0)],
+            ));
         }
         let name = |row: &Row| row.author.name(self.role, lang);
-        let builtin =
-            || self.rows.iter().filter(|row| matches!(row.author, ScheduleAuthor::Builtin(_)) && row.work().is_some());
-        if let Some(equal_row) = builtin().find(|row| self.changes(lang, row, script_row).is_empty()) {
+        let builtin = || {
+            self.rows.iter().filter(|row| {
+                matches!(row.author, ScheduleAuthor::Builtin(_)) && row.work().is_some()
+            })
+        };
+        if let Some(equal_row) =
+            builtin().find(|row| self.changes(lang, row, script_row).is_empty())
+        {
             return Some(lang.fill(Text::RivalSame, &[name(equal_row)]));
         }
         let rival = builtin().take(2).last()?;
@@ -94,8 +108,9 @@ impl Rivals {
     fn changes(&self, lang: Lang, from: &Row, to: &Row) -> Vec<String> {
         let change = |(index, measure): (usize, &Measure)| {
             let values = [from.value(index), to.value(index)];
-            let [old, new] =
-                values.map(|value| value.map_or_else(|| "–".to_owned(), |value| format_value(measure, value)));
+            let [old, new] = values.map(|value| {
+                value.map_or_else(|| "–".to_owned(), |value| format_value(measure, value))
+            });
             let text = if values[1] < values[0] { Text::RivalFalls } else { Text::RivalRises };
             (old != new).then(|| lang.fill(text, &[lang.translate(measure.label), &old, &new]))
         };
@@ -111,14 +126,19 @@ mod tests {
     use switchyard::script::{Role, Script};
 
     fn finished(scenario: &Scenario, role: Role, source: &str) -> Rivals {
-        let mut rivals = Rivals::new(&scenario.scripted(role, Script::new(source)).into(), role, None);
+        let mut rivals =
+            Rivals::new(&scenario.scripted(role, Script::new(source)).into(), role, None);
         assert!(rivals.verdict(Lang::En).is_none());
         assert!(rivals.work(|| false));
         rivals
     }
 
     fn queue(key: &str) -> Rivals {
-        finished(&sample_scenario(Role::Queue).0, Role::Queue, &format!("fn key(task, now) {{\n{key}\n}}"))
+        finished(
+            &sample_scenario(Role::Queue).0,
+            Role::Queue,
+            &format!("fn key(task, now) {{\n{key}\n}}"),
+        )
     }
 
     #[test]
@@ -127,10 +147,17 @@ mod tests {
         let rivals = queue("task.work");
         let cell = |row: &Row, index| {
             let mark = if rivals.is_best(row, index) { "*" } else { "" };
-            format!("{mark}{}", format_value(&measures(Role::Queue)[index], row.value(index).unwrap()))
+            format!(
+                "{mark}{}",
+                format_value(&measures(Role::Queue)[index], row.value(index).unwrap())
+            )
         };
-        let rows: Vec<_> = rivals.rows.iter().map(|row| format!("{}, {}", cell(row, 0), cell(row, 1))).collect();
-        assert_eq!(rows, ["5.6 s, 20 s", "10.3 s, *15 s", "5.6 s, 20 s", "*4.5 s, 20 s", "5.1 s, 21 s"]);
+        let rows: Vec<_> =
+            rivals.rows.iter().map(|row| format!("{}, {}", cell(row, 0), cell(row, 1))).collect();
+        assert_eq!(
+            rows,
+            ["5.6 s, 20 s", "10.3 s, *15 s", "5.6 s, 20 s", "*4.5 s, 20 s", "5.1 s, 21 s"]
+        );
         assert_eq!(rivals.rows[4].author, ScheduleAuthor::Optimum);
     }
 
@@ -138,7 +165,10 @@ mod tests {
     fn verdict_names_an_equal_policy_a_difference_or_an_error() {
         switchyard_script::install();
         let verdict = |key| queue(key).verdict(Lang::En).unwrap();
-        assert_eq!(verdict("task.work"), "Your policy has the same figures as “Shortest job first”.");
+        assert_eq!(
+            verdict("task.work"),
+            "Your policy has the same figures as “Shortest job first”."
+        );
         assert_eq!(
             verdict("if now - task.arrival > 10 { task.arrival - now } else { task.work }"),
             "Against “Shortest job first”: mean wait rises from 5.6 s to 7.9 s; longest wait falls from 20 s to 13 s."
@@ -160,18 +190,26 @@ mod tests {
             judgement(Lang::En, &judged)
         };
         assert_eq!(describe(10.25, None, Some(5.625)), "Measured 10.25, required at most 5.625.");
-        assert_eq!(describe(0.99996, Some(1.0), Some(2.0)), "Measured 0.99996, required from 1 to 2.");
+        assert_eq!(
+            describe(0.99996, Some(1.0), Some(2.0)),
+            "Measured 0.99996, required from 1 to 2."
+        );
     }
 
     #[test]
     fn every_role_has_rivals_with_all_their_values() {
         switchyard_script::install();
         for role in Role::ALL {
-            let rivals = finished(&sample_scenario(role).0, role, role.examples().next().unwrap().source);
+            let rivals =
+                finished(&sample_scenario(role).0, role, role.examples().next().unwrap().source);
             assert!(rivals.rows.len() > crate::script::rivals::rival_keys(role).len(), "{role:?}");
             for row in &rivals.rows {
                 assert!(!row.author.name(role, Lang::Zh).is_ascii(), "{:?}", row.author);
-                assert!((0..measures(role).len()).all(|index| row.value(index).is_some()), "{:?}", row.author);
+                assert!(
+                    (0..measures(role).len()).all(|index| row.value(index).is_some()),
+                    "{:?}",
+                    row.author
+                );
             }
         }
     }
@@ -179,7 +217,9 @@ mod tests {
     #[test]
     fn an_edit_runs_only_the_script_again() {
         switchyard_script::install();
-        let scenario = sample_scenario(Role::Queue).0.scripted(Role::Queue, Script::new("fn key(task, now) { 1 }"));
+        let scenario = sample_scenario(Role::Queue)
+            .0
+            .scripted(Role::Queue, Script::new("fn key(task, now) { 1 }"));
         let rerun = Rivals::new(&scenario.into(), Role::Queue, Some(&queue("task.work")));
         let has_outcome: Vec<_> = rerun.rows.iter().map(|row| row.outcome.is_some()).collect();
         assert_eq!(has_outcome, [false, true, true, true, true]);
@@ -188,7 +228,9 @@ mod tests {
     #[test]
     fn there_is_no_optimum_outside_its_model() {
         switchyard_script::install();
-        for (path, value) in [("nodes.0.cpu", "2"), ("script", "[{at: 2s, pause: cpu}, {at: 3s, resume: cpu}]")] {
+        for (path, value) in
+            [("nodes.0.cpu", "2"), ("script", "[{at: 2s, pause: cpu}, {at: 3s, resume: cpu}]")]
+        {
             let scenario = sample_scenario(Role::Queue).0.with(&[(path, value)]).unwrap();
             let rivals = finished(&scenario, Role::Queue, "fn key(task, now) { 1 }");
             assert!(rivals.rows.iter().all(|row| row.author != ScheduleAuthor::Optimum), "{path}");

@@ -39,7 +39,10 @@ pub fn card(
         Health::Paused => {
             let mut left = x + 10.0;
             while left < x + width - 8.0 {
-                svg.line([left, y + 3.0, left, y + height - 3.0], Style::line(Colour::Strong, 4.0).opacity(0.16));
+                svg.line(
+                    [left, y + 3.0, left, y + height - 3.0],
+                    Style::line(Colour::Strong, 4.0).opacity(0.16),
+                );
                 left += 14.0;
             }
         }
@@ -58,8 +61,11 @@ pub fn card(
         }
         _ => {}
     }
-    let edge =
-        if is_unavailable { Style::line(Colour::Strong, 1.0).dash("4 3") } else { Style::line(Colour::Line, 1.0) };
+    let edge = if is_unavailable {
+        Style::line(Colour::Strong, 1.0).dash("4 3")
+    } else {
+        Style::line(Colour::Line, 1.0)
+    };
     svg.rect([x, y, width, height], 12.0, edge);
     header(svg, lang, model, condition, rect);
     let opacity = if condition == "crashed" { 0.45 } else { 1.0 };
@@ -72,7 +78,12 @@ pub fn card(
     }
     let gauges_height = model.used_percent.iter().flatten().count() as f64 * 8.0;
     if containers_only {
-        container_list(svg, lang, model, [left, y + 34.0, inner_width, height - 34.0 - gauges_height - 12.0]);
+        container_list(
+            svg,
+            lang,
+            model,
+            [left, y + 34.0, inner_width, height - 34.0 - gauges_height - 12.0],
+        );
         return gauges(svg, model, [left, y + height - gauges_height - 3.0, inner_width], opacity);
     }
     let has_containers = model.container_count.is_some_and(|count| count > 0);
@@ -119,9 +130,12 @@ fn header(svg: &mut SvgBuilder, lang: Lang, model: &WorkerModel, condition: &str
     let left = rect.x + pad;
     let right = rect.x + rect.width - pad;
     let baseline = rect.y + if is_compact { 17.0 } else { 22.0 };
-    let name = truncate(&model.name, 13.0, (rect.width - 2.0 * pad) * if is_compact { 1.0 } else { 0.55 });
-    let state_width =
-        right - left - text_fit::width_of(&name, 13.0) - if model.unreachable_label.is_some() { 26.0 } else { 8.0 };
+    let name =
+        truncate(&model.name, 13.0, (rect.width - 2.0 * pad) * if is_compact { 1.0 } else { 0.55 });
+    let state_width = right
+        - left
+        - text_fit::width_of(&name, 13.0)
+        - if model.unreachable_label.is_some() { 26.0 } else { 8.0 };
     svg.text(left, baseline, TextStyle::new(13.0, Colour::Text).bold(), &name);
     let is_unavailable = matches!(condition, "crashed" | "suspected");
     let sign = match condition {
@@ -129,9 +143,16 @@ fn header(svg: &mut SvgBuilder, lang: Lang, model: &WorkerModel, condition: &str
         "suspected" => "? ",
         _ => "",
     };
-    let state = if is_compact { sign.trim().to_owned() } else { format!("{sign}{}", model.state_label(lang)) };
-    let style =
-        if is_unavailable { TextStyle::new(12.0, Colour::Bad).bold() } else { TextStyle::new(12.0, Colour::Soft) };
+    let state = if is_compact {
+        sign.trim().to_owned()
+    } else {
+        format!("{sign}{}", model.state_label(lang))
+    };
+    let style = if is_unavailable {
+        TextStyle::new(12.0, Colour::Bad).bold()
+    } else {
+        TextStyle::new(12.0, Colour::Soft)
+    };
     let end = if model.unreachable_label.is_some() { right - 18.0 } else { right };
     svg.text(end, baseline, style.end(), &truncate(&state, 12.0, state_width));
     if model.unreachable_label.is_some() {
@@ -147,16 +168,27 @@ pub fn partition_mark(svg: &mut SvgBuilder, [x, y]: [f64; 2]) {
 }
 
 /// Draws a progress bar for each running task.
-fn bars(svg: &mut SvgBuilder, model: &WorkerModel, worker: &WorkerView, [x, y, width, height]: [f64; 4], opacity: f64) {
+fn bars(
+    svg: &mut SvgBuilder,
+    model: &WorkerModel,
+    worker: &WorkerView,
+    [x, y, width, height]: [f64; 4],
+    opacity: f64,
+) {
     let count = model.running.len();
     if count == 0 {
-        svg.rect([x, y, width, height], 4.0, Style::line(Colour::Strong, 1.0).dash("3 3").opacity(0.4 * opacity));
+        svg.rect(
+            [x, y, width, height],
+            4.0,
+            Style::line(Colour::Strong, 1.0).dash("3 3").opacity(0.4 * opacity),
+        );
         return;
     }
     let bar_height = (height - (count - 1) as f64 * 2.0) / count as f64;
     for (index, run) in model.running.iter().enumerate() {
         let task = worker.running.iter().find(|task| task.id == run.id);
-        let progress = task.map_or(1.0, |task| 1.0 - task.remaining.0 as f64 / task.work.0.max(1) as f64);
+        let progress =
+            task.map_or(1.0, |task| 1.0 - task.remaining.0 as f64 / task.work.0.max(1) as f64);
         let top = y + index as f64 * (bar_height + 2.0);
         let colour = Colour::class(run.class);
         svg.rect(
@@ -167,7 +199,11 @@ fn bars(svg: &mut SvgBuilder, model: &WorkerModel, worker: &WorkerView, [x, y, w
         let filled_width = width * progress.clamp(0.0, 1.0);
         if filled_width >= 0.5 {
             let radius = (bar_height.min(8.0) / 2.0).min(filled_width / 2.0);
-            svg.rect([x, top, filled_width, bar_height], radius, Style::fill(colour).opacity(opacity));
+            svg.rect(
+                [x, top, filled_width, bar_height],
+                radius,
+                Style::fill(colour).opacity(opacity),
+            );
         }
     }
 }
@@ -183,7 +219,8 @@ fn queue_slots(
     legend: &mut Legend,
 ) {
     let capacity = ((width / 17.0) as usize).max(1);
-    let overflows = model.waiting_count > model.waiting.len() || model.waiting.len() + model.blocked.len() > capacity;
+    let overflows = model.waiting_count > model.waiting.len()
+        || model.waiting.len() + model.blocked.len() > capacity;
     let capacity = if overflows { capacity.saturating_sub(2) } else { capacity };
     let mut index = 0;
     let middle = |index: usize| [x + 6.0 + index as f64 * 17.0, y];
@@ -198,10 +235,15 @@ fn queue_slots(
         add_to_legend(legend, lang, Symbol::Hollow(blocked.class), Text::DoingIo);
         index += 1;
     }
-    let hidden_count = model.waiting_count + model.blocked.len() - index.min(model.waiting_count + model.blocked.len());
+    let hidden_count = model.waiting_count + model.blocked.len()
+        - index.min(model.waiting_count + model.blocked.len());
     for free in index..model.slots.min(capacity) {
         let [x, y] = middle(free);
-        svg.rect([x - 5.5, y - 5.5, 11.0, 11.0], 3.0, Style::line(Colour::Strong, 1.0).opacity(0.35 * opacity));
+        svg.rect(
+            [x - 5.5, y - 5.5, 11.0, 11.0],
+            3.0,
+            Style::line(Colour::Strong, 1.0).opacity(0.35 * opacity),
+        );
     }
     if hidden_count > 0 && overflows {
         let text = lang.fill(Text::MoreTasks, &[&hidden_count.to_string()]);
@@ -210,7 +252,13 @@ fn queue_slots(
 }
 
 /// Draws a waiting task, with a red outline that thickens as the task waits longer.
-pub fn task(svg: &mut SvgBuilder, waiting: &Chip, [x, y]: [f64; 2], lang: Lang, legend: &mut Legend) {
+pub fn task(
+    svg: &mut SvgBuilder,
+    waiting: &Chip,
+    [x, y]: [f64; 2],
+    lang: Lang,
+    legend: &mut Legend,
+) {
     if waiting.age == Chip::ABANDONED {
         svg.line([x - 5.0, y + 5.0, x + 5.0, y - 5.0], Style::line(Colour::Strong, 1.5));
         return svg.rect([x - 5.5, y - 5.5, 11.0, 11.0], 3.0, Style::line(Colour::Strong, 1.5));
@@ -218,19 +266,30 @@ pub fn task(svg: &mut SvgBuilder, waiting: &Chip, [x, y]: [f64; 2], lang: Lang, 
     if waiting.age > 0 {
         let (padding, line_width) = if waiting.age > 1 { (2.4, 2.2) } else { (2.0, 1.0) };
         let side = 12.0 + 2.0 * padding;
-        svg.rect([x - side / 2.0, y - side / 2.0, side, side], 4.5, Style::line(Colour::Bad, line_width));
+        svg.rect(
+            [x - side / 2.0, y - side / 2.0, side, side],
+            4.5,
+            Style::line(Colour::Bad, line_width),
+        );
         add_to_legend(legend, lang, Symbol::Aged(waiting.class), Text::WaitsLong);
     }
     chip(svg, waiting.class, [x, y], if waiting.age > 0 { 10.5 } else { 12.0 }, Style::fill);
 }
 
 /// Draws a box for each container, styled by its service and status.
-fn container_boxes(svg: &mut SvgBuilder, lang: Lang, model: &WorkerModel, [x, y]: [f64; 2], width: f64) {
+fn container_boxes(
+    svg: &mut SvgBuilder,
+    lang: Lang,
+    model: &WorkerModel,
+    [x, y]: [f64; 2],
+    width: f64,
+) {
     let capacity = ((width / 17.0) as usize).saturating_sub(2).max(1);
     for (index, entry) in model.containers.iter().take(capacity).enumerate() {
         container(svg, entry.status, entry.service, [x + index as f64 * 17.0, y]);
     }
-    let hidden_count = model.container_count.unwrap_or(0).saturating_sub(capacity.min(model.containers.len()));
+    let hidden_count =
+        model.container_count.unwrap_or(0).saturating_sub(capacity.min(model.containers.len()));
     if hidden_count > 0 {
         let text = lang.fill(Text::MoreTasks, &[&hidden_count.to_string()]);
         svg.text(x + capacity as f64 * 17.0, y + 10.0, TextStyle::new(11.0, Colour::Soft), &text);
@@ -238,14 +297,24 @@ fn container_boxes(svg: &mut SvgBuilder, lang: Lang, model: &WorkerModel, [x, y]
 }
 
 /// Draws one line per container with its name, followed by the number of containers that do not fit.
-fn container_list(svg: &mut SvgBuilder, lang: Lang, model: &WorkerModel, [x, y, width, height]: [f64; 4]) {
+fn container_list(
+    svg: &mut SvgBuilder,
+    lang: Lang,
+    model: &WorkerModel,
+    [x, y, width, height]: [f64; 4],
+) {
     let rows = ((height / 17.0) as usize).max(1);
     let count = model.container_count.unwrap_or(0);
     let shown = if count > rows { rows - 1 } else { rows };
     for (index, entry) in model.containers.iter().take(shown).enumerate() {
         let top = y + index as f64 * 17.0;
         container(svg, entry.status, entry.service, [x, top]);
-        svg.text(x + 19.0, top + 10.2, TextStyle::new(12.0, Colour::Text), &truncate(&entry.name, 12.0, width - 19.0));
+        svg.text(
+            x + 19.0,
+            top + 10.2,
+            TextStyle::new(12.0, Colour::Text),
+            &truncate(&entry.name, 12.0, width - 19.0),
+        );
     }
     let hidden_count = count.saturating_sub(shown.min(model.containers.len()));
     if hidden_count > 0 {

@@ -41,7 +41,8 @@ pub enum DataExport {
 
 impl DataExport {
     /// All formats.
-    pub const ALL: [Self; 6] = [Self::Events, Self::Tasks, Self::Bars, Self::Metrics, Self::Shiviz, Self::Database];
+    pub const ALL: [Self; 6] =
+        [Self::Events, Self::Tasks, Self::Bars, Self::Metrics, Self::Shiviz, Self::Database];
 
     /// Returns the file name extension.
     pub fn extension(self) -> &'static str {
@@ -95,7 +96,8 @@ impl ExportRequest {
     pub fn render(self) -> Result<String, String> {
         let (session, at) = self.session()?;
         if let Some(data) = DataExport::ALL.into_iter().find(|data| data.extension() == self.what) {
-            return export_data(data, &session, at, Lang::from_tag(&self.lang)).map_err(|error| error.to_string());
+            return export_data(data, &session, at, Lang::from_tag(&self.lang))
+                .map_err(|error| error.to_string());
         }
         Ok(draw(&mut Player::from_session(session), at, &self.request()?))
     }
@@ -104,7 +106,10 @@ impl ExportRequest {
     ///
     /// # Errors
     /// Returns an error if the run cannot be opened or the kind of figure is unknown.
-    pub fn frames(self, times: impl Iterator<Item = Time>) -> Result<impl Iterator<Item = String>, String> {
+    pub fn frames(
+        self,
+        times: impl Iterator<Item = Time>,
+    ) -> Result<impl Iterator<Item = String>, String> {
         let mut player = Player::from_session(self.session()?.0);
         let request = self.request()?;
         Ok(times.map(move |at| draw(&mut player, at, &request)))
@@ -142,7 +147,8 @@ const STEPS: u64 = 1_000;
 /// Simulates the run up to `at` and returns its data in the format `data`.
 fn export_data(data: DataExport, session: &Session, at: Time, lang: Lang) -> io::Result<String> {
     let config = session.to_config();
-    let mut world = World::from_config(&config).map_err(|problem| io::Error::other(problem.to_string()))?;
+    let mut world =
+        World::from_config(&config).map_err(|problem| io::Error::other(problem.to_string()))?;
     let mut out = Vec::new();
     match data {
         DataExport::Events => {
@@ -171,17 +177,28 @@ fn export_data(data: DataExport, session: &Session, at: Time, lang: Lang) -> io:
             clocks.write(&world, &mut out)?;
         }
         DataExport::Database => {
-            return match save(config.as_scenario().and_then(builtin::key_of).unwrap_or("page"), &config, at) {
+            return match save(
+                config.as_scenario().and_then(builtin::key_of).unwrap_or("page"),
+                &config,
+                at,
+            ) {
                 Ok(file) => Ok(STANDARD.encode(file)),
                 Err(SaveFailure::Scenario(problem)) => Err(io::Error::other(problem.to_string())),
-                Err(SaveFailure::TooLong) => Err(io::Error::other(lang.translate(Text::DatabaseTooLong))),
+                Err(SaveFailure::TooLong) => {
+                    Err(io::Error::other(lang.translate(Text::DatabaseTooLong)))
+                }
             };
         }
     }
     String::from_utf8(out).map_err(io::Error::other)
 }
 
-fn run_in_batches<S: Sink>(world: &mut World, to: Time, sink: &mut S, mut after_batch: impl FnMut(&World, &mut S)) {
+fn run_in_batches<S: Sink>(
+    world: &mut World,
+    to: Time,
+    sink: &mut S,
+    mut after_batch: impl FnMut(&World, &mut S),
+) {
     while !world.run_some(to, STEPS, sink) {
         after_batch(world, sink);
     }
@@ -217,8 +234,10 @@ mod tests {
 
     #[test]
     fn clip_frame_equals_the_figure_at_its_time() {
-        let frames: Vec<_> =
-            export_request("stage").frames([Time(3_000_000), Time(4_000_000)].into_iter()).unwrap().collect();
+        let frames: Vec<_> = export_request("stage")
+            .frames([Time(3_000_000), Time(4_000_000)].into_iter())
+            .unwrap()
+            .collect();
         assert_eq!(frames[1], export_request("stage").render().unwrap());
         assert_ne!(frames[0], frames[1]);
     }
@@ -238,6 +257,10 @@ mod tests {
     #[test]
     fn unknown_format_and_invalid_link_are_rejected() {
         assert!(export_request("hologram").render().unwrap_err().contains("hologram"));
-        assert!(ExportRequest { run: "nonsense".to_owned(), ..export_request("stage") }.render().is_err());
+        assert!(
+            ExportRequest { run: "nonsense".to_owned(), ..export_request("stage") }
+                .render()
+                .is_err()
+        );
     }
 }

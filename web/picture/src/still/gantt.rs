@@ -18,14 +18,20 @@ pub fn gantt(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64
     let session = frame.session();
     let now = frame.view.now;
     if session.spans().is_empty() {
-        svg.text(MARGIN, TOP + 20.0, TextStyle::new(13.0, Colour::Soft), lang.translate(Text::NoSpans));
+        svg.text(
+            MARGIN,
+            TOP + 20.0,
+            TextStyle::new(13.0, Colour::Soft),
+            lang.translate(Text::NoSpans),
+        );
         return TOP + 40.0;
     }
     let (window, mut spans) = visible_spans(frame, session.spans());
     let rows = rows(&frame.view.workers, &spans);
     spans.retain(|span| span.start < now);
     let lanes = f64::from(lane_count(&rows));
-    let names_width = rows.iter().map(|row| width_of(&row.name, 12.0)).fold(24.0, f64::max).min(120.0) + 14.0;
+    let names_width =
+        rows.iter().map(|row| width_of(&row.name, 12.0)).fold(24.0, f64::max).min(120.0) + 14.0;
     let height = lanes * (360.0 / lanes).clamp(9.0, 26.0).floor();
     let area = Area::new(MARGIN + names_width, TOP, width - 2.0 * MARGIN - names_width, height);
     let scale = Scale::new(area, (window.from, window.to.min(now).max(window.from + Duration(1))));
@@ -42,7 +48,12 @@ pub fn gantt(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64
     }
     for span in spans {
         if span.outcome == Outcome::Lost {
-            add_to_legend(&mut legend, lang, Symbol::Stroke(Colour::Bad, "3 2"), Text::FigureLostRun);
+            add_to_legend(
+                &mut legend,
+                lang,
+                Symbol::Stroke(Colour::Bad, "3 2"),
+                Text::FigureLostRun,
+            );
         } else if span.stretch == TaskPhase::Io {
             add_to_legend(&mut legend, lang, Symbol::Hollow(span.class.0), Text::DoingIo);
         }

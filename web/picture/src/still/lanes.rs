@@ -81,7 +81,9 @@ pub fn lanes(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64
     let bottom = TOP + lane_height * picture.rows.owners.len() as f64;
     svg.line([picture.right, TOP, picture.right, bottom], Style::line(Colour::Accent, 1.5));
     legend.extend(legend::class_legend(frame, lang));
-    bottom + 12.0 + legend::legend(svg, &legend, [MARGIN, bottom + 12.0], width - 2.0 * MARGIN, Colour::Panel)
+    bottom
+        + 12.0
+        + legend::legend(svg, &legend, [MARGIN, bottom + 12.0], width - 2.0 * MARGIN, Colour::Panel)
 }
 
 impl Picture<'_> {
@@ -108,7 +110,9 @@ impl Picture<'_> {
             let name = match *owner {
                 Owner::Clients => lang.translate(Text::LaneClients).to_owned(),
                 Owner::Gateway => lang.translate(Text::Gateway).to_owned(),
-                Owner::Control(_) if is_unreplicated => lang.translate(Text::LaneControl).to_owned(),
+                Owner::Control(_) if is_unreplicated => {
+                    lang.translate(Text::LaneControl).to_owned()
+                }
                 Owner::Control(id) => self.frame.replica_name(id),
                 Owner::Worker(id) => self.frame.node_name(id),
             };
@@ -132,7 +136,12 @@ impl Picture<'_> {
         let y = self.y(interval.row);
         let vocabulary = Vocabulary::from_view(&self.frame.view, lang);
         let bar = |fraction: f64| {
-            [left, y - self.lane_height * fraction / 2.0, (right - left).max(1.0), self.lane_height * fraction]
+            [
+                left,
+                y - self.lane_height * fraction / 2.0,
+                (right - left).max(1.0),
+                self.lane_height * fraction,
+            ]
         };
         match interval.state {
             LaneState::Role(term, Role::Leader) => {
@@ -141,7 +150,11 @@ impl Picture<'_> {
             }
             LaneState::Role(term, Role::Candidate | Role::PreCandidate) => {
                 svg.hatch(bar(0.78), 6.0, Style::line(Colour::term(term), 2.5));
-                add_legend_label(legend, Symbol::Candidate(term), vocabulary.role_name(Role::Candidate));
+                add_legend_label(
+                    legend,
+                    Symbol::Candidate(term),
+                    vocabulary.role_name(Role::Candidate),
+                );
             }
             LaneState::Role(_, Role::Follower) => {}
             LaneState::Down => {
@@ -175,16 +188,28 @@ impl Picture<'_> {
             } else if is_end_visible && stroke.width_quarter_pixels > 3 && length > 8.0 {
                 let (ux, uy) = ((x2 - x1) / length, (y2 - y1) / length);
                 let side = |across: f64| {
-                    format!("{} {}", number(x2 - 6.0 * ux - across * uy), number(y2 - 6.0 * uy + across * ux))
+                    format!(
+                        "{} {}",
+                        number(x2 - 6.0 * ux - across * uy),
+                        number(y2 - 6.0 * uy + across * ux)
+                    )
                 };
                 let head = format!("M{} {}L{}L{}Z", number(x2), number(y2), side(2.4), side(-2.4));
                 heads.entry(stroke.colour).or_default().push_str(&head);
             }
         }
-        for (Stroke { colour, width_quarter_pixels: width, opacity_percent: opacity, is_dashed: dashed }, data) in
-            &strokes
+        for (
+            Stroke {
+                colour,
+                width_quarter_pixels: width,
+                opacity_percent: opacity,
+                is_dashed: dashed,
+            },
+            data,
+        ) in &strokes
         {
-            let style = Style::line(*colour, f64::from(*width) / 4.0).opacity(f64::from(*opacity) / 100.0);
+            let style =
+                Style::line(*colour, f64::from(*width) / 4.0).opacity(f64::from(*opacity) / 100.0);
             svg.path(data, if *dashed { style.dash("4 3") } else { style });
         }
         for (colour, data) in &heads {
@@ -219,9 +244,18 @@ impl Picture<'_> {
     fn stroke(&self, line: &Line) -> Stroke {
         let class = line.task.and_then(|task| self.classes.by_task.get(task.index()));
         match (line.kind, class) {
-            (MessageKind::Heartbeat | MessageKind::LeaderBeat | MessageKind::Ack | MessageKind::AppendReply, _) => {
-                Stroke { colour: Colour::Soft, width_quarter_pixels: 3, opacity_percent: 40, is_dashed: line.lost }
-            }
+            (
+                MessageKind::Heartbeat
+                | MessageKind::LeaderBeat
+                | MessageKind::Ack
+                | MessageKind::AppendReply,
+                _,
+            ) => Stroke {
+                colour: Colour::Soft,
+                width_quarter_pixels: 3,
+                opacity_percent: 40,
+                is_dashed: line.lost,
+            },
             (_, Some(class)) => Stroke {
                 colour: Colour::class(class.0),
                 width_quarter_pixels: 5,
@@ -229,8 +263,14 @@ impl Picture<'_> {
                 is_dashed: line.lost,
             },
             (_, None) => {
-                let colour = backdrop::term_of(&self.intervals, line).map_or(Colour::Soft, Colour::term);
-                Stroke { colour, width_quarter_pixels: 5, opacity_percent: 80, is_dashed: line.lost }
+                let colour =
+                    backdrop::term_of(&self.intervals, line).map_or(Colour::Soft, Colour::term);
+                Stroke {
+                    colour,
+                    width_quarter_pixels: 5,
+                    opacity_percent: 80,
+                    is_dashed: line.lost,
+                }
             }
         }
     }
@@ -240,9 +280,12 @@ impl Picture<'_> {
         let class = dot.task.and_then(|task| self.classes.by_task.get(task.index()));
         match dot.weight {
             Weight::Light => svg.circle(x, y, 1.3, Style::fill(Colour::Soft).fill_opacity(0.5)),
-            Weight::Plain => {
-                svg.circle(x, y, 2.5, Style::fill(class.map_or(Colour::Text, |class| Colour::class(class.0))))
-            }
+            Weight::Plain => svg.circle(
+                x,
+                y,
+                2.5,
+                Style::fill(class.map_or(Colour::Text, |class| Colour::class(class.0))),
+            ),
             Weight::Elected => {
                 let data = "M-6 4L-7 -4L-3 0L0 -6L3 0L7 -4L6 4Z";
                 svg.transformed(x, y, 1.0, |svg| svg.path(data, Style::fill(Colour::Text)));

@@ -10,7 +10,13 @@ use switchyard::view::{ClassView, ContainerStatus};
 use switchyard_diagram::svg::{self, Colour, Style, SvgBuilder, TextStyle};
 
 /// Draws the symbol of a task class with the given `size`, centred on a point.
-pub fn chip(svg: &mut SvgBuilder, class: u16, [x, y]: [f64; 2], size: f64, make_style: fn(Colour) -> Style) {
+pub fn chip(
+    svg: &mut SvgBuilder,
+    class: u16,
+    [x, y]: [f64; 2],
+    size: f64,
+    make_style: fn(Colour) -> Style,
+) {
     let style = make_style(Colour::class(class));
     let half = size / 2.0;
     let mut path = |data: &[(f64, f64)]| {
@@ -61,7 +67,9 @@ pub fn message(
     };
     svg.circle(x, y, radius, if lost { style.opacity(0.45).dash("2 2") } else { style });
     if let Some(granted) = granted {
-        svg.transformed(x, y, 1.0, |svg| svg.path(if granted { PLUS } else { MINUS }, Style::line(Colour::Text, 1.5)));
+        svg.transformed(x, y, 1.0, |svg| {
+            svg.path(if granted { PLUS } else { MINUS }, Style::line(Colour::Text, 1.5))
+        });
     }
 }
 
@@ -111,7 +119,13 @@ const ROW_HEIGHT: f64 = 20.0;
 const FONT_SIZE: f64 = 12.0;
 
 /// Draws a legend within `width` and returns its height.
-pub fn legend(svg: &mut SvgBuilder, legend: &Legend, [left, top]: [f64; 2], width: f64, background: Colour) -> f64 {
+pub fn legend(
+    svg: &mut SvgBuilder,
+    legend: &Legend,
+    [left, top]: [f64; 2],
+    width: f64,
+    background: Colour,
+) -> f64 {
     let mut x = 0.0;
     let mut y = 0.0;
     for (symbol, label) in legend {
@@ -121,7 +135,12 @@ pub fn legend(svg: &mut SvgBuilder, legend: &Legend, [left, top]: [f64; 2], widt
             y += ROW_HEIGHT;
         }
         mark(svg, symbol, [left + x + 7.0, top + y + ROW_HEIGHT / 2.0], background);
-        svg.text(left + x + 20.0, top + y + ROW_HEIGHT / 2.0 + 4.2, TextStyle::new(FONT_SIZE, Colour::Soft), label);
+        svg.text(
+            left + x + 20.0,
+            top + y + ROW_HEIGHT / 2.0 + 4.2,
+            TextStyle::new(FONT_SIZE, Colour::Soft),
+            label,
+        );
         x += entry_width + 16.0;
     }
     if legend.is_empty() { 0.0 } else { y + ROW_HEIGHT }
@@ -131,18 +150,24 @@ fn mark(svg: &mut SvgBuilder, symbol: &Symbol, [x, y]: [f64; 2], background: Col
     let cell = [x - 7.0, y - 6.0, 14.0, 12.0];
     match *symbol {
         Symbol::Class(class) => chip(svg, class, [x, y], 10.0, Style::fill),
-        Symbol::Hollow(class) => {
-            chip(svg, class, [x, y], 10.0, |colour| Style::fill(colour).fill_opacity(0.25).edge(colour, 1.0))
-        }
+        Symbol::Hollow(class) => chip(svg, class, [x, y], 10.0, |colour| {
+            Style::fill(colour).fill_opacity(0.25).edge(colour, 1.0)
+        }),
         Symbol::Aged(class) => {
             chip(svg, class, [x, y], 9.0, Style::fill);
             svg.rect([x - 7.0, y - 7.0, 14.0, 14.0], 4.0, Style::line(Colour::Bad, 2.0));
         }
-        Symbol::Message(kind, granted) => message(svg, kind, Hue::None, false, granted, [x, y], background),
+        Symbol::Message(kind, granted) => {
+            message(svg, kind, Hue::None, false, granted, [x, y], background)
+        }
         Symbol::Term(term) => svg.rect(cell, 3.0, Style::fill(Colour::term(term))),
         Symbol::Dashed(term) => {
             let colour = Colour::term(term);
-            svg.rect(cell, 3.0, Style::fill(colour).fill_opacity(0.26).edge(colour, 1.0).dash("3 2"));
+            svg.rect(
+                cell,
+                3.0,
+                Style::fill(colour).fill_opacity(0.26).edge(colour, 1.0).dash("3 2"),
+            );
         }
         Symbol::Applied(term) => {
             svg.rect(cell, 3.0, Style::fill(Colour::term(term)));
@@ -165,11 +190,17 @@ fn mark(svg: &mut SvgBuilder, symbol: &Symbol, [x, y]: [f64; 2], background: Col
             svg.rect(cell, 3.0, Style::line(Colour::Strong, 1.0).dash("3 2"));
             svg.hatch([x - 6.0, y - 5.0, 12.0, 10.0], 4.0, Style::line(Colour::Strong, 1.0));
         }
-        Symbol::Cut => svg.line([x - 7.0, y, x + 7.0, y], Style::line(Colour::Bad, 2.4).dash("4 2")),
+        Symbol::Cut => {
+            svg.line([x - 7.0, y, x + 7.0, y], Style::line(Colour::Bad, 2.4).dash("4 2"))
+        }
         Symbol::Lost => cross(svg, [x, y], 3.6, 2.0),
-        Symbol::Glyph(glyph) => svg.text(x, y + 4.2, TextStyle::new(FONT_SIZE, Colour::Text).middle(), glyph),
+        Symbol::Glyph(glyph) => {
+            svg.text(x, y + 4.2, TextStyle::new(FONT_SIZE, Colour::Text).middle(), glyph)
+        }
         Symbol::Container(status) => container(svg, status, 0, [x - 6.0, y - 6.0]),
-        Symbol::Stroke(colour, dash) => svg.line([x - 7.0, y, x + 7.0, y], Style::line(colour, 2.0).dash(dash)),
+        Symbol::Stroke(colour, dash) => {
+            svg.line([x - 7.0, y, x + 7.0, y], Style::line(colour, 2.0).dash(dash))
+        }
     }
 }
 

@@ -32,12 +32,18 @@ pub fn log(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 {
     svg.text(MARGIN, TOP - 12.0, TextStyle::new(11.0, Colour::Soft), lang.translate(Text::Node));
     for column in 0..columns {
         let x = MARGIN + NAMES_WIDTH + column as f64 * COLUMN_WIDTH + COLUMN_WIDTH / 2.0;
-        svg.text(x, TOP - 12.0, TextStyle::new(11.0, Colour::Soft).middle(), &(start + column).to_string());
+        svg.text(
+            x,
+            TOP - 12.0,
+            TextStyle::new(11.0, Colour::Soft).middle(),
+            &(start + column).to_string(),
+        );
     }
     for (row, node) in nodes.iter().enumerate() {
         let y = TOP + row as f64 * ROW_HEIGHT;
         name(svg, vocabulary, node, leader, y);
-        let peer_progress = leader.and_then(|leader| leader.replica.peers.iter().find(|peer| peer.id == node.id));
+        let peer_progress =
+            leader.and_then(|leader| leader.replica.peers.iter().find(|peer| peer.id == node.id));
         for column in 0..columns {
             let index = start + column;
             let rect = [
@@ -60,10 +66,18 @@ pub fn log(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 {
         }
     }
     let bottom = TOP + nodes.len() as f64 * ROW_HEIGHT;
-    bottom + 14.0 + legend::legend(svg, &legend, [MARGIN, bottom + 14.0], width - 2.0 * MARGIN, Colour::Panel)
+    bottom
+        + 14.0
+        + legend::legend(svg, &legend, [MARGIN, bottom + 14.0], width - 2.0 * MARGIN, Colour::Panel)
 }
 
-fn name(svg: &mut SvgBuilder, vocabulary: Vocabulary, node: &ControlView, leader: Option<&ControlView>, y: f64) {
+fn name(
+    svg: &mut SvgBuilder,
+    vocabulary: Vocabulary,
+    node: &ControlView,
+    leader: Option<&ControlView>,
+    y: f64,
+) {
     let colour = Colour::term(vocabulary.ordinal(node.replica.current_term));
     let middle = y + ROW_HEIGHT / 2.0;
     let is_crashed = node.health == Health::Crashed;
@@ -75,8 +89,14 @@ fn name(svg: &mut SvgBuilder, vocabulary: Vocabulary, node: &ControlView, leader
     } else {
         svg.circle(MARGIN + 7.0, middle, 5.0, style)
     }
-    let text_style = TextStyle::new(13.0, if is_crashed { Colour::Soft } else { Colour::Text }).bold();
-    svg.text(MARGIN + 22.0, middle + 4.6, text_style, &truncate(&node.name, 13.0, NAMES_WIDTH - 30.0));
+    let text_style =
+        TextStyle::new(13.0, if is_crashed { Colour::Soft } else { Colour::Text }).bold();
+    svg.text(
+        MARGIN + 22.0,
+        middle + 4.6,
+        text_style,
+        &truncate(&node.name, 13.0, NAMES_WIDTH - 30.0),
+    );
 }
 
 /// Draws the cell for one log index of `node`. Returns false if the cell is empty.
@@ -93,12 +113,18 @@ fn cell(
     let [x, y, width, height] = rect;
     let opacity = if node.health == Health::Crashed { 0.45 } else { 1.0 };
     match entry(node, vocabulary, index) {
-        LogCell::Hole => svg.circle(x + width / 2.0, y + height / 2.0, 4.0, Style::line(Colour::Soft, 1.2)),
+        LogCell::Hole => {
+            svg.circle(x + width / 2.0, y + height / 2.0, 4.0, Style::line(Colour::Soft, 1.2))
+        }
         LogCell::Nothing => return false,
         LogCell::Snapshot { term } => {
             let colour = Colour::term(term);
             svg.rect(rect, 6.0, Style::fill(colour).fill_opacity(0.3).opacity(opacity));
-            svg.hatch([x + 2.0, y + 2.0, width - 4.0, height - 4.0], 6.0, Style::line(colour, 1.6).opacity(opacity));
+            svg.hatch(
+                [x + 2.0, y + 2.0, width - 4.0, height - 4.0],
+                6.0,
+                Style::line(colour, 1.6).opacity(opacity),
+            );
             add_to_legend(legend, lang, Symbol::Down, Text::FigureSnapshot);
         }
         LogCell::Entry { term, text, is_uncommitted } => {
@@ -128,5 +154,7 @@ fn cell(
 
 fn arrow(svg: &mut SvgBuilder, [x, y, width, height]: [f64; 4]) {
     let data = "M0 6V-6M-4 -2L0 -6L4 -2";
-    svg.transformed(x + width / 2.0, y + height / 2.0, 1.0, |svg| svg.path(data, Style::line(Colour::Soft, 1.6)));
+    svg.transformed(x + width / 2.0, y + height / 2.0, 1.0, |svg| {
+        svg.path(data, Style::line(Colour::Soft, 1.6))
+    });
 }

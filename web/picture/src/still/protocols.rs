@@ -30,13 +30,21 @@ pub fn protocols(svg: &mut SvgBuilder, run: &Frame, lang: Lang, width: f64) -> f
             &truncate(&name, 15.0, column_width - 8.0),
         );
         let colour = if status.is_bad { Colour::Bad } else { Colour::Good };
-        svg.text(left(index), 52.0, TextStyle::new(12.0, colour), &truncate(&status.text, 12.0, column_width - 8.0));
-        svg.transformed(left(index) - 20.0 * scale, 60.0, scale, |svg| control_plane(svg, lane, lang));
+        svg.text(
+            left(index),
+            52.0,
+            TextStyle::new(12.0, colour),
+            &truncate(&status.text, 12.0, column_width - 8.0),
+        );
+        svg.transformed(left(index) - 20.0 * scale, 60.0, scale, |svg| {
+            control_plane(svg, lane, lang)
+        });
     }
     let mut y = 68.0 + BOX[1] * scale;
     for row in rows(lanes, lang) {
         svg.line([MARGIN, y, width - MARGIN, y], Style::line(Colour::Line, 1.0));
-        let mut height = block(svg, [MARGIN, y], label_width, TextStyle::new(12.0, Colour::Soft), row.label);
+        let mut height =
+            block(svg, [MARGIN, y], label_width, TextStyle::new(12.0, Colour::Soft), row.label);
         for (index, cell) in row.cells.iter().enumerate() {
             let style = match cell {
                 Cell { is_bad: true, .. } => TextStyle::new(12.0, Colour::Bad).bold(),
@@ -60,7 +68,8 @@ pub fn protocols(svg: &mut SvgBuilder, run: &Frame, lang: Lang, width: f64) -> f
 pub fn describe(lanes: &[Frame], lang: Lang) -> Vec<String> {
     let names = protocols::lane_names(lanes, lang);
     let sentence = |row: Row| {
-        let cells = names.iter().zip(&row.cells).map(|(name, cell)| format!("{name} {}", text(cell)));
+        let cells =
+            names.iter().zip(&row.cells).map(|(name, cell)| format!("{name} {}", text(cell)));
         format!("{}: {}", row.label, cells.collect::<Vec<_>>().join("; "))
     };
     rows(lanes, lang).map(sentence).collect()
@@ -69,12 +78,19 @@ pub fn describe(lanes: &[Frame], lang: Lang) -> Vec<String> {
 fn rows(lanes: &[Frame], lang: Lang) -> impl Iterator<Item = Row> {
     let log_cell = |lane| {
         let entries = protocols::most_advanced(lane).map_or(&[][..], protocols::last_entries);
-        let values: Vec<_> = entries.iter().filter_map(|entry| entry.letter).map(String::from).collect();
+        let values: Vec<_> =
+            entries.iter().filter_map(|entry| entry.letter).map(String::from).collect();
         Cell { text: values.join(" "), ..Cell::default() }
     };
-    let log = Row { label: lang.translate(Text::LeadersLog), cells: lanes.iter().map(log_cell).collect() };
+    let log = Row {
+        label: lang.translate(Text::LeadersLog),
+        cells: lanes.iter().map(log_cell).collect(),
+    };
     let log = Some(log).filter(|log| log.cells.iter().any(|cell| !cell.text.is_empty()));
-    protocols::live_rows(lanes, lang).into_iter().chain(log).chain(protocols::cost_rows(lanes, lang))
+    protocols::live_rows(lanes, lang)
+        .into_iter()
+        .chain(log)
+        .chain(protocols::cost_rows(lanes, lang))
 }
 
 fn text(cell: &Cell) -> String {
@@ -100,5 +116,8 @@ fn control_plane(svg: &mut SvgBuilder, lane: &Frame, lang: Lang) {
         rects: ring::node_rects(&lane.view.control, area).into_iter().collect(),
         ..StageLayout::default()
     };
-    lane.view.messages.iter().for_each(|message| stage::message_in_flight(svg, &lane.view, &layout, message));
+    lane.view
+        .messages
+        .iter()
+        .for_each(|message| stage::message_in_flight(svg, &lane.view, &layout, message));
 }

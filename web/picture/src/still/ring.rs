@@ -5,7 +5,9 @@ use super::text_fit::width_of;
 use crate::frame::Frame;
 use crate::layout::geometry::Rect;
 use crate::layout::partitions;
-use crate::layout::ring::{self, CROWN, ControlNodeModel, ballot_at, centre_label, seat_at, side_of};
+use crate::layout::ring::{
+    self, CROWN, ControlNodeModel, ballot_at, centre_label, seat_at, side_of,
+};
 use crate::text::{Lang, Text};
 use crate::wording::vocabulary::Vocabulary;
 use std::f64::consts::TAU;
@@ -20,7 +22,10 @@ pub fn node_rects(nodes: &[ControlView], area: Rect) -> Vec<(Site, Rect)> {
     let size = area.width * if count > 5 { 0.16 } else { 0.19 };
     let node_rect = |(index, node): (usize, &ControlView)| {
         let [x, y] = point(area, seat_at(index, count));
-        (Site::Control(node.id), Rect { x: x - size / 2.0, y: y - size / 2.0, width: size, height: size })
+        (
+            Site::Control(node.id),
+            Rect { x: x - size / 2.0, y: y - size / 2.0, width: size, height: size },
+        )
     };
     nodes.iter().enumerate().map(node_rect).collect()
 }
@@ -39,8 +44,9 @@ pub fn mesh(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, area: Rect, legend:
     let [x, y] = point(area, [50.0, 50.0]);
     svg.circle(x, y, area.width * 0.36, Style::line(Colour::Line, 1.0));
     let groups = partitions::groups(view);
-    let is_cut =
-        |from: usize, to: usize| view.cuts.contains(&(Site::Control(nodes[from].id), Site::Control(nodes[to].id)));
+    let is_cut = |from: usize, to: usize| {
+        view.cuts.contains(&(Site::Control(nodes[from].id), Site::Control(nodes[to].id)))
+    };
     let to_pixels = |line: [f64; 4]| {
         let [x1, y1] = point(area, [line[0], line[1]]);
         let [x2, y2] = point(area, [line[2], line[3]]);
@@ -65,7 +71,11 @@ pub fn mesh(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, area: Rect, legend:
         }
         if ab != ba {
             // The arrow points in the direction that still works.
-            let (x, y, angle) = partitions::midpoint_and_angle(if ab { [x2, y2, x1, y1] } else { [x1, y1, x2, y2] });
+            let (x, y, angle) = partitions::midpoint_and_angle(if ab {
+                [x2, y2, x1, y1]
+            } else {
+                [x1, y1, x2, y2]
+            });
             let [x, y] = point(area, [x, y]);
             arrowhead(svg, [x, y], angle, 7.0, Colour::Bad);
         }
@@ -94,7 +104,11 @@ pub fn mesh(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, area: Rect, legend:
 pub fn arrowhead(svg: &mut SvgBuilder, [x, y]: [f64; 2], angle: f64, size: f64, colour: Colour) {
     let (sin, cos) = libm::sincos(angle * TAU / 360.0);
     let rotated = |along: f64, across: f64| {
-        format!("{} {}", number(x + along * cos - across * sin), number(y + along * sin + across * cos))
+        format!(
+            "{} {}",
+            number(x + along * cos - across * sin),
+            number(y + along * sin + across * cos)
+        )
     };
     let half = size / 2.0;
     svg.path(
@@ -110,19 +124,32 @@ pub fn glyphs(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, area: Rect, legen
     let vocabulary = Vocabulary::from_view(&frame.view, lang);
     for (index, (node, (_, rect))) in nodes.iter().zip(node_rects(nodes, area)).enumerate() {
         let model = ControlNodeModel::new(node, nodes, vocabulary);
-        svg.transformed(rect.x, rect.y, rect.width / 80.0, |svg| glyph(svg, frame, node, &model, index, count));
+        svg.transformed(rect.x, rect.y, rect.width / 80.0, |svg| {
+            glyph(svg, frame, node, &model, index, count)
+        });
         name(svg, lang, &model, side_of(seat_at(index, count)), rect);
         let term = model.term;
         match model.role {
-            _ if model.health == Health::Crashed => add_to_legend(legend, lang, Symbol::Down, Text::Crashed),
-            Role::Leader => add_legend_label(legend, Symbol::Crown(term), vocabulary.role_name(Role::Leader)),
-            Role::Candidate | Role::PreCandidate => {
-                add_legend_label(legend, Symbol::Candidate(term), vocabulary.role_name(Role::Candidate))
+            _ if model.health == Health::Crashed => {
+                add_to_legend(legend, lang, Symbol::Down, Text::Crashed)
             }
+            Role::Leader => {
+                add_legend_label(legend, Symbol::Crown(term), vocabulary.role_name(Role::Leader))
+            }
+            Role::Candidate | Role::PreCandidate => add_legend_label(
+                legend,
+                Symbol::Candidate(term),
+                vocabulary.role_name(Role::Candidate),
+            ),
             Role::Follower => {}
         }
         if model.has_timer && model.health != Health::Crashed {
-            add_to_legend(legend, lang, Symbol::Timer(term), if model.leased { Text::Lease } else { Text::ElectionIn });
+            add_to_legend(
+                legend,
+                lang,
+                Symbol::Timer(term),
+                if model.leased { Text::Lease } else { Text::ElectionIn },
+            );
         }
     }
 }
@@ -148,15 +175,24 @@ fn glyph(
         _ => rim,
     };
     svg.circle(40.0, 40.0, 36.0, rim);
-    if let Some(timer) = node.election.as_ref().or(node.lease.as_ref()).filter(|_| model.has_timer && !crashed) {
-        let remaining = timer.due.since(frame.view.now).0 as f64 / timer.due.since(timer.set).0.max(1) as f64;
+    if let Some(timer) =
+        node.election.as_ref().or(node.lease.as_ref()).filter(|_| model.has_timer && !crashed)
+    {
+        let remaining =
+            timer.due.since(frame.view.now).0 as f64 / timer.due.since(timer.set).0.max(1) as f64;
         arc(svg, remaining.clamp(0.0, 1.0), colour);
     }
     let (body, pale) = match (shape, model.health) {
-        (_, Health::Crashed) => (Style::fill(Colour::Line).edge(Colour::Strong, 1.2).dash("4 3"), true),
-        (_, Health::Paused) => (Style::fill(colour).fill_opacity(0.5).edge(colour, 2.0).dash("9 5"), true),
+        (_, Health::Crashed) => {
+            (Style::fill(Colour::Line).edge(Colour::Strong, 1.2).dash("4 3"), true)
+        }
+        (_, Health::Paused) => {
+            (Style::fill(colour).fill_opacity(0.5).edge(colour, 2.0).dash("9 5"), true)
+        }
         ("leader stale", _) => (Style::fill(colour).fill_opacity(0.45), true),
-        ("candidate asking", _) => (Style::fill(colour).fill_opacity(0.35).edge(colour, 1.2).dash("3 3"), true),
+        ("candidate asking", _) => {
+            (Style::fill(colour).fill_opacity(0.35).edge(colour, 1.2).dash("3 3"), true)
+        }
         (_, Health::Slow) => (Style::fill(colour).fill_opacity(0.72), false),
         _ => (Style::fill(colour), false),
     };
@@ -172,20 +208,32 @@ fn glyph(
             "refused" => {
                 svg.circle(x, y, 4.2, Style::line(foreground, 1.3));
                 let [l, r, t, b] = [x - 2.0, x + 2.0, y - 2.0, y + 2.0].map(number);
-                svg.path(&format!("M{l} {t}L{r} {b}M{l} {b}L{r} {t}"), Style::line(foreground, 1.4));
+                svg.path(
+                    &format!("M{l} {t}L{r} {b}M{l} {b}L{r} {t}"),
+                    Style::line(foreground, 1.4),
+                );
             }
             _ => svg.circle(x, y, 4.2, Style::line(foreground, 1.3).dash("2 2")),
         }
     }
     let size = if shape.starts_with("candidate") { 15.0 } else { 19.0 };
     let foreground = if crashed { Colour::Soft } else { foreground };
-    svg.text(40.0, 40.0 + size * 0.36, TextStyle::new(size, foreground).bold().middle(), &model.term_label);
+    svg.text(
+        40.0,
+        40.0 + size * 0.36,
+        TextStyle::new(size, foreground).bold().middle(),
+        &model.term_label,
+    );
     if is_leader {
         svg.transformed(0.0, -13.0, 1.0, |svg| {
             svg.path(CROWN, Style::line(Colour::Stage, 3.0));
             svg.path(
                 CROWN,
-                if model.stale { Style::fill(Colour::Stage).edge(colour, 1.6) } else { Style::fill(colour) },
+                if model.stale {
+                    Style::fill(Colour::Stage).edge(colour, 1.6)
+                } else {
+                    Style::fill(colour)
+                },
             );
         });
     }
@@ -217,10 +265,15 @@ fn name(svg: &mut SvgBuilder, lang: Lang, model: &ControlNodeModel, side: &str, 
     };
     let name_style = TextStyle::new(13.0, Colour::Text).bold();
     let middle = rect.middle();
-    let crown_height = if model.role == Role::Leader && model.health != Health::Crashed { 9.0 } else { 0.0 };
+    let crown_height =
+        if model.role == Role::Leader && model.health != Health::Crashed { 9.0 } else { 0.0 };
     let (x, y, name_style, status_style) = match side {
-        "north" => (middle.x, rect.y - 19.0 - crown_height, name_style.middle(), status_style.middle()),
-        "south" => (middle.x, rect.y + rect.height + 16.0, name_style.middle(), status_style.middle()),
+        "north" => {
+            (middle.x, rect.y - 19.0 - crown_height, name_style.middle(), status_style.middle())
+        }
+        "south" => {
+            (middle.x, rect.y + rect.height + 16.0, name_style.middle(), status_style.middle())
+        }
         "east" => (rect.x + rect.width + 8.0, middle.y - 1.0, name_style, status_style),
         _ => (rect.x - 8.0, middle.y - 1.0, name_style.end(), status_style.end()),
     };
@@ -232,8 +285,18 @@ fn name(svg: &mut SvgBuilder, lang: Lang, model: &ControlNodeModel, side: &str, 
 pub fn disc(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, rect: Rect) {
     let middle = rect.middle();
     let (count, label) = ring::ledger_count(&frame.view);
-    svg.circle(middle.x, middle.y, rect.width / 2.0 + 6.5, Style::fill(Colour::Stage).edge(Colour::Line, 1.0));
-    svg.circle(middle.x, middle.y, rect.width / 2.0, Style::fill(Colour::Panel).edge(Colour::Line, 1.0));
+    svg.circle(
+        middle.x,
+        middle.y,
+        rect.width / 2.0 + 6.5,
+        Style::fill(Colour::Stage).edge(Colour::Line, 1.0),
+    );
+    svg.circle(
+        middle.x,
+        middle.y,
+        rect.width / 2.0,
+        Style::fill(Colour::Panel).edge(Colour::Line, 1.0),
+    );
     svg.text(
         middle.x,
         middle.y - 18.0,
@@ -242,5 +305,10 @@ pub fn disc(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, rect: Rect) {
     );
     let size = if count.chars().count() > 7 { 19.0 } else { 26.0 };
     svg.text(middle.x, middle.y + 9.0, TextStyle::new(size, Colour::Text).bold().middle(), &count);
-    svg.text(middle.x, middle.y + 27.0, TextStyle::new(11.5, Colour::Soft).middle(), lang.translate(label));
+    svg.text(
+        middle.x,
+        middle.y + 27.0,
+        TextStyle::new(11.5, Colour::Soft).middle(),
+        lang.translate(label),
+    );
 }

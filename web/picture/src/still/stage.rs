@@ -11,7 +11,9 @@ use crate::layout::geometry::Rect;
 use crate::layout::map::MapLayout as Map;
 use crate::layout::message::{self, hue_of, shape_of};
 use crate::layout::partitions;
-use crate::layout::stage::{CARDS_MAX, CENTRAL_TASKS_MAX, FEW_WORKERS, MANY_WORKERS, column_counts, policies_label};
+use crate::layout::stage::{
+    CARDS_MAX, CENTRAL_TASKS_MAX, FEW_WORKERS, MANY_WORKERS, column_counts, policies_label,
+};
 use crate::layout::tracks::{GAP, StageLayout};
 use crate::numbers;
 use crate::text::{Lang, Text};
@@ -41,10 +43,18 @@ struct Cards {
 }
 
 /// Draws the stage and returns its height.
-pub fn stage(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64, with_legend: bool) -> f64 {
+pub fn stage(
+    svg: &mut SvgBuilder,
+    frame: &Frame,
+    lang: Lang,
+    width: f64,
+    with_legend: bool,
+) -> f64 {
     let view = &frame.view;
-    let workers: Vec<&WorkerView> = view.workers.iter().filter(|worker| worker.health != Health::Removed).collect();
-    let control_only = !view.control.is_empty() && view.workers.is_empty() && view.classes.is_empty();
+    let workers: Vec<&WorkerView> =
+        view.workers.iter().filter(|worker| worker.health != Health::Removed).collect();
+    let control_only =
+        !view.control.is_empty() && view.workers.is_empty() && view.classes.is_empty();
     let mut legend = Legend::new();
     let (layout, bottom) = lay_out(view, &workers, width, control_only);
     if !control_only {
@@ -81,7 +91,15 @@ pub fn stage(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64, with_l
     if !view.services.is_empty() {
         full_legend.extend(container_legend(lang));
     }
-    bottom + 14.0 + legend::legend(svg, &full_legend, [MARGIN, bottom + 14.0], width - 2.0 * MARGIN, Colour::Stage)
+    bottom
+        + 14.0
+        + legend::legend(
+            svg,
+            &full_legend,
+            [MARGIN, bottom + 14.0],
+            width - 2.0 * MARGIN,
+            Colour::Stage,
+        )
 }
 
 /// Returns the ring's bounding box, in which the `hub` rectangle is inset by about a seventh on each side.
@@ -91,7 +109,12 @@ fn ring_area(layout: &StageLayout) -> Rect {
 }
 
 /// Returns the positions of all elements, and the y of the bottom edge.
-fn lay_out(view: &View, workers: &[&WorkerView], width: f64, control_only: bool) -> (StageLayout, f64) {
+fn lay_out(
+    view: &View,
+    workers: &[&WorkerView],
+    width: f64,
+    control_only: bool,
+) -> (StageLayout, f64) {
     let replicated = !view.control.is_empty();
     let inner_width = width - 2.0 * MARGIN;
     let is_stacked = !control_only && width < SIDE_BY_SIDE_WIDTH;
@@ -99,7 +122,9 @@ fn lay_out(view: &View, workers: &[&WorkerView], width: f64, control_only: bool)
     let has_arrivals = !view.classes.is_empty() || view.services.is_empty();
     let control_width = match (control_only, replicated) {
         (true, _) => inner_width.min(460.0),
-        _ if is_stacked => inner_width - if has_arrivals { SOURCES_WIDTH + COLUMN_GAP } else { 0.0 },
+        _ if is_stacked => {
+            inner_width - if has_arrivals { SOURCES_WIDTH + COLUMN_GAP } else { 0.0 }
+        }
         (_, true) => ((inner_width - SOURCES_WIDTH - 2.0 * COLUMN_GAP) * 0.52).clamp(220.0, 440.0),
         _ => 176.0,
     };
@@ -109,10 +134,17 @@ fn lay_out(view: &View, workers: &[&WorkerView], width: f64, control_only: bool)
         _ => MARGIN,
     };
     // Leave space for the names beside the nodes.
-    let side = if replicated { control_width.min(460.0) - if control_only { 120.0 } else { 56.0 } } else { 132.0 };
+    let side = if replicated {
+        control_width.min(460.0) - if control_only { 120.0 } else { 56.0 }
+    } else {
+        132.0
+    };
     let ring_top = TOP + if replicated { 34.0 } else { 0.0 };
-    let ring_height =
-        if !replicated { 152.0 } else { side * if view.control.len() % 2 == 1 { 0.92 } else { 0.96 } + 34.0 };
+    let ring_height = if !replicated {
+        152.0
+    } else {
+        side * if view.control.len() % 2 == 1 { 0.92 } else { 0.96 } + 34.0
+    };
     let grid_x = if is_stacked { MARGIN } else { left + control_width + COLUMN_GAP };
     let grid_width = width - MARGIN - grid_x;
     let sizes = sizes(workers.len(), grid_width, ring_height, view, is_stacked);
@@ -126,23 +158,41 @@ fn lay_out(view: &View, workers: &[&WorkerView], width: f64, control_only: bool)
     let queue_height = if view.binding == Binding::Late { 70.0 } else { 0.0 };
     let sources_height = view.classes.len().min(8) as f64 * 26.0 + 130.0;
     let adjacent_height = if is_stacked { 0.0 } else { grid_height };
-    let body_height =
-        (ring_height + queue_height).max(adjacent_height).max(if control_only { 0.0 } else { sources_height });
+    let body_height = (ring_height + queue_height).max(adjacent_height).max(if control_only {
+        0.0
+    } else {
+        sources_height
+    });
     let mut layout = StageLayout { clients_in_column: true, ..StageLayout::default() };
     let y_offset = ((body_height - queue_height - ring_height) / 2.0).clamp(0.0, 60.0);
     if replicated {
-        let area = Rect { x: left + (control_width - side) / 2.0, y: ring_top + y_offset, width: side, height: side };
-        layout.hub = Rect { x: area.x + side * 0.14, y: area.y + side * 0.14, width: side * 0.72, height: side * 0.72 };
+        let area = Rect {
+            x: left + (control_width - side) / 2.0,
+            y: ring_top + y_offset,
+            width: side,
+            height: side,
+        };
+        layout.hub = Rect {
+            x: area.x + side * 0.14,
+            y: area.y + side * 0.14,
+            width: side * 0.72,
+            height: side * 0.72,
+        };
         layout.rects.extend(ring::node_rects(&view.control, area));
     } else {
-        layout.hub =
-            Rect { x: left + (control_width - side) / 2.0, y: TOP + y_offset + 10.0, width: side, height: side };
+        layout.hub = Rect {
+            x: left + (control_width - side) / 2.0,
+            y: TOP + y_offset + 10.0,
+            width: side,
+            height: side,
+        };
     }
     if control_only {
         return (layout, TOP + body_height);
     }
     let grid_top = if is_stacked { TOP + body_height + HEADING } else { TOP };
-    let bottom = if is_stacked && grid_height > 0.0 { grid_top + grid_height } else { TOP + body_height };
+    let bottom =
+        if is_stacked && grid_height > 0.0 { grid_top + grid_height } else { TOP + body_height };
     layout.grid = Rect { x: grid_x, y: grid_top, width: grid_width, height: grid_height };
     if workers.len() <= CARDS_MAX {
         for (index, worker) in workers.iter().enumerate() {
@@ -150,22 +200,30 @@ fn lay_out(view: &View, workers: &[&WorkerView], width: f64, control_only: bool)
             let row = (index / sizes.columns) as f64;
             let x = grid_x + column * (sizes.width + GAP);
             let y = grid_top + row * (sizes.height + GAP);
-            layout.rects.insert(Site::Worker(worker.id), Rect { x, y, width: sizes.width, height: sizes.height });
+            layout.rects.insert(
+                Site::Worker(worker.id),
+                Rect { x, y, width: sizes.width, height: sizes.height },
+            );
         }
     }
     if !has_arrivals {
         return (layout, bottom);
     }
     let clients = view.classes.len().min(8) as f64;
-    let gateway_y = (TOP + (body_height * 0.5).max(clients * 26.0 + 20.0)).min(TOP + body_height - 90.0);
+    let gateway_y =
+        (TOP + (body_height * 0.5).max(clients * 26.0 + 20.0)).min(TOP + body_height - 90.0);
     let pitch = ((gateway_y - TOP - 12.0) / clients.max(1.0)).min(44.0);
     for (index, class) in view.classes.iter().take(8).enumerate() {
         let y = TOP + index as f64 * pitch + (pitch - 20.0) / 2.0;
-        layout
-            .rects
-            .insert(Site::Client(class.id), Rect { x: MARGIN + 30.0, y, width: SOURCES_WIDTH - 30.0, height: 20.0 });
+        layout.rects.insert(
+            Site::Client(class.id),
+            Rect { x: MARGIN + 30.0, y, width: SOURCES_WIDTH - 30.0, height: 20.0 },
+        );
     }
-    layout.rects.insert(Site::Gateway, Rect { x: MARGIN, y: gateway_y, width: SOURCES_WIDTH, height: 90.0 });
+    layout.rects.insert(
+        Site::Gateway,
+        Rect { x: MARGIN, y: gateway_y, width: SOURCES_WIDTH, height: 90.0 },
+    );
     (layout, bottom)
 }
 
@@ -176,7 +234,12 @@ fn sizes(count: usize, width: f64, target_height: f64, view: &View, is_stacked: 
     }
     if count > MANY_WORKERS {
         let columns = (((width + GAP) / (84.0 + GAP)) as usize).max(1);
-        return Cards { columns, width: (width - (columns - 1) as f64 * GAP) / columns as f64, height: 46.0, space };
+        return Cards {
+            columns,
+            width: (width - (columns - 1) as f64 * GAP) / columns as f64,
+            height: 46.0,
+            space,
+        };
     }
     let max_columns = (((width + GAP) / (118.0 + GAP)) as usize).max(1);
     let preferred_columns = if is_stacked {
@@ -203,7 +266,12 @@ fn headings(svg: &mut SvgBuilder, lang: Lang, layout: &StageLayout, width: f64) 
         let x = (layout.grid.x + width - MARGIN) / 2.0;
         let y = layout.grid.y - TOP + 28.0;
         if layout.grid.y > TOP {
-            svg.text(MARGIN, y, TextStyle::new(12.0, Colour::Soft).bold(), lang.translate(Text::Workers))
+            svg.text(
+                MARGIN,
+                y,
+                TextStyle::new(12.0, Colour::Soft).bold(),
+                lang.translate(Text::Workers),
+            )
         } else {
             svg.text(x, y, style, lang.translate(Text::Workers))
         }
@@ -226,13 +294,28 @@ fn sources(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, layout: &StageLayout
     }
     let Some(rect) = layout.rects.get(&Site::Gateway) else { return };
     let x = rect.middle().x;
-    svg.rect([rect.x, rect.y, rect.width, rect.height], 12.0, Style::fill(Colour::Panel).edge(Colour::Line, 1.0));
-    svg.text(x, rect.y + 22.0, TextStyle::new(13.5, Colour::Text).bold().middle(), lang.translate(Text::Gateway));
+    svg.rect(
+        [rect.x, rect.y, rect.width, rect.height],
+        12.0,
+        Style::fill(Colour::Panel).edge(Colour::Line, 1.0),
+    );
+    svg.text(
+        x,
+        rect.y + 22.0,
+        TextStyle::new(13.5, Colour::Text).bold().middle(),
+        lang.translate(Text::Gateway),
+    );
     let [balancer, queue] = policies_label(view, lang);
-    let rate = lang.fill(Text::GatewayThroughput, &[&numbers::format_rate(view.metrics.throughput)]);
+    let rate =
+        lang.fill(Text::GatewayThroughput, &[&numbers::format_rate(view.metrics.throughput)]);
     for (index, line) in [balancer, queue, &rate].into_iter().enumerate() {
         let y = rect.y + 41.0 + index as f64 * 18.0;
-        svg.text(x, y, TextStyle::new(12.0, Colour::Soft).middle(), &truncate(line, 12.0, rect.width - 12.0));
+        svg.text(
+            x,
+            y,
+            TextStyle::new(12.0, Colour::Soft).middle(),
+            &truncate(line, 12.0, rect.width - 12.0),
+        );
     }
     if partitions::unreachable(view).contains_key(&Site::Gateway) {
         card::partition_mark(svg, [rect.x + rect.width - 16.0, rect.y + 17.0]);
@@ -274,9 +357,14 @@ fn cards(
 fn map(svg: &mut SvgBuilder, layout: &StageLayout, workers: &[&WorkerView]) {
     use crate::layout::map::Heat;
     let grid = layout.grid;
-    let regions = workers.iter().map(|worker| (worker.id, worker.region, worker.region_name.as_str()));
+    let regions =
+        workers.iter().map(|worker| (worker.id, worker.region, worker.region_name.as_str()));
     let map = Map::new(regions, grid.width - 16.0, grid.height - 16.0);
-    svg.rect([grid.x, grid.y, grid.width, grid.height], 8.0, Style::fill(Colour::Panel).edge(Colour::Line, 1.0));
+    svg.rect(
+        [grid.x, grid.y, grid.width, grid.height],
+        8.0,
+        Style::fill(Colour::Panel).edge(Colour::Line, 1.0),
+    );
     for (tile, worker) in map.tiles.iter().zip(workers) {
         let (colour, opacity) = match Heat::from_worker(worker) {
             Heat::Down => (Colour::Bad, 0.85),
@@ -287,7 +375,11 @@ fn map(svg: &mut SvgBuilder, layout: &StageLayout, workers: &[&WorkerView]) {
         };
         let side = tile.side();
         let rect = [grid.x + 8.0 + tile.x, grid.y + 8.0 + tile.y, side, side];
-        svg.rect(rect, if side > 8.0 { 2.0 } else { 0.0 }, Style::fill(colour).fill_opacity(opacity));
+        svg.rect(
+            rect,
+            if side > 8.0 { 2.0 } else { 0.0 },
+            Style::fill(colour).fill_opacity(opacity),
+        );
     }
     for (name, x, y) in &map.names {
         svg.text(grid.x + 8.0 + x, grid.y + 8.0 + y, TextStyle::new(11.0, Colour::Soft), name);
@@ -295,7 +387,13 @@ fn map(svg: &mut SvgBuilder, layout: &StageLayout, workers: &[&WorkerView]) {
 }
 
 /// Draws the central queue, which is used when tasks are bound to nodes late.
-fn central_queue(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, layout: &StageLayout, legend: &mut Legend) {
+fn central_queue(
+    svg: &mut SvgBuilder,
+    frame: &Frame,
+    lang: Lang,
+    layout: &StageLayout,
+    legend: &mut Legend,
+) {
     let queue = &frame.view.central;
     let area = ring_area(layout);
     let (x, y) = if frame.view.control.is_empty() {
@@ -303,8 +401,12 @@ fn central_queue(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, layout: &Stage
     } else {
         (area.middle().x, area.y + area.height * 0.92 + 14.0)
     };
-    let shown: Vec<Chip> =
-        queue.tasks.iter().take(CENTRAL_TASKS_MAX).map(|task| Chip::new(task, frame.view.now)).collect();
+    let shown: Vec<Chip> = queue
+        .tasks
+        .iter()
+        .take(CENTRAL_TASKS_MAX)
+        .map(|task| Chip::new(task, frame.view.now))
+        .collect();
     if layout.grid.y > TOP {
         // Cover the track to the workers, which passes behind the queue.
         svg.rect(
@@ -329,9 +431,15 @@ fn central_queue(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, layout: &Stage
 }
 
 /// Draws a message at its current position, with an arrow for its direction.
-pub fn message_in_flight(svg: &mut SvgBuilder, view: &View, layout: &StageLayout, message: &MessageView) {
+pub fn message_in_flight(
+    svg: &mut SvgBuilder,
+    view: &View,
+    layout: &StageLayout,
+    message: &MessageView,
+) {
     let Some(track) = layout.track(message.from, message.to) else { return };
-    let progress = view.now.since(message.sent).0 as f64 / message.due.since(message.sent).0.max(1) as f64;
+    let progress =
+        view.now.since(message.sent).0 as f64 / message.due.since(message.sent).0.max(1) as f64;
     let position = track.at(progress);
     let before = track.at((progress - 0.01).max(0.0));
     let after = track.at((progress + 0.01).min(1.0));
@@ -344,17 +452,32 @@ pub fn message_in_flight(svg: &mut SvgBuilder, view: &View, layout: &StageLayout
             message::Hue::Class(class) => Colour::class(class),
             message::Hue::None => Colour::Soft,
         };
-        ring::arrowhead(svg, [position.x + dx / length * 10.0, position.y + dy / length * 10.0], angle, 4.5, colour);
+        ring::arrowhead(
+            svg,
+            [position.x + dx / length * 10.0, position.y + dy / length * 10.0],
+            angle,
+            4.5,
+            colour,
+        );
     }
     let hue = hue_of(message, view);
     let granted = message.granted;
-    legend::message(svg, message.what, hue, message.lost, granted, [position.x, position.y], Colour::Stage);
+    legend::message(
+        svg,
+        message.what,
+        hue,
+        message.lost,
+        granted,
+        [position.x, position.y],
+        Colour::Stage,
+    );
 }
 
 /// Returns the legend for the container symbols.
 fn container_legend(lang: Lang) -> Legend {
     use switchyard::view::ContainerStatus::{BackingOff, Pulling, Ready, Started};
-    let entry = |status| (Symbol::Container(status), lang.translate(status_text(status)).to_owned());
+    let entry =
+        |status| (Symbol::Container(status), lang.translate(status_text(status)).to_owned());
     [Pulling, Started, Ready, BackingOff].into_iter().map(entry).collect()
 }
 
@@ -372,7 +495,12 @@ fn message_legend(lang: Lang, messages: &[MessageView]) -> Legend {
     }
     for (granted, text) in [(true, Text::Granted), (false, Text::Refused)] {
         if messages.iter().any(|message| message.granted == Some(granted)) {
-            add_to_legend(&mut legend, lang, Symbol::Message(MessageKind::Reply, Some(granted)), text);
+            add_to_legend(
+                &mut legend,
+                lang,
+                Symbol::Message(MessageKind::Reply, Some(granted)),
+                text,
+            );
         }
     }
     legend
@@ -388,7 +516,14 @@ mod tests {
 
     #[test]
     fn layout_stays_inside_the_figure_at_every_width() {
-        for key in ["playground", "sixteen-queues", "convoy-fcfs", "leader-crash", "rolling-update", "random-cluster"] {
+        for key in [
+            "playground",
+            "sixteen-queues",
+            "convoy-fcfs",
+            "leader-crash",
+            "rolling-update",
+            "random-cluster",
+        ] {
             let mut player = Player::new(builtin::scenario(key).unwrap()).unwrap();
             player.seek(Time(6_000_000));
             let view = &player.frame().view;
@@ -396,8 +531,13 @@ mod tests {
             for width in [*WIDTHS.start(), 560, 639, 640, 800, 1_200].map(f64::from) {
                 let (layout, bottom) = lay_out(view, &workers, width, false);
                 for (site, rect) in &layout.rects {
-                    let inside = rect.x >= 0.0 && rect.x + rect.width <= width && rect.y + rect.height <= bottom;
-                    assert!(inside, "{key} at {width}: {site:?} {rect:?}, and the end is at {bottom}");
+                    let inside = rect.x >= 0.0
+                        && rect.x + rect.width <= width
+                        && rect.y + rect.height <= bottom;
+                    assert!(
+                        inside,
+                        "{key} at {width}: {site:?} {rect:?}, and the end is at {bottom}"
+                    );
                 }
             }
         }

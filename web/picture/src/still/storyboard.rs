@@ -38,11 +38,15 @@ fn event_rank(event: &EventKind) -> Option<usize> {
         EventKind::NetworkCut { .. } => 4,
         EventKind::NodeCrashed { .. } => 5,
         EventKind::TaskCompleted { .. } => COMPLETION,
-        EventKind::NetworkHealed | EventKind::NodeRestarted { .. } | EventKind::ReplicaRestarted => 8,
+        EventKind::NetworkHealed
+        | EventKind::NodeRestarted { .. }
+        | EventKind::ReplicaRestarted => 8,
         EventKind::MessageDropped { reason: DropReason::Lost | DropReason::Cut, .. } => 9,
         EventKind::NodeDown { .. } | EventKind::TaskRequeued { .. } => 10,
         EventKind::TaskRejected { .. } => 11,
-        EventKind::PolicyChanged { .. } | EventKind::NodeAdded { .. } | EventKind::NodeRemoved { .. } => 12,
+        EventKind::PolicyChanged { .. }
+        | EventKind::NodeAdded { .. }
+        | EventKind::NodeRemoved { .. } => 12,
         EventKind::TaskPreempted { .. } => FIRST_ROUTINE_RANK,
         EventKind::TaskStarted { .. } => 14,
         _ => return None,
@@ -60,8 +64,13 @@ const FIRST_ROUTINE_RANK: usize = 13;
 pub fn key_events(trace: &Trace, end: Seq, max_count: usize) -> Vec<Seq> {
     let mut by_rank: [Vec<(Time, Seq)>; RANK_COUNT] = Default::default();
     for Event { seq, at, kind: event_kind, .. } in trace.until(end) {
-        let adjust_rank = |rank: usize| if rank == LEADER && !by_rank[LEADER].is_empty() { LEADER + 1 } else { rank };
-        if let Some(rank) = event_rank(event_kind).map(adjust_rank).filter(|rank| by_rank[*rank].len() < PER_KIND_MAX) {
+        let adjust_rank = |rank: usize| {
+            if rank == LEADER && !by_rank[LEADER].is_empty() { LEADER + 1 } else { rank }
+        };
+        if let Some(rank) = event_rank(event_kind)
+            .map(adjust_rank)
+            .filter(|rank| by_rank[*rank].len() < PER_KIND_MAX)
+        {
             by_rank[rank].push((*at, *seq));
         }
     }
@@ -85,11 +94,20 @@ pub fn key_events(trace: &Trace, end: Seq, max_count: usize) -> Vec<Seq> {
 /// Returns the caption of the panel for `event`.
 pub fn panel_caption(frame: &Frame, lang: Lang, event: Seq) -> String {
     let session = frame.session();
-    session.trace().get(event).map_or_else(String::new, |event| wording::sentence(frame, lang, event))
+    session
+        .trace()
+        .get(event)
+        .map_or_else(String::new, |event| wording::sentence(frame, lang, event))
 }
 
 /// Draws the panels and returns their total height. Leaves `player` at the last panel's event.
-pub fn storyboard(svg: &mut SvgBuilder, player: &mut Player, lang: Lang, width: f64, events: &[Seq]) -> f64 {
+pub fn storyboard(
+    svg: &mut SvgBuilder,
+    player: &mut Player,
+    lang: Lang,
+    width: f64,
+    events: &[Seq],
+) -> f64 {
     let columns = if width < 700.0 {
         1
     } else if width < 1_400.0 {
@@ -103,8 +121,11 @@ pub fn storyboard(svg: &mut SvgBuilder, player: &mut Player, lang: Lang, width: 
     for event in events {
         player.session().borrow_mut().visit(*event);
         let frame = player.frame();
-        let caption_lines = wrap(&panel_caption(&frame, lang, *event), 12.0, panel_width - 100.0, 2);
-        let height = stage(&mut SvgBuilder::new(ColourScheme::Light), &frame, lang, STAGE_WIDTH, false) * scale;
+        let caption_lines =
+            wrap(&panel_caption(&frame, lang, *event), 12.0, panel_width - 100.0, 2);
+        let height =
+            stage(&mut SvgBuilder::new(ColourScheme::Light), &frame, lang, STAGE_WIDTH, false)
+                * scale;
         panels.push((frame, caption_lines, height));
     }
     let mut top = MARGIN;
@@ -113,7 +134,11 @@ pub fn storyboard(svg: &mut SvgBuilder, player: &mut Player, lang: Lang, width: 
         let height = panels.iter().map(|panel| panel.2).fold(0.0, f64::max);
         for (column, (frame, caption_lines, _)) in panels.iter().enumerate() {
             let x = MARGIN + column as f64 * (panel_width + GAP);
-            svg.rect([x, top, panel_width, height], 10.0, Style::fill(Colour::Stage).edge(Colour::Line, 1.0));
+            svg.rect(
+                [x, top, panel_width, height],
+                10.0,
+                Style::fill(Colour::Stage).edge(Colour::Line, 1.0),
+            );
             svg.transformed(x, top, scale, |svg| {
                 stage(svg, frame, lang, STAGE_WIDTH, false);
             });
@@ -121,9 +146,19 @@ pub fn storyboard(svg: &mut SvgBuilder, player: &mut Player, lang: Lang, width: 
             let y = top + height + 20.0;
             svg.circle(x + 9.0, y - 4.0, 9.0, Style::fill(Colour::Text));
             svg.text(x + 9.0, y, TextStyle::new(11.0, Colour::Panel).bold().middle(), &number);
-            svg.text(x + 26.0, y, TextStyle::new(12.0, Colour::Text).bold(), &format_time(frame.view.now));
+            svg.text(
+                x + 26.0,
+                y,
+                TextStyle::new(12.0, Colour::Text).bold(),
+                &format_time(frame.view.now),
+            );
             for (line, text) in caption_lines.iter().enumerate() {
-                svg.text(x + 96.0, y + line as f64 * 16.0, TextStyle::new(12.0, Colour::Soft), text);
+                svg.text(
+                    x + 96.0,
+                    y + line as f64 * 16.0,
+                    TextStyle::new(12.0, Colour::Soft),
+                    text,
+                );
             }
         }
         top += height + CAPTION_HEIGHT;
@@ -142,7 +177,8 @@ mod tests {
         player.seek(Time(30_000_000));
         let session = player.session().borrow();
         let events = key_events(session.trace(), session.view().next, 6);
-        let ranks: Vec<_> = events.iter().map(|seq| event_rank(&session.trace().get(*seq).unwrap().kind)).collect();
+        let ranks: Vec<_> =
+            events.iter().map(|seq| event_rank(&session.trace().get(*seq).unwrap().kind)).collect();
         assert_eq!(events.len(), 6);
         assert!(events.is_sorted(), "{events:?}");
         let leaders = ranks.iter().filter(|rank| **rank == Some(LEADER)).count();

@@ -18,7 +18,13 @@ use switchyard::view::Health;
 const ITEMS_MAX: usize = 24;
 
 /// Returns the figure's transcript, which begins with `caption`.
-pub fn transcript(player: &mut Player, frame: &Frame, request: &Request, events: &[Seq], caption: String) -> String {
+pub fn transcript(
+    player: &mut Player,
+    frame: &Frame,
+    request: &Request,
+    events: &[Seq],
+    caption: String,
+) -> String {
     let lang = request.lang;
     let mut sentences = vec![caption];
     sentences.extend(super::broken_rules(frame, lang));
@@ -31,9 +37,11 @@ pub fn transcript(player: &mut Player, frame: &Frame, request: &Request, events:
             sentences.extend(workers(frame, lang));
             sentences.extend(messages(frame, lang));
         }
-        Kind::Subject => {
-            sentences.extend(Picture::of_kind(frame.picture_kind).into_iter().flat_map(|it| (it.describe)(frame, lang)))
-        }
+        Kind::Subject => sentences.extend(
+            Picture::of_kind(frame.picture_kind)
+                .into_iter()
+                .flat_map(|it| (it.describe)(frame, lang)),
+        ),
         Kind::Lanes => sentences.extend(latest(frame, lang)),
         Kind::Gantt => sentences.extend(bars(frame, lang)),
         Kind::Log => sentences.extend(logs(frame, lang)),
@@ -52,7 +60,11 @@ pub fn transcript(player: &mut Player, frame: &Frame, request: &Request, events:
     }
     let full_stop = lang.translate(Text::FullStop);
     let sentence = |text: &String| {
-        if text.ends_with(['.', '。', '?', '？', '!', '！']) { text.clone() } else { format!("{text}{full_stop}") }
+        if text.ends_with(['.', '。', '?', '？', '!', '！']) {
+            text.clone()
+        } else {
+            format!("{text}{full_stop}")
+        }
     };
     sentences.iter().map(sentence).collect::<Vec<_>>().join(if lang == Lang::Zh { "" } else { " " })
 }
@@ -68,7 +80,10 @@ fn control(frame: &Frame, lang: Lang) -> Vec<String> {
             } else {
                 vocabulary.role_label(node)
             };
-            let rest = vocabulary.fill(Text::ReplicaLabel, &[&vocabulary.term_label(node.replica.current_term), state]);
+            let rest = vocabulary.fill(
+                Text::ReplicaLabel,
+                &[&vocabulary.term_label(node.replica.current_term), state],
+            );
             format!("{}{rest}", node.name)
         })
         .collect()
@@ -81,7 +96,8 @@ fn workers(frame: &Frame, lang: Lang) -> Vec<String> {
         .map(|worker| {
             let model = WorkerModel::new(worker, &frame.view, CardSpace::SMALL, None);
             let counts =
-                [worker.running.len(), worker.queue.length, usize::from(model.busy_percent)].map(|n| n.to_string());
+                [worker.running.len(), worker.queue.length, usize::from(model.busy_percent)]
+                    .map(|n| n.to_string());
             let state = lang.translate(model.health_label().1);
             lang.fill(Text::WorkerLabel, &[&worker.name, state, &counts[0], &counts[1], &counts[2]])
         })
@@ -98,11 +114,18 @@ fn messages(frame: &Frame, lang: Lang) -> Vec<String> {
 /// Describes the latest events, except the sending and delivery of messages, which the diagram shows as lines.
 fn latest(frame: &Frame, lang: Lang) -> Vec<String> {
     let session = frame.session();
-    let is_message =
-        |kind: &EventKind| matches!(kind, EventKind::MessageSent { .. } | EventKind::MessageDelivered { .. });
-    let events = session.trace().until(frame.view.next).rev().filter(|event| !is_message(&event.kind)).take(ITEMS_MAX);
-    let mut sentences: Vec<String> =
-        events.map(|event| format!("{} {}", format_time(event.at), wording::sentence(frame, lang, event))).collect();
+    let is_message = |kind: &EventKind| {
+        matches!(kind, EventKind::MessageSent { .. } | EventKind::MessageDelivered { .. })
+    };
+    let events = session
+        .trace()
+        .until(frame.view.next)
+        .rev()
+        .filter(|event| !is_message(&event.kind))
+        .take(ITEMS_MAX);
+    let mut sentences: Vec<String> = events
+        .map(|event| format!("{} {}", format_time(event.at), wording::sentence(frame, lang, event)))
+        .collect();
     sentences.reverse();
     sentences
 }
@@ -116,14 +139,16 @@ fn bars(frame: &Frame, lang: Lang) -> Vec<String> {
         let node = frame.node_name(span.node);
         lang.fill(Text::GanttBar, &[&task, &node, &format_time(span.start), &format_time(end)])
     };
-    let started: Vec<_> = shown.iter().filter(|span| span.start < frame.view.now).copied().collect();
+    let started: Vec<_> =
+        shown.iter().filter(|span| span.start < frame.view.now).copied().collect();
     started[started.len().saturating_sub(ITEMS_MAX)..].iter().map(describe).collect()
 }
 
 /// Describes the last index and the commit index of each log.
 fn logs(frame: &Frame, lang: Lang) -> Vec<String> {
     let describe = |node: &switchyard::view::ControlView| {
-        let [last, committed] = [node.replica.last_index.0, node.replica.commit_index.0].map(|index| index.to_string());
+        let [last, committed] =
+            [node.replica.last_index.0, node.replica.commit_index.0].map(|index| index.to_string());
         lang.fill(Text::LogAltText, &[&node.name, &last, &committed])
     };
     frame.view.control.iter().map(describe).collect()

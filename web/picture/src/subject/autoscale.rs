@@ -30,11 +30,13 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let session = canvas.frame.session();
     let model = Model::new(canvas.frame, &session, canvas.lang);
     let area = canvas.area;
-    let top_height = if model.scaler.is_some() { 100.0 + cards::RETURN_ARROW_HEIGHT } else { 100.0 };
+    let top_height =
+        if model.scaler.is_some() { 100.0 + cards::RETURN_ARROW_HEIGHT } else { 100.0 };
     let (top, tiles, history) = match (canvas.is_narrow(), canvas.is_short()) {
         (true, is_short) => {
             let (top, rest) = area.split_top(if is_short { 66.0 } else { 80.0 }, 6.0);
-            let (tiles, history) = rest.split_top(if is_short { 38.0 } else { 0.53 * rest.height }, 6.0);
+            let (tiles, history) =
+                rest.split_top(if is_short { 38.0 } else { 0.53 * rest.height }, 6.0);
             (top, tiles, history)
         }
         (false, true) => {
@@ -45,8 +47,11 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
         (false, false) => {
             let (top, rest) = area.split_top(top_height, GAP);
             let is_flat = area.height < 440.0;
-            let (tiles, history) =
-                if is_flat { rest.split_left(0.52 * rest.width, GAP) } else { rest.split_top(0.39 * rest.height, GAP) };
+            let (tiles, history) = if is_flat {
+                rest.split_left(0.52 * rest.width, GAP)
+            } else {
+                rest.split_top(0.39 * rest.height, GAP)
+            };
             (top, tiles, history)
         }
     };

@@ -32,31 +32,35 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let recent = RecentPicks::from_frame(canvas.frame);
     let map = map::Map::from_frame(canvas.frame);
     let fits_metrics_card = !canvas.is_short() && (map.is_none() || !canvas.is_narrow());
-    let main_area = if area.width >= 900.0 || !canvas.is_narrow() && canvas.is_short() && map.is_none() {
-        let (main_area, side) = area.split_left((area.width * 0.69).round(), 2.0 * GAP);
-        metrics_card(svg, canvas, &recent, side);
-        main_area
-    } else if fits_metrics_card {
-        let (main_area, below) = area.split_top((area.height * 0.66).round(), GAP);
-        metrics_card(svg, canvas, &recent, below);
-        main_area
-    } else {
-        let (main_area, below) = area.split_top(area.height - 20.0, 4.0);
-        charts::draw_latency_summary(svg, canvas, below);
-        main_area
-    };
+    let main_area =
+        if area.width >= 900.0 || !canvas.is_narrow() && canvas.is_short() && map.is_none() {
+            let (main_area, side) = area.split_left((area.width * 0.69).round(), 2.0 * GAP);
+            metrics_card(svg, canvas, &recent, side);
+            main_area
+        } else if fits_metrics_card {
+            let (main_area, below) = area.split_top((area.height * 0.66).round(), GAP);
+            metrics_card(svg, canvas, &recent, below);
+            main_area
+        } else {
+            let (main_area, below) = area.split_top(area.height - 20.0, 4.0);
+            charts::draw_latency_summary(svg, canvas, below);
+            main_area
+        };
     match map {
         None => {
             let (source, rest) = header::draw(svg, canvas, &recent, main_area);
             columns::draw(svg, canvas, &recent, rest, Some(source));
         }
-        Some(map) if canvas.is_narrow() && canvas.is_short() => map.draw(svg, canvas, &recent, main_area),
+        Some(map) if canvas.is_narrow() && canvas.is_short() => {
+            map.draw(svg, canvas, &recent, main_area)
+        }
         Some(map) => {
-            let (first, second) = if canvas.is_narrow() || main_area.height >= 400.0 && !map.is_to_scale() {
-                main_area.split_top(main_area.height * 0.56, 6.0)
-            } else {
-                main_area.split_left(main_area.width * 0.48, GAP)
-            };
+            let (first, second) =
+                if canvas.is_narrow() || main_area.height >= 400.0 && !map.is_to_scale() {
+                    main_area.split_top(main_area.height * 0.56, 6.0)
+                } else {
+                    main_area.split_left(main_area.width * 0.48, GAP)
+                };
             map.draw(svg, canvas, &recent, first);
             columns::draw(svg, canvas, &recent, second, None);
         }

@@ -94,7 +94,12 @@ impl ClickAction {
 }
 
 /// Wraps the output of `draw` in a clickable group with an accessible `label`.
-pub(super) fn button(svg: &mut SvgBuilder, action: ClickAction, label: &str, draw: impl FnOnce(&mut SvgBuilder)) {
+pub(super) fn button(
+    svg: &mut SvgBuilder,
+    action: ClickAction,
+    label: &str,
+    draw: impl FnOnce(&mut SvgBuilder),
+) {
     let value = match action {
         ClickAction::Worker(id) => format!("worker-{}", id.0),
         ClickAction::Replica(id) => format!("replica-{}", id.0),
@@ -106,7 +111,12 @@ pub(super) fn button(svg: &mut SvgBuilder, action: ClickAction, label: &str, dra
 }
 
 /// Wraps the output of `draw` in a group translated to a point, with a `key` that must be unique in the picture. Tests find the group by its key. The page animates changes of the point while the group keeps its parent, so parts that move continuously with time should be drawn without a key.
-pub(super) fn keyed_group(svg: &mut SvgBuilder, key: &str, (x, y): (f64, f64), draw: impl FnOnce(&mut SvgBuilder)) {
+pub(super) fn keyed_group(
+    svg: &mut SvgBuilder,
+    key: &str,
+    (x, y): (f64, f64),
+    draw: impl FnOnce(&mut SvgBuilder),
+) {
     let transform = format!("translate({} {})", number(x), number(y));
     svg.within(Element::new("g").with("data-key", key).with("transform", transform), draw);
 }

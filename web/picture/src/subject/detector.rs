@@ -64,7 +64,8 @@ fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 
 fn detection(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel) {
     let Some(counts) = canvas.frame.view.metrics.detector() else { return };
-    let time = if counts.detected > 0 { format_seconds(counts.time_to_detect) } else { "–".to_owned() };
+    let time =
+        if counts.detected > 0 { format_seconds(counts.time_to_detect) } else { "–".to_owned() };
     let colour = if counts.false_alarms > 0 { Colour::Bad } else { Colour::Text };
     let metrics = [
         (Text::TimeToDetect, time, Colour::Text),
@@ -136,15 +137,22 @@ fn redundancy(svg: &mut SvgBuilder, canvas: &Canvas, counts: &AvailabilityFigure
 /// Draws `metrics` at the top of `area`, as cards or in one line. Returns the area below them.
 fn draw_metrics(svg: &mut SvgBuilder, canvas: &Canvas, metrics: &[Metric; 3], area: Area) -> Area {
     let has_cards = canvas.area.height >= 480.0 && !canvas.is_narrow();
-    let (row, rest) = area.split_top(if has_cards { 74.0 } else { 22.0 }, if has_cards { GAP } else { 4.0 });
+    let (row, rest) =
+        area.split_top(if has_cards { 74.0 } else { 22.0 }, if has_cards { GAP } else { 4.0 });
     let mut x = row.x;
     for (index, (name, value, colour)) in metrics.iter().enumerate() {
         let name = canvas.translate(*name);
-        let value_style = TextStyle::new(if row.width < 320.0 { 13.0 } else { 16.0 }, *colour).bold();
+        let value_style =
+            TextStyle::new(if row.width < 320.0 { 13.0 } else { 16.0 }, *colour).bold();
         keyed_group(svg, &format!("figure-{index}"), (0.0, 0.0), |svg| {
             if has_cards {
                 let inner = card(svg, row.cell(index, [3, 1], GAP));
-                return headline_metric(svg, Area { y: inner.y - 2.0, ..inner }, *colour, [name, value, ""]);
+                return headline_metric(
+                    svg,
+                    Area { y: inner.y - 2.0, ..inner },
+                    *colour,
+                    [name, value, ""],
+                );
             }
             let value_x = x + text_width(small_style(), name) + 5.0;
             if value_x + text_width(value_style, value) <= row.right() {
@@ -171,9 +179,18 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     };
     let needed = f64::from(redundancy.needed);
     let count = scenario.nodes.iter().map(|it| f64::from(it.count)).sum::<f64>();
-    if scenario.nodes.len() == 1 && count >= needed + 2.0 && count < 900.0 && scenario.script.is_empty() {
-        let choice =
-            |spares| Choice::new(format_trimmed(spares, 0), "nodes.0.count", format_trimmed(needed + spares, 0));
+    if scenario.nodes.len() == 1
+        && count >= needed + 2.0
+        && count < 900.0
+        && scenario.script.is_empty()
+    {
+        let choice = |spares| {
+            Choice::new(
+                format_trimmed(spares, 0),
+                "nodes.0.count",
+                format_trimmed(needed + spares, 0),
+            )
+        };
         return Some(Knob::numeric(
             lang.translate(Text::DetectorSpares),
             count - needed,
@@ -182,8 +199,11 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         ));
     }
     if redundancy.zone_mttf.or(redundancy.region_mttf).is_some() && count > 1.0 {
-        let presets: Vec<_> = (0..5).rev().map(|fewer| count - f64::from(fewer)).filter(|it| *it >= 1.0).collect();
-        let choice = |needed| Choice::new(format_trimmed(needed, 0), "redundancy.needed", format_trimmed(needed, 0));
+        let presets: Vec<_> =
+            (0..5).rev().map(|fewer| count - f64::from(fewer)).filter(|it| *it >= 1.0).collect();
+        let choice = |needed| {
+            Choice::new(format_trimmed(needed, 0), "redundancy.needed", format_trimmed(needed, 0))
+        };
         return Some(Knob::numeric(lang.translate(Text::DetectorNeeded), needed, &presets, choice));
     }
     let current = scenario.policies.standby.as_ref().map_or("", StandbyPolicy::key);
@@ -192,7 +212,8 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         current,
         &["cold", "warm", "hot", "active_active"],
         |key| {
-            let name = StandbyPolicy::new(key).map(|policy| policy_name::<Standby>(lang, policy.entry()));
+            let name =
+                StandbyPolicy::new(key).map(|policy| policy_name::<Standby>(lang, policy.entry()));
             Choice::new(name.unwrap_or(lang.translate(Text::KnobOwn)), "policies.standby", key)
         },
     ))

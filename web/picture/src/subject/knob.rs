@@ -39,7 +39,11 @@ impl Choice {
 
     /// Returns the label for a segmented button. A long label loses its trailing parenthetical.
     pub fn short_label(&self) -> &str {
-        if self.label.len() > SEGMENT_BYTES { strip_parenthetical(&self.label) } else { &self.label }
+        if self.label.len() > SEGMENT_BYTES {
+            strip_parenthetical(&self.label)
+        } else {
+            &self.label
+        }
     }
 
     /// Returns `scenario` with this value applied. Its `expect` and `lanes` sections referred to the old value, so they are removed.
@@ -50,7 +54,8 @@ impl Choice {
         if self.overrides.is_empty() {
             return Ok(scenario.clone());
         }
-        let overrides: Vec<_> = self.overrides.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
+        let overrides: Vec<_> =
+            self.overrides.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
         let mut scenario = scenario.clone();
         scenario.expect.clear();
         scenario.lanes.clear();
@@ -62,18 +67,32 @@ impl Knob {
     /// Returns the choice at `index` as it appears in a sentence. A number is prefixed with the setting's name.
     pub fn setting_label(&self, index: usize) -> String {
         let choice = &self.choices[index];
-        if self.is_numeric { format!("{} = {}", self.label, choice.label) } else { choice.short_label().to_owned() }
+        if self.is_numeric {
+            format!("{} = {}", self.label, choice.label)
+        } else {
+            choice.short_label().to_owned()
+        }
     }
 
     /// Creates a numeric knob from the ascending `presets`, the scenario's `current` value, and finer steps between them.
-    pub(super) fn numeric(label: &str, current: f64, presets: &[f64], choice: impl Fn(f64) -> Choice) -> Self {
+    pub(super) fn numeric(
+        label: &str,
+        current: f64,
+        presets: &[f64],
+        choice: impl Fn(f64) -> Choice,
+    ) -> Self {
         let (below, above) = presets.split_at(presets.partition_point(|value| *value < current));
         let anchors = [below, &[current], above].concat();
         let integers_only = anchors.iter().all(|value| value.fract() == 0.0);
-        let steps = anchors.windows(2).flat_map(|pair| between(pair[0], pair[1], integers_only).chain([pair[1]]));
+        let steps = anchors
+            .windows(2)
+            .flat_map(|pair| between(pair[0], pair[1], integers_only).chain([pair[1]]));
         let current_choice = Choice { overrides: Vec::new(), ..choice(current) };
-        let step =
-            |value| Some(choice(value)).filter(|it| it.label != current_choice.label).unwrap_or(current_choice.clone());
+        let step = |value| {
+            Some(choice(value))
+                .filter(|it| it.label != current_choice.label)
+                .unwrap_or(current_choice.clone())
+        };
         let mut choices: Vec<_> = [anchors[0]].into_iter().chain(steps).map(step).collect();
         choices.dedup_by(|a, b| a.label == b.label);
         let chosen = choices.iter().position(|it| it.overrides.is_empty()).unwrap_or_default();
@@ -81,8 +100,14 @@ impl Knob {
     }
 
     /// Creates a knob for named alternatives, such as policies. If `current` is not among the `presets`, it comes first.
-    pub(super) fn categorical(label: &str, current: &str, presets: &[&str], choice: impl Fn(&str) -> Choice) -> Self {
-        let mut choices: Vec<_> = presets.iter().filter(|key| **key != current).map(|key| choice(key)).collect();
+    pub(super) fn categorical(
+        label: &str,
+        current: &str,
+        presets: &[&str],
+        choice: impl Fn(&str) -> Choice,
+    ) -> Self {
+        let mut choices: Vec<_> =
+            presets.iter().filter(|key| **key != current).map(|key| choice(key)).collect();
         let chosen = presets.iter().position(|key| *key == current).unwrap_or(0);
         choices.insert(chosen, Choice { overrides: Vec::new(), ..choice(current) });
         Self { label: label.to_owned(), choices, chosen, is_numeric: false }
@@ -91,9 +116,14 @@ impl Knob {
 
 /// Returns round values strictly between `low` and `high`.
 fn between(low: f64, high: f64, integers_only: bool) -> impl Iterator<Item = f64> {
-    let step = ticks::axis_max((high - low).max(1e-9) / f64::from(STEPS)).max(if integers_only { 1.0 } else { 0.0 });
+    let step = ticks::axis_max((high - low).max(1e-9) / f64::from(STEPS)).max(if integers_only {
+        1.0
+    } else {
+        0.0
+    });
     let first = (low / step + 1e-6).floor();
-    let multiples = (1..=STEPS).map(move |count| ((first + f64::from(count)) * step * 1e9).round() / 1e9);
+    let multiples =
+        (1..=STEPS).map(move |count| ((first + f64::from(count)) * step * 1e9).round() / 1e9);
     multiples.filter(move |value| *value < high - 1e-6 * step)
 }
 
@@ -104,7 +134,9 @@ mod tests {
     #[test]
     fn numeric_knob_has_round_steps_between_its_presets() {
         let labels = |current, presets: &[f64]| {
-            let knob = Knob::numeric("", current, presets, |value| Choice::new(value.to_string(), "path", "value"));
+            let knob = Knob::numeric("", current, presets, |value| {
+                Choice::new(value.to_string(), "path", "value")
+            });
             assert_eq!(knob.choices[knob.chosen].label, current.to_string());
             knob.choices.iter().map(|choice| choice.label.as_str()).collect::<Vec<_>>().join(" ")
         };

@@ -40,14 +40,21 @@ impl RecentBars {
     pub fn collect(frame: &Frame, nodes: usize, max_count: usize) -> Self {
         let session = frame.session();
         let view = &frame.view;
-        let started = &session.spans()[..session.spans().partition_point(|span| span.started < view.next)];
+        let started =
+            &session.spans()[..session.spans().partition_point(|span| span.started < view.next)];
         let (older, recent) = started.split_at(started.len().saturating_sub(SPANS_LOOK_BACK));
         let mut bars = Vec::new();
         let mut from = None;
         for span in recent.iter().rev().filter(|span| span.node.index() < nodes) {
             let is_running = span.end.is_none_or(|end| end > view.now);
-            if from.is_none() || (is_running || span.end > from) && bars.len() < max_count + max_count / 4 {
-                bars.push(if is_running { Span { end: None, outcome: Outcome::Running, ..*span } } else { *span });
+            if from.is_none()
+                || (is_running || span.end > from) && bars.len() < max_count + max_count / 4
+            {
+                bars.push(if is_running {
+                    Span { end: None, outcome: Outcome::Running, ..*span }
+                } else {
+                    *span
+                });
             }
             from = from.or((bars.len() == max_count).then_some(span.start));
         }
@@ -79,15 +86,25 @@ impl RecentBars {
 }
 
 /// Draws time labels in the 20 pixels below `y`: first `now`, then those of `times` that fit.
-pub fn time_labels(svg: &mut SvgBuilder, scale: Scale, y: f64, now: Time, times: &[(Time, String)]) {
+pub fn time_labels(
+    svg: &mut SvgBuilder,
+    scale: Scale,
+    y: f64,
+    now: Time,
+    times: &[(Time, String)],
+) {
     let mut placed: Vec<(f64, f64)> = Vec::new();
     let present = (now, duration_label(now.since(Time::ZERO)));
     for (index, (at, text)) in [&present].into_iter().chain(times).enumerate() {
-        let style = if index == 0 { TextStyle::new(12.0, Colour::Accent).bold() } else { small_style() };
+        let style =
+            if index == 0 { TextStyle::new(12.0, Colour::Accent).bold() } else { small_style() };
         let x = scale.x(*at);
         let half = text_width(style, text) / 2.0;
         let middle = x.min(scale.area.right() + 8.0 - half).max(scale.area.x - 8.0 + half);
-        if placed.iter().all(|(other, other_half)| (middle - other).abs() >= half + other_half + 3.0) {
+        if placed
+            .iter()
+            .all(|(other, other_half)| (middle - other).abs() >= half + other_half + 3.0)
+        {
             svg.line([x, y, x, y + 4.0], Style::line(Colour::Strong, 1.0));
             svg.text(middle, y + 16.0, style.middle(), text);
             placed.push((middle, half));
@@ -123,14 +140,24 @@ pub fn seconds_label(value: f64) -> String {
 /// Draws a metric in one line of 18 pixels, for areas too small for [`crate::parts::headline_metric`].
 pub fn metric_line(svg: &mut SvgBuilder, area: Area, colour: Colour, [name, value]: [&str; 2]) {
     let style = TextStyle::new(17.0, colour).bold();
-    label(svg, (area.x, area.y + 14.0), heading_style(), area.width - text_width(style, value) - 8.0, name);
+    label(
+        svg,
+        (area.x, area.y + 14.0),
+        heading_style(),
+        area.width - text_width(style, value) - 8.0,
+        name,
+    );
     svg.text(area.right(), area.y + 15.0, style.end(), value);
 }
 
 /// Returns all tasks of `scenario` if they are all listed explicitly and there are at most `max_count`.
 pub fn listed_tasks(scenario: &Scenario, max_count: usize) -> Option<Vec<&TaskSpec>> {
-    let is_listed = scenario.workload.iter().all(|source| source.arrivals.is_none() && source.clients.is_none());
-    let tasks: Vec<_> = scenario.workload.iter().flat_map(|source| &source.tasks).take(max_count + 1).collect();
+    let is_listed = scenario
+        .workload
+        .iter()
+        .all(|source| source.arrivals.is_none() && source.clients.is_none());
+    let tasks: Vec<_> =
+        scenario.workload.iter().flat_map(|source| &source.tasks).take(max_count + 1).collect();
     (is_listed && tasks.len() <= max_count).then_some(tasks)
 }
 
@@ -146,16 +173,24 @@ pub fn latest_ranked_event(frame: &Frame, rank: fn(&EventKind) -> u8) -> Option<
         _ => rank(&event.kind),
     };
     let trace = frame.trace();
-    let mut ranked =
-        trace.until(frame.view.next).rev().take(EVENTS_LOOK_BACK).filter(|event| rank(event) > 0).peekable();
+    let mut ranked = trace
+        .until(frame.view.next)
+        .rev()
+        .take(EVENTS_LOOK_BACK)
+        .filter(|event| rank(event) > 0)
+        .peekable();
     let at = ranked.peek()?.at;
     ranked.take_while(|event| event.at == at).min_by_key(|event| u8::MAX - rank(event)).cloned()
 }
 
 /// Builds the caption for the end of a run. If work is stuck, a sentence about that replaces `detail`.
 pub fn result_caption(frame: &Frame, lang: Lang, summary: String, detail: String) -> StageCaption {
-    let stuck = frame.session().world().progress().unfinished.filter(|unfinished| unfinished.stuck > 0);
-    StageCaption { text: summary, detail: stuck.map_or(detail, |stuck| unfinished_sentence(lang, &stuck)) }
+    let stuck =
+        frame.session().world().progress().unfinished.filter(|unfinished| unfinished.stuck > 0);
+    StageCaption {
+        text: summary,
+        detail: stuck.map_or(detail, |stuck| unfinished_sentence(lang, &stuck)),
+    }
 }
 
 /// Truncates `name` for use in a sentence.

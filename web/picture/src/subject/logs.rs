@@ -27,23 +27,27 @@ pub const PICTURE: Picture = Picture {
 /// Returns the picture's adjustable setting: that of a disk fault if there is one; otherwise a log repair rule if the scenario gives initial logs; otherwise the snapshot interval.
 fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let control = scenario.control.as_ref()?;
-    let disk_knob = scenario.script.iter().enumerate().find_map(|(index, step)| match &step.input {
-        Input::LyingDisk { node, writes } => {
-            let path = format!("script.{index}.lying_disk.writes");
-            let label = lang.fill(Text::LogsKnobLies, &[node]);
-            Some(count_knob(
-                &label,
-                &path,
-                f64::from(*writes),
-                &[0.0, 4.0, 16.0, 64.0],
-                lang.translate(Text::LogsKnobHonest),
-            ))
-        }
-        Input::CorruptDisk { .. } => Some(checksums_knob(scenario.disks.unwrap_or_default().checksums, lang)),
-        _ => None,
-    });
+    let disk_knob =
+        scenario.script.iter().enumerate().find_map(|(index, step)| match &step.input {
+            Input::LyingDisk { node, writes } => {
+                let path = format!("script.{index}.lying_disk.writes");
+                let label = lang.fill(Text::LogsKnobLies, &[node]);
+                Some(count_knob(
+                    &label,
+                    &path,
+                    f64::from(*writes),
+                    &[0.0, 4.0, 16.0, 64.0],
+                    lang.translate(Text::LogsKnobHonest),
+                ))
+            }
+            Input::CorruptDisk { .. } => {
+                Some(checksums_knob(scenario.disks.unwrap_or_default().checksums, lang))
+            }
+            _ => None,
+        });
     disk_knob.or_else(|| repair_knob(scenario, control, lang)).or_else(|| {
-        let index = control.entry().params.iter().position(|param| param.key == "snapshot_entries")?;
+        let index =
+            control.entry().params.iter().position(|param| param.key == "snapshot_entries")?;
         let path = format!("control.{}.snapshot_entries", control.key());
         let current = control.values().integer(index);
         let label = lang.translate(Text::LogsKnobSnapshot);
@@ -60,12 +64,23 @@ fn count_knob(label: &str, path: &str, current: f64, presets: &[f64], zero_label
 }
 
 /// Returns a knob for `options`, each of which is a value and its label.
-fn choice_knob(label: Text, path: &str, current: &str, options: &[(&str, Text)], lang: Lang) -> Knob {
+fn choice_knob(
+    label: Text,
+    path: &str,
+    current: &str,
+    options: &[(&str, Text)],
+    lang: Lang,
+) -> Knob {
     let keys: Vec<_> = options.iter().map(|(key, _)| *key).collect();
     let name = |key: &str| {
-        options.iter().find(|(candidate, _)| *candidate == key).map_or("", |(_, text)| lang.translate(*text))
+        options
+            .iter()
+            .find(|(candidate, _)| *candidate == key)
+            .map_or("", |(_, text)| lang.translate(*text))
     };
-    Knob::categorical(lang.translate(label), current, &keys, |key| Choice::new(name(key), path, key))
+    Knob::categorical(lang.translate(label), current, &keys, |key| {
+        Choice::new(name(key), path, key)
+    })
 }
 
 fn checksums_knob(current: Checksums, lang: Lang) -> Knob {
@@ -94,7 +109,13 @@ fn repair_knob(scenario: &Scenario, control: &ControlPolicy, lang: Lang) -> Opti
     let Plan::Replicas { params: AnyParams::Raft(params), .. } = *plan else { return None };
     Some(if scenario.script.iter().any(|step| matches!(step.input, Input::Crash(_))) {
         let options = [("none", Text::LogsKnobNo), (COMMIT_OLD_TERM, Text::LogsKnobYes)];
-        choice_knob(Text::LogsKnobCounting, "control.raft.mistake", control.mistake().unwrap_or("none"), &options, lang)
+        choice_knob(
+            Text::LogsKnobCounting,
+            "control.raft.mistake",
+            control.mistake().unwrap_or("none"),
+            &options,
+            lang,
+        )
     } else {
         let options = [("false", Text::LogsKnobEntry), ("true", Text::LogsKnobTerm)];
         let current = options[usize::from(params.fast_backtracking)].0;

@@ -10,7 +10,8 @@ use switchyard::race::{FIGURES, Unit, Work, shortfalls};
 use switchyard::subject::PictureKind;
 
 /// Metrics that count losses, which a run cannot improve by leaving work unfinished.
-const LOSS_METRICS: [Text; 4] = [Text::DisksBroken, Text::MeasureShardsLost, Text::Outage, Text::MeasureFailed];
+const LOSS_METRICS: [Text; 4] =
+    [Text::DisksBroken, Text::MeasureShardsLost, Text::Outage, Text::MeasureFailed];
 
 /// A metric's label and formatted value. Values that are formatted alike count as equal.
 type Metric = (Text, String);
@@ -38,14 +39,19 @@ impl Outcome {
     pub fn from_final_frame(final_frame: &Frame) -> Self {
         let work = Work::from_view(&final_frame.view);
         let undone = (Text::MeasureUndone, format_trimmed(work.undone, 0));
-        let is_outage_open = final_frame.view.metrics.clients().is_some_and(|clients| !clients.has_recovered());
-        let measures = metrics(final_frame, is_outage_open).into_iter().flatten().chain([undone]).collect();
+        let is_outage_open =
+            final_frame.view.metrics.clients().is_some_and(|clients| !clients.has_recovered());
+        let measures =
+            metrics(final_frame, is_outage_open).into_iter().flatten().chain([undone]).collect();
         Self { metrics: measures, work, is_outage_open }
     }
 
     /// Returns the formatted value of the metric with this `label`.
     pub fn value(&self, label: Text) -> Option<&str> {
-        self.metrics.iter().find(|(candidate, _)| *candidate == label).map(|(_, value)| value.as_str())
+        self.metrics
+            .iter()
+            .find(|(candidate, _)| *candidate == label)
+            .map(|(_, value)| value.as_str())
     }
 
     fn comparable_metrics(&self, earlier: &Self) -> impl Iterator<Item = &Metric> {
@@ -61,7 +67,9 @@ impl Outcome {
         };
         let mut changes: Vec<_> = self.comparable_metrics(earlier).filter_map(to_change).collect();
         let has_shortfall = shortfalls(&[self.work, earlier.work]).iter().any(Option::is_some);
-        if has_shortfall && changes.first().is_some_and(|first| !LOSS_METRICS.contains(&first.label)) {
+        if has_shortfall
+            && changes.first().is_some_and(|first| !LOSS_METRICS.contains(&first.label))
+        {
             let undone = changes.pop_if(|last| last.label == Text::MeasureUndone);
             changes.splice(..0, undone);
         }
@@ -69,22 +77,33 @@ impl Outcome {
     }
 
     /// Returns a headline and a second line that compare this run with `earlier`. `setting` and `earlier_setting` are the names of the two runs.
-    pub fn sentences(&self, earlier: &Self, lang: Lang, [setting, earlier_setting]: [&str; 2]) -> [String; 2] {
+    pub fn sentences(
+        &self,
+        earlier: &Self,
+        lang: Lang,
+        [setting, earlier_setting]: [&str; 2],
+    ) -> [String; 2] {
         // A line never breaks within a value.
         let non_breaking = |value: &str| value.replace(' ', "\u{a0}");
-        let format_metric = |label: Text, value: &str| format!("{} {}", lang.translate(label), non_breaking(value));
-        let describe_change = |text, run_name: &str, Change { label, values: [value, old] }: &Change| {
-            lang.fill(text, &[run_name, &format_metric(*label, value), &non_breaking(old)])
-        };
+        let format_metric =
+            |label: Text, value: &str| format!("{} {}", lang.translate(label), non_breaking(value));
+        let describe_change =
+            |text, run_name: &str, Change { label, values: [value, old] }: &Change| {
+                lang.fill(text, &[run_name, &format_metric(*label, value), &non_breaking(old)])
+            };
         let differences = self.differences(earlier);
-        let (label, value) = self.comparable_metrics(earlier).next().expect("undone work is always measured");
-        let unchanged_text = || lang.fill(Text::KnobSame, &[setting, &format_metric(*label, value)]);
+        let (label, value) =
+            self.comparable_metrics(earlier).next().expect("undone work is always measured");
+        let unchanged_text =
+            || lang.fill(Text::KnobSame, &[setting, &format_metric(*label, value)]);
         let baseline_text = || lang.fill(Text::KnobAgainst, &[earlier_setting]);
         [
-            differences.first().map_or_else(unchanged_text, |first| describe_change(Text::KnobDiffers, setting, first)),
-            differences
-                .get(1)
-                .map_or_else(baseline_text, |second| describe_change(Text::KnobAlso, earlier_setting, second)),
+            differences.first().map_or_else(unchanged_text, |first| {
+                describe_change(Text::KnobDiffers, setting, first)
+            }),
+            differences.get(1).map_or_else(baseline_text, |second| {
+                describe_change(Text::KnobAlso, earlier_setting, second)
+            }),
         ]
     }
 }
@@ -98,7 +117,8 @@ fn metrics(final_frame: &Frame, is_outage_open: bool) -> Vec<Option<Metric>> {
     };
     let metric = |key: &str| labelled_metric(metric_label(key)?, key);
     let count = |label: Text, count: u64| Some((label, count.to_string()));
-    let time = |label: Text, value: f64| (metrics.all.tasks > 0).then(|| (label, format_seconds(value)));
+    let time =
+        |label: Text, value: f64| (metrics.all.tasks > 0).then(|| (label, format_seconds(value)));
     let wait = metric("wait_mean");
     let longest_wait = time(Text::MeasureLongestWait, metrics.all.wait.max);
     let latency = labelled_metric(Text::MeasureLatency, "turnaround_mean");
@@ -115,11 +135,20 @@ fn metrics(final_frame: &Frame, is_outage_open: bool) -> Vec<Option<Metric>> {
             time(Text::MeasureWeighted, metrics.all.weighted_turnaround),
             count(Text::MeasurePreemptions, view.tally.preempted),
         ],
-        PictureKind::Balance => vec![labelled_metric(Text::MeasureFailed, "clients_failed"), latency, p99_latency],
+        PictureKind::Balance => {
+            vec![labelled_metric(Text::MeasureFailed, "clients_failed"), latency, p99_latency]
+        }
         PictureKind::Ring => vec![
-            metrics.elastic.as_ref().and_then(|elastic| count(Text::MeasureShardsLost, elastic.data?.lost.into())),
-            metric("elastic_moved")
-                .or_else(|| Some((Text::MeasureKeysMoved, format_value(Unit::Share, ring::moved_share(final_frame)?)))),
+            metrics
+                .elastic
+                .as_ref()
+                .and_then(|elastic| count(Text::MeasureShardsLost, elastic.data?.lost.into())),
+            metric("elastic_moved").or_else(|| {
+                Some((
+                    Text::MeasureKeysMoved,
+                    format_value(Unit::Share, ring::moved_share(final_frame)?),
+                ))
+            }),
             metric("elastic_imbalance"),
             latency,
             p99_latency,
@@ -138,7 +167,10 @@ fn metrics(final_frame: &Frame, is_outage_open: bool) -> Vec<Option<Metric>> {
         PictureKind::Autoscale => vec![
             metric("elastic_reversals").filter(|_| view.tally.arrived > 0),
             p99_latency,
-            metrics.elastic.as_ref().map(|elastic| (Text::MeasureBill, format_value(Unit::Money, elastic.bill.total))),
+            metrics
+                .elastic
+                .as_ref()
+                .map(|elastic| (Text::MeasureBill, format_value(Unit::Money, elastic.bill.total))),
             count(Text::MeasureRestarts, view.container_tally.restarts),
             view.services
                 .iter()
@@ -148,7 +180,11 @@ fn metrics(final_frame: &Frame, is_outage_open: bool) -> Vec<Option<Metric>> {
         ],
         PictureKind::Requests => vec![
             metrics.clients().map(|clients| {
-                (Text::Outage, [if is_outage_open { "≥ " } else { "" }, &format_seconds(clients.outage)].concat())
+                (
+                    Text::Outage,
+                    [if is_outage_open { "≥ " } else { "" }, &format_seconds(clients.outage)]
+                        .concat(),
+                )
             }),
             labelled_metric(Text::MeasureFailed, "clients_failed"),
             metric("clients_p99"),
@@ -156,7 +192,12 @@ fn metrics(final_frame: &Frame, is_outage_open: bool) -> Vec<Option<Metric>> {
             latency,
         ],
         PictureKind::Detector => {
-            let keys = ["availability_downtime", "availability_price", "detector_time", "detector_false_alarms"];
+            let keys = [
+                "availability_downtime",
+                "availability_price",
+                "detector_time",
+                "detector_false_alarms",
+            ];
             keys.into_iter().chain(["detector_messages"]).map(metric).collect()
         }
         _ => vec![
@@ -165,12 +206,16 @@ fn metrics(final_frame: &Frame, is_outage_open: bool) -> Vec<Option<Metric>> {
                 let never = || format!("> {}", format_duration(view.now.since(Time::ZERO)));
                 (
                     Text::MeasureChosen,
-                    paxos::chosen_at(final_frame).map_or_else(never, |at| format_duration(at.since(Time::ZERO))),
+                    paxos::chosen_at(final_frame)
+                        .map_or_else(never, |at| format_duration(at.since(Time::ZERO))),
                 )
             }),
             metric("disks_down"),
             count(Text::MeasureDone, view.tally.completed).filter(|_| view.tally.arrived > 0),
-            Some((Text::MeasureLeaderless, format_duration(Duration(view.control_tally.leaderless_us)))),
+            Some((
+                Text::MeasureLeaderless,
+                format_duration(Duration(view.control_tally.leaderless_us)),
+            )),
         ],
     }
 }
@@ -188,8 +233,8 @@ mod tests {
         let choice = knob.choices.iter().find(|choice| choice.label == label).unwrap();
         player.load_variant(choice.apply_to(&original).unwrap().into(), original.into()).unwrap();
         let frame = player.frame_after_lookahead();
-        let [current, earlier] =
-            [&frame.final_frame, &frame.baseline].map(|end| Outcome::from_final_frame(end.as_ref().unwrap()));
+        let [current, earlier] = [&frame.final_frame, &frame.baseline]
+            .map(|end| Outcome::from_final_frame(end.as_ref().unwrap()));
         current
             .sentences(&earlier, Lang::En, [label, &knob.choices[knob.chosen].label])
             .map(|sentence| sentence.replace('\u{a0}', " "))
@@ -198,7 +243,8 @@ mod tests {
     #[test]
     fn comparison_skips_outages_that_end_in_neither_run() {
         let mut player = player("metastable");
-        let earlier = Outcome::from_final_frame(player.frame_after_lookahead().final_frame.as_ref().unwrap());
+        let earlier =
+            Outcome::from_final_frame(player.frame_after_lookahead().final_frame.as_ref().unwrap());
         let mut current = earlier.clone();
         current.metrics[0].1 = "≥ 1 s".to_owned();
         let [headline, _] = current.sentences(&earlier, Lang::En, ["A", "B"]);
@@ -222,7 +268,10 @@ mod tests {
             sentences_after_choosing("fast-and-slow-greedy", "Random")[0],
             "Random: work left undone 238 instead of 5."
         );
-        assert_eq!(sentences_after_choosing("dispatcher", "Worst fit")[0], "Worst fit: mean wait 0 s, as before.");
+        assert_eq!(
+            sentences_after_choosing("dispatcher", "Worst fit")[0],
+            "Worst fit: mean wait 0 s, as before."
+        );
         assert_eq!(
             sentences_after_choosing("lying-disk", "0: honest")[0].split(" instead").next(),
             Some("0: honest: safety violations 0")

@@ -85,7 +85,8 @@ fn draw_narrow(svg: &mut SvgBuilder, model: &Model, canvas: &Canvas) {
 fn draw_main(svg: &mut SvgBuilder, model: &Model, area: Area, as_schedule: bool) {
     let as_schedule = as_schedule && schedule::is_readable(model);
     let share = if model.nodes.len() == 1 && !as_schedule { 0.4 } else { 0.17 };
-    let (queue, rest) = area.split_left((share * area.width).max(if as_schedule { 66.0 } else { 76.0 }), GAP / 2.0);
+    let (queue, rest) =
+        area.split_left((share * area.width).max(if as_schedule { 66.0 } else { 76.0 }), GAP / 2.0);
     bins::draw_queue(svg, model, queue);
     if as_schedule { schedule::draw(svg, model, rest) } else { bins::draw(svg, model, rest) }
 }

@@ -38,7 +38,8 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let decree = Decree::from_frame(canvas.frame);
     let area = canvas.area;
     if area.width >= 900.0 {
-        let (stage, side) = area.split_left(area.width - (0.26 * area.width).max(290.0) - 2.0 * GAP, 2.0 * GAP);
+        let (stage, side) =
+            area.split_left(area.width - (0.26 * area.width).max(290.0) - 2.0 * GAP, 2.0 * GAP);
         stage::draw(svg, canvas, &decree, stage);
         ballots::draw_with_verdict(svg, canvas, &decree, side);
         return area.height;
@@ -48,7 +49,8 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     if canvas.is_short() || !canvas.is_narrow() && area.height < 500.0 {
         stage::draw(svg, canvas, &decree, rest);
     } else {
-        let (stage, below) = rest.split_top(rest.height - (0.4 * area.height - 92.0).max(86.0), 8.0);
+        let (stage, below) =
+            rest.split_top(rest.height - (0.4 * area.height - 92.0).max(86.0), 8.0);
         stage::draw(svg, canvas, &decree, stage);
         ballots::draw_alone(svg, canvas, &decree, below);
     }
@@ -67,19 +69,26 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     if let Some(mistake) = control.mistake() {
         return Some(rule_knob(control.key(), mistake, lang));
     }
-    let Plan::Replicas { params: AnyParams::Paxos(params), .. } = *control.build() else { return None };
+    let Plan::Replicas { params: AnyParams::Paxos(params), .. } = *control.build() else {
+        return None;
+    };
     let [min_timeout, max_timeout] = params.common.timeout;
-    let mut starts = scenario.script.iter().enumerate().filter_map(|(index, step)| match &step.input {
-        Input::Timeout(name) => Some((index, step.at, name)),
-        _ => None,
-    });
-    if let Some(((_, first_start, _), (index, second_start, name))) = starts.next().zip(starts.next())
+    let mut starts =
+        scenario.script.iter().enumerate().filter_map(|(index, step)| match &step.input {
+            Input::Timeout(name) => Some((index, step.at, name)),
+            _ => None,
+        });
+    if let Some(((_, first_start, _), (index, second_start, name))) =
+        starts.next().zip(starts.next())
         && min_timeout < max_timeout
         && min_timeout >= Common::default().timeout[0]
     {
-        let presets = [5_000, 15_000, 25_000, 45_000].map(|after| (first_start + Duration(after)).0 as f64);
-        let presets: Vec<_> =
-            presets.into_iter().filter(|at| scenario.until.is_none_or(|end| *at < end.0 as f64)).collect();
+        let presets =
+            [5_000, 15_000, 25_000, 45_000].map(|after| (first_start + Duration(after)).0 as f64);
+        let presets: Vec<_> = presets
+            .into_iter()
+            .filter(|at| scenario.until.is_none_or(|end| *at < end.0 as f64))
+            .collect();
         let choice = |at: f64| {
             let at = Time(at as u64).since(Time::ZERO);
             Choice::new(format_duration(at), &format!("script.{index}.at"), at.to_string())
@@ -95,8 +104,10 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     }
     let choice = |wait: f64| {
         let wait = Duration(wait as u64);
-        let label = lang
-            .fill(if wait.is_zero() { Text::PaxosKnobNone } else { Text::PaxosKnobUpTo }, &[&format_duration(wait)]);
+        let label = lang.fill(
+            if wait.is_zero() { Text::PaxosKnobNone } else { Text::PaxosKnobUpTo },
+            &[&format_duration(wait)],
+        );
         Choice::new(label, "control.paxos.election_timeout_max", (min_timeout + wait).to_string())
     };
     let presets = [0.0, 2_000.0, 5_000.0, 20_000.0, 100_000.0];
@@ -111,7 +122,8 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
 /// Returns a knob that switches between the correct `protocol` and its variant with the deliberate bug `mistake`.
 pub(super) fn rule_knob(protocol: &str, mistake: &str, lang: Lang) -> Knob {
     Knob::categorical(lang.translate(Text::PaxosKnobRule), mistake, &["none", mistake], |key| {
-        let label = lang.translate(if key == "none" { Text::PaxosKnobKept } else { Text::PaxosKnobBroken });
+        let label =
+            lang.translate(if key == "none" { Text::PaxosKnobKept } else { Text::PaxosKnobBroken });
         Choice::new(label, &format!("control.{protocol}.mistake"), key)
     })
 }

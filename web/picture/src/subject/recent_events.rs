@@ -32,7 +32,10 @@ const FAULT_SEARCH_MAX: usize = 256;
 
 pub fn world(frame: &Frame) -> Ref<'_, World> {
     Ref::map(frame.session(), |session| {
-        session.compared_world().filter(|_| frame.side == StageSide::Compared).unwrap_or_else(|| session.world())
+        session
+            .compared_world()
+            .filter(|_| frame.side == StageSide::Compared)
+            .unwrap_or_else(|| session.world())
     })
 }
 
@@ -50,7 +53,11 @@ pub fn events_since<'a>(
 /// Returns the time at which the window of readable events begins.
 pub fn window_start(frame: &Frame, trace: &Trace) -> Time {
     let first = frame.view.next.0.saturating_sub(EVENT_WINDOW).max(trace.first().0);
-    if first == 0 { Time::ZERO } else { trace.get(Seq(first)).map_or(frame.view.now, |event| event.at) }
+    if first == 0 {
+        Time::ZERO
+    } else {
+        trace.get(Seq(first)).map_or(frame.view.now, |event| event.at)
+    }
 }
 
 /// Returns the faults so far in order of start time. Before the event window, only faults caused by scripted or user inputs are found.
@@ -59,16 +66,20 @@ pub fn faults(frame: &Frame) -> Vec<Fault> {
     let mut faults = Vec::new();
     let mut next = Seq(0);
     let horizon = window_start(frame, &trace);
-    let early =
-        input_times(frame, horizon).into_iter().flat_map(|at| trace.since(trace.first_at(at)).take(EVENTS_PER_INPUT));
-    for event in early.filter(|event| event.at < horizon).chain(events_since(frame, &trace, horizon)) {
+    let early = input_times(frame, horizon)
+        .into_iter()
+        .flat_map(|at| trace.since(trace.first_at(at)).take(EVENTS_PER_INPUT));
+    for event in
+        early.filter(|event| event.at < horizon).chain(events_since(frame, &trace, horizon))
+    {
         if event.seq >= next {
             next = Seq(event.seq.0 + 1);
             update_faults(frame, &mut faults, event);
         }
     }
     // A `Reconfigured` event does not record whether errors begin or end, so check the current error rate.
-    let has_errors = frame.view.metrics.resilience.as_ref().is_some_and(|view| view.errors.rate > 0.0);
+    let has_errors =
+        frame.view.metrics.resilience.as_ref().is_some_and(|view| view.errors.rate > 0.0);
     faults.retain(|fault| fault.node.is_some() || fault.to.is_some() || has_errors);
     faults
 }
@@ -79,7 +90,12 @@ fn input_times(frame: &Frame, before: Time) -> Vec<Time> {
         _ => [step.at, Time::NEVER],
     };
     let session = frame.session();
-    let steps = session.scenario().script.iter().take(INPUTS_MAX).chain(session.inputs().iter().rev().take(INPUTS_MAX));
+    let steps = session
+        .scenario()
+        .script
+        .iter()
+        .take(INPUTS_MAX)
+        .chain(session.inputs().iter().rev().take(INPUTS_MAX));
     let mut times: Vec<_> = steps.flat_map(start_and_end).filter(|at| *at < before).collect();
     switchyard::order::sort_by_key(&mut times, |at| (at.0, 0));
     times
@@ -91,16 +107,22 @@ fn update_faults(frame: &Frame, faults: &mut Vec<Fault>, event: &Event) {
         EventKind::NodePaused { node } => (Some(node), Some(Text::Paused)),
         EventKind::NodeRestarted { node } | EventKind::NodeResumed { node } => (Some(node), None),
         EventKind::NodeSlowed { node, speed } => {
-            let is_slow = frame.worker(node).is_some_and(|worker| f64::from(speed) + 0.5 < worker.nominal_speed * 1e3);
+            let is_slow = frame
+                .worker(node)
+                .is_some_and(|worker| f64::from(speed) + 0.5 < worker.nominal_speed * 1e3);
             (Some(node), is_slow.then_some(Text::Slow))
         }
-        EventKind::Resilience(ref incident) if matches!(**incident, Incident::Reconfigured { part: Part::Errors }) => {
+        EventKind::Resilience(ref incident)
+            if matches!(**incident, Incident::Reconfigured { part: Part::Errors }) =>
+        {
             let begins = !faults.iter().any(|fault| fault.node.is_none() && fault.to.is_none());
             (None, begins.then_some(Text::RequestsErrors))
         }
         _ => return,
     };
-    if let Some(last) = faults.iter_mut().rev().take(FAULT_SEARCH_MAX).find(|fault| fault.node == node) {
+    if let Some(last) =
+        faults.iter_mut().rev().take(FAULT_SEARCH_MAX).find(|fault| fault.node == node)
+    {
         last.to.get_or_insert(event.at);
     }
     faults.extend(kind.map(|kind| Fault { node, kind, from: event.at, to: None }));

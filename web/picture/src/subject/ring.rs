@@ -70,9 +70,16 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     } else {
         (rows::draw, loads::draw)
     };
-    for (draw_content, area) in [(upper, first), (lower, second)].into_iter().filter(|(_, area)| area.width > 0.0) {
+    for (draw_content, area) in
+        [(upper, first), (lower, second)].into_iter().filter(|(_, area)| area.width > 0.0)
+    {
         let inner = card(svg, area);
-        draw_content(svg, canvas, &owners, if area.width < 300.0 { inner.inset(-4.0, -4.0) } else { inner });
+        draw_content(
+            svg,
+            canvas,
+            &owners,
+            if area.width < 300.0 { inner.inset(-4.0, -4.0) } else { inner },
+        );
     }
     area.height
 }
@@ -84,7 +91,13 @@ fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     canvas.area.height
 }
 
-fn draw_owners(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &RecentPicks, area: Area) {
+fn draw_owners(
+    svg: &mut SvgBuilder,
+    canvas: &Canvas,
+    owners: &Owners,
+    recent: &RecentPicks,
+    area: Area,
+) {
     if owners.has_ring() {
         hash_ring::draw(svg, canvas, owners, recent, area)
     } else {
@@ -103,11 +116,15 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
             "load_factor",
             &[1.0, 1.25, 2.0, 4.0, 100.0],
         );
-        return factor.or_else(|| Some(balancer_knob(scenario, lang, Text::RingKnobMethod, &keys::METHODS[..6])));
+        return factor.or_else(|| {
+            Some(balancer_knob(scenario, lang, Text::RingKnobMethod, &keys::METHODS[..6]))
+        });
     };
     let nodes: u32 = scenario.nodes.iter().map(|node| u32::from(node.count)).sum();
     if nodes >= 3 && scenario.script.iter().any(|step| matches!(step.input, Input::Crash(_))) {
-        let choice = |count: f64| Choice::new((count as u8).to_string(), "data.replicas", (count as u8).to_string());
+        let choice = |count: f64| {
+            Choice::new((count as u8).to_string(), "data.replicas", (count as u8).to_string())
+        };
         return Some(Knob::numeric(
             lang.translate(Text::RingKnobReplicas),
             data.replicas.into(),
@@ -117,7 +134,9 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     }
     let partitioners = owners::PARTITIONERS;
     let current = owners::key_and_label(data.partitioner).0;
-    let name = |key: &str| partitioners.iter().find(|entry| entry.1 == key).map_or("", |entry| lang.translate(entry.2));
+    let name = |key: &str| {
+        partitioners.iter().find(|entry| entry.1 == key).map_or("", |entry| lang.translate(entry.2))
+    };
     let choice = |key: &str| Choice::new(name(key), "data.partitioner", key);
     Some(Knob::categorical(
         lang.translate(Text::RingKnobPartitioner),

@@ -87,7 +87,8 @@ pub fn class_name<'a>(lang: Lang, title: &str, name: &'a str) -> &'a str {
 }
 
 fn chinese(title: &str, name: &str) -> Option<&'static str> {
-    let is_translatable = GENERIC.contains(&name) || TITLES.iter().any(|(_, builtin_title)| *builtin_title == title);
+    let is_translatable =
+        GENERIC.contains(&name) || TITLES.iter().any(|(_, builtin_title)| *builtin_title == title);
     TRANSLATIONS.iter().find(|entry| is_translatable && entry.0 == name).map(|entry| entry.1)
 }
 
@@ -102,12 +103,21 @@ mod tests {
         for (key, text) in builtin::SCENARIOS {
             let scenario = Scenario::parse(text).expect("a test reads every built-in scenario");
             let batch_names = scenario.batch.iter().flat_map(|batch| {
-                let names = batch.jobs.iter().map(|job| &job.name).chain(batch.queues.iter().map(|queue| &queue.name));
+                let names = batch
+                    .jobs
+                    .iter()
+                    .map(|job| &job.name)
+                    .chain(batch.queues.iter().map(|queue| &queue.name));
                 names.map(String::as_str).chain(batch.classes())
             });
-            for name in scenario.workload.iter().map(|source| source.class.as_str()).chain(batch_names) {
+            for name in
+                scenario.workload.iter().map(|source| source.class.as_str()).chain(batch_names)
+            {
                 let is_translated = class_name(Lang::Zh, &scenario.title, name) != name;
-                assert!(is_translated || UNTRANSLATED.contains(&name), "{key}: {name} has no Chinese");
+                assert!(
+                    is_translated || UNTRANSLATED.contains(&name),
+                    "{key}: {name} has no Chinese"
+                );
             }
         }
     }
@@ -116,6 +126,9 @@ mod tests {
     fn the_names_of_other_scenarios_stay_as_they_were_written() {
         assert_eq!(class_name(Lang::Zh, "Mine", "batch"), "batch");
         let title = TITLES[0].1;
-        assert_eq!([Lang::En, Lang::Zh].map(|lang| class_name(lang, title, "batch")), ["batch", "批处理"]);
+        assert_eq!(
+            [Lang::En, Lang::Zh].map(|lang| class_name(lang, title, "batch")),
+            ["batch", "批处理"]
+        );
     }
 }

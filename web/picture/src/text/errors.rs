@@ -59,31 +59,39 @@ impl TranslateError for Lang {
 }
 
 fn chinese(message: &str) -> String {
-    if let Some((rest, word)) = message.strip_suffix("\"?)").and_then(|message| message.rsplit_once(HINT)) {
+    if let Some((rest, word)) =
+        message.strip_suffix("\"?)").and_then(|message| message.rsplit_once(HINT))
+    {
         return format!("{}（是否应为“{word}”？）", chinese(rest));
     }
     // Handle the location first, because it may prefix any message: `nodes.0.cpu: the message`.
-    if let Some(((_, values), template)) =
-        WRAPPERS.iter().find_map(|(english, template)| Some((match_template(english, message)?, template)))
+    if let Some(((_, values), template)) = WRAPPERS
+        .iter()
+        .find_map(|(english, template)| Some((match_template(english, message)?, template)))
     {
         return fill_template(template, &values);
     }
     let is_path = |text: &str| text.chars().all(|ch| ch.is_alphanumeric() || "._-".contains(ch));
-    let split_after_path = |separator: &str| message.split_once(separator).filter(|(name, _)| is_path(name));
+    let split_after_path =
+        |separator: &str| message.split_once(separator).filter(|(name, _)| is_path(name));
     if let Some((path, rest)) = split_after_path(": ") {
         let translated = chinese(rest);
         if translated != rest {
             return format!("{path}：{translated}");
         }
     }
-    let translations = [WORDS, run::LINES, file::LINES, script::LINES, notes::LINES].into_iter().flatten();
-    let matches = translations.filter_map(|(english, chinese)| Some((match_template(english, message)?, chinese)));
+    let translations =
+        [WORDS, run::LINES, file::LINES, script::LINES, notes::LINES].into_iter().flatten();
+    let matches = translations
+        .filter_map(|(english, chinese)| Some((match_template(english, message)?, chinese)));
     // If several templates match, prefer the one with the most literal text.
-    if let Some(((_, values), template)) = matches.max_by_key(|((literal_len, _), _)| *literal_len) {
+    if let Some(((_, values), template)) = matches.max_by_key(|((literal_len, _), _)| *literal_len)
+    {
         return fill_template(template, &values);
     }
     // Fall back to a name followed by a fixed phrase, such as `w3 is down`.
-    let translated = split_after_path(" ").and_then(|(name, rest)| Some(format!("{name} {}", phrase(rest)?)));
+    let translated =
+        split_after_path(" ").and_then(|(name, rest)| Some(format!("{name} {}", phrase(rest)?)));
     translated.unwrap_or_else(|| message.to_owned())
 }
 
@@ -133,7 +141,8 @@ fn match_template<'m>(template: &str, message: &'m str) -> Option<(usize, Vec<Va
         for (index, (text, name)) in placeholders.iter().enumerate() {
             let opening_quote = if name.ends_with(":?") { quote } else { "" };
             let text = format!("{closing_quote}{text}{opening_quote}");
-            let at = if index == 0 { rest.starts_with(&text).then_some(0) } else { rest.find(&text) }?;
+            let at =
+                if index == 0 { rest.starts_with(&text).then_some(0) } else { rest.find(&text) }?;
             if index > 0 {
                 values.push((&rest[..at], !closing_quote.is_empty()));
             }
@@ -171,21 +180,26 @@ mod tests {
     #[test]
     fn scenario_errors_are_translated() {
         let cases = [
-            ("version: 1\nnodes: [{cpu: -2}]", "第 2 行第 15 列，nodes.0.cpu：-2 超出范围：应为 0.001 到 4000000"),
+            (
+                "version: 1\nnodes: [{cpu: -2}]",
+                "第 2 行第 15 列，nodes.0.cpu：-2 超出范围：应为 0.001 到 4000000",
+            ),
             ("version: 1\nnodes: [{}]\npolicies: {queue: fcsf}", "（是否应为“fcfs”？）"),
             ("version: 1\nnodez: []", "没有字段“nodez”：可用的有 version, title"),
             ("version: 1\nnodes: 5", "这里是5，应为列表"),
             ("nodes: []", "缺少“version”：场景以 version: 1 开头"),
         ];
         for (text, expected) in cases {
-            let translated = Lang::Zh.translate_error(&Scenario::parse(text).unwrap_err().to_string());
+            let translated =
+                Lang::Zh.translate_error(&Scenario::parse(text).unwrap_err().to_string());
             assert!(translated.contains(expected), "{translated}");
         }
     }
 
     #[test]
     fn predicate_errors_are_translated() {
-        for (text, expected) in [("queue of w3 >", "应为数或指标"), ("two leaders ?", "这里的“?”没有意义")]
+        for (text, expected) in
+            [("queue of w3 >", "应为数或指标"), ("two leaders ?", "这里的“?”没有意义")]
         {
             let translated = Lang::Zh.translate_error(&Predicate::parse(text).unwrap_err().message);
             assert!(translated.contains(expected), "{translated}");
@@ -201,10 +215,15 @@ mod tests {
 
     #[test]
     fn chinese_templates_use_only_placeholders_of_the_english() {
-        for (english, chinese) in [WORDS, run::LINES, file::LINES, script::LINES, notes::LINES].into_iter().flatten() {
+        for (english, chinese) in
+            [WORDS, run::LINES, file::LINES, script::LINES, notes::LINES].into_iter().flatten()
+        {
             let available = parse_template(english).0.len();
             for (_, name) in parse_template(chinese).0 {
-                assert!(name.parse::<usize>().is_ok_and(|index| index < available), "{english}: {chinese}");
+                assert!(
+                    name.parse::<usize>().is_ok_and(|index| index < available),
+                    "{english}: {chinese}"
+                );
             }
         }
     }

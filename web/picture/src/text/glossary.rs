@@ -48,7 +48,11 @@ const DEFINITIONS: &[Definition] = &[
         "A node that still believes it leads although a later term has a leader. It cannot commit anything.",
         "任期更大的领导者已经选出，却仍以为自己是领导者的节点。它不能提交任何条目。",
     ),
-    (&[Text::Learner], "A control node that gets the log and has no vote.", "接收日志但没有投票权的控制节点。"),
+    (
+        &[Text::Learner],
+        "A control node that gets the log and has no vote.",
+        "接收日志但没有投票权的控制节点。",
+    ),
     (
         &[Text::Heartbeat, Text::MsgHeartbeat, Text::CostHeartbeats],
         "A short message that says only that its sender still works.",
@@ -59,7 +63,11 @@ const DEFINITIONS: &[Definition] = &[
         "Stored safely on a majority of the control nodes. It can no longer be lost or changed.",
         "已安全保存在多数控制节点上，不会再丢失或改变。",
     ),
-    (&[Text::ElectionIn], "When it runs out, the node starts an election.", "一旦超时，节点就发起选举。"),
+    (
+        &[Text::ElectionIn],
+        "When it runs out, the node starts an election.",
+        "一旦超时，节点就发起选举。",
+    ),
     (
         &[Text::Submitting],
         "Tasks on their way to the ledger. Their clients send them again until they are recorded.",
@@ -102,7 +110,13 @@ const DEFINITIONS: &[Definition] = &[
         "= 周转时间 − 运行和 I/O 的时间",
     ),
     (
-        &[Text::Turnaround, Text::TurnaroundRow, Text::MeanTurnaround, Text::FigTurnaroundMean, Text::SweepMean],
+        &[
+            Text::Turnaround,
+            Text::TurnaroundRow,
+            Text::MeanTurnaround,
+            Text::FigTurnaroundMean,
+            Text::SweepMean,
+        ],
         "= the moment when the result is recorded − arrival",
         "= 结果记入账本的时刻 − 到达时刻",
     ),
@@ -119,8 +133,16 @@ const DEFINITIONS: &[Definition] = &[
         "The turnaround that 99 % of the tasks do not exceed.",
         "99% 的任务，周转时间不超过它。",
     ),
-    (&[Text::Slowdown], "= turnaround ÷ the task's work; 1 is the best", "= 周转时间 ÷ 工作量，最小为 1"),
-    (&[Text::Makespan], "= last completion − first arrival", "= 最后一个任务的完成时刻 − 第一个任务的到达时刻"),
+    (
+        &[Text::Slowdown],
+        "= turnaround ÷ the task's work; 1 is the best",
+        "= 周转时间 ÷ 工作量，最小为 1",
+    ),
+    (
+        &[Text::Makespan],
+        "= last completion − first arrival",
+        "= 最后一个任务的完成时刻 − 第一个任务的到达时刻",
+    ),
     (
         &[Text::Throughput, Text::FigThroughput],
         "= completed tasks ÷ time since the start",
@@ -131,7 +153,11 @@ const DEFINITIONS: &[Definition] = &[
         "= busy time of the processors ÷ their whole time",
         "= 处理器忙碌的时间 ÷ 总时间",
     ),
-    (&[Text::MeanInSystem], "Tasks that wait or run, on average over time.", "等待和运行中的任务数按时间的平均值。"),
+    (
+        &[Text::MeanInSystem],
+        "Tasks that wait or run, on average over time.",
+        "等待和运行中的任务数按时间的平均值。",
+    ),
     (
         &[Text::Fairness],
         "= (Σ slowdown)² ÷ (tasks × Σ slowdown²), Jain's index: 1 when all are slowed down alike",
@@ -153,7 +179,11 @@ const DEFINITIONS: &[Definition] = &[
         "= largest of (completion − deadline); negative when all were in time",
         "= 完成时刻 − 截止时间，取最大值；全部按时则为负",
     ),
-    (&[Text::PredictionError], "= mean of |predicted work − real work|", "= |预测工作量 − 实际工作量| 的平均值"),
+    (
+        &[Text::PredictionError],
+        "= mean of |predicted work − real work|",
+        "= |预测工作量 − 实际工作量| 的平均值",
+    ),
     (
         &[Text::BindingEarlyShort],
         "A task gets its node on arrival, and waits there.",
@@ -223,7 +253,8 @@ const DEFINITIONS: &[Definition] = &[
 
 /// Returns the one-line definition of `label`, or `None` if it has no glossary entry.
 pub fn meaning(lang: Lang, label: Text) -> Option<&'static str> {
-    let &(_, english, chinese) = DEFINITIONS.iter().find(|(labels, _, _)| labels.contains(&label))?;
+    let &(_, english, chinese) =
+        DEFINITIONS.iter().find(|(labels, _, _)| labels.contains(&label))?;
     Some(if lang == Lang::Zh { chinese } else { english })
 }
 
@@ -234,7 +265,8 @@ mod tests {
     #[test]
     fn a_meaning_is_one_short_line_in_both_languages() {
         for (labels, english, chinese) in DEFINITIONS {
-            let [english_is_formula, chinese_is_formula] = [english, chinese].map(|line| line.starts_with("= "));
+            let [english_is_formula, chinese_is_formula] =
+                [english, chinese].map(|line| line.starts_with("= "));
             assert!(english_is_formula || english.ends_with('.'), "{english}");
             assert!(english.chars().count() <= 100, "{english}");
             assert!(chinese_is_formula || chinese.ends_with('。'), "{chinese}");

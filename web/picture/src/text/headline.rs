@@ -43,7 +43,8 @@ mod tests {
         for (lang, max_chars, full_stop) in [(Lang::En, 112, '.'), (Lang::Zh, 70, '。')] {
             let mut seen = Vec::new();
             for (key, _) in TITLES {
-                let headline = scenario_headline(lang, key).unwrap_or_else(|| panic!("{key} has none in {lang:?}"));
+                let headline = scenario_headline(lang, key)
+                    .unwrap_or_else(|| panic!("{key} has none in {lang:?}"));
                 assert!(headline.chars().count() <= max_chars, "{key}: {headline}");
                 assert!(headline.ends_with(full_stop), "{key}: {headline}");
                 assert!(is_self_contained(headline), "{key}: {headline}");
@@ -58,7 +59,9 @@ mod tests {
     fn summaries_are_self_contained() {
         for (key, _) in TITLES {
             let english = builtin::scenario(key).unwrap().summary;
-            for summary in [Lang::En, Lang::Zh].map(|lang| scenario_summary(lang, key).unwrap_or(&english)) {
+            for summary in
+                [Lang::En, Lang::Zh].map(|lang| scenario_summary(lang, key).unwrap_or(&english))
+            {
                 assert!(is_self_contained(summary), "{key}: {summary}");
             }
         }

@@ -11,12 +11,19 @@ pub fn unfinished_sentence(lang: Lang, unfinished: &Unfinished) -> String {
     if lang == Lang::En {
         return unfinished.describe(&since);
     }
-    let reason = fill_template(chinese(unfinished.cause).unwrap_or(unfinished.cause.words()), &[&unfinished.subject]);
+    let reason = fill_template(
+        chinese(unfinished.cause).unwrap_or(unfinished.cause.words()),
+        &[&unfinished.subject],
+    );
     match stuck {
         0 if tasks == 0 => "所有任务都已完成，下一批周期作业在运行结束时刚刚释放。".to_owned(),
         0 => format!("还有 {tasks} 个任务没有完成，最早的在 {since} 到达：{reason}。"),
-        _ if stuck == tasks => format!("还有 {tasks} 个任务没有完成，从 {since} 起就卡住了：{reason}。"),
-        _ => format!("还有 {tasks} 个任务没有完成，其中 {stuck} 个从 {since} 起就卡住了：{reason}。"),
+        _ if stuck == tasks => {
+            format!("还有 {tasks} 个任务没有完成，从 {since} 起就卡住了：{reason}。")
+        }
+        _ => {
+            format!("还有 {tasks} 个任务没有完成，其中 {stuck} 个从 {since} 起就卡住了：{reason}。")
+        }
     }
 }
 
@@ -38,7 +45,9 @@ fn chinese(cause: Cause) -> Option<&'static str> {
         Cause::NoContainer => "{0} 没有就绪的容器",
         Cause::NoShard => "持有所需分片的节点都不在运行",
         Cause::NoRoom => "在运行的工作节点要么太小，要么资源被容器占着",
-        Cause::HeldWorkers => "工作线程都被等待下游应答的任务占着，例如下游调用也需要这些线程（死锁）",
+        Cause::HeldWorkers => {
+            "工作线程都被等待下游应答的任务占着，例如下游调用也需要这些线程（死锁）"
+        }
         Cause::GangDeadlock => "几个成组作业各占一部分集群，都在等其余部分（死锁）",
         Cause::GangTooLarge => "作业一次需要的资源超过了现有的工作节点或队列的上限",
         Cause::Restarted => "任务还没做完，工作节点就宕机或被怀疑，只好从头再来",
@@ -46,7 +55,9 @@ fn chinese(cause: Cause) -> Option<&'static str> {
         Cause::Abandoned => "工作节点忙于客户端早已放弃的请求",
         Cause::Overload => "到达的工作超出了工作节点的处理能力",
         Cause::InProgress => "运行结束时它们还在处理中",
-        Cause::DeafLeader => "领导者发得出消息，却收不到多数派的回应；没有法定人数检查，它就永远不会被替换",
+        Cause::DeafLeader => {
+            "领导者发得出消息，却收不到多数派的回应；没有法定人数检查，它就永远不会被替换"
+        }
         _ => return None,
     })
 }

@@ -86,10 +86,19 @@ pub(super) const PHRASES: &[(&str, &str)] = &[
     // Deliberate protocol bugs.
     ("What if the vote were not on disk?", "如果投票不落盘呢？"),
     ("What if a log that is behind got votes too?", "如果日志落后的节点也能得票呢？"),
-    ("What if entries of old terms were committed by counting?", "如果旧任期的条目也凭副本数提交呢？"),
+    (
+        "What if entries of old terms were committed by counting?",
+        "如果旧任期的条目也凭副本数提交呢？",
+    ),
     ("What if a node voted twice in a term?", "如果一个任期可以投两次票呢？"),
-    ("What if a joint configuration needed only the new majority?", "如果联合配置只要求新成员的多数呢？"),
-    ("What if a follower appended without checking the entry before?", "如果跟随者不核对前一个条目就追加呢？"),
+    (
+        "What if a joint configuration needed only the new majority?",
+        "如果联合配置只要求新成员的多数呢？",
+    ),
+    (
+        "What if a follower appended without checking the entry before?",
+        "如果跟随者不核对前一个条目就追加呢？",
+    ),
     ("What if a vote that arrives twice counted twice?", "如果重复到达的选票算两票呢？"),
     ("What if learners counted towards a commit?", "如果提交时把学习者也算进多数呢？"),
     (
@@ -98,7 +107,10 @@ pub(super) const PHRASES: &[(&str, &str)] = &[
     ),
     ("What if a leader of an old term got no answer?", "如果不答复旧任期的领导者呢？"),
     ("What if a late append cut off the entries after it?", "如果迟到的追加把它之后的条目截掉呢？"),
-    ("What if a follower committed beyond what it has matched?", "如果跟随者提交了尚未核对一致的条目呢？"),
+    (
+        "What if a follower committed beyond what it has matched?",
+        "如果跟随者提交了尚未核对一致的条目呢？",
+    ),
     (
         "What if a follower acknowledged its last index, not the matched one?",
         "如果跟随者确认的是自己最后的位置，而不是核对一致的位置呢？",
@@ -108,7 +120,10 @@ pub(super) const PHRASES: &[(&str, &str)] = &[
         "如果新领导者在本任期还没提交就变更成员呢？",
     ),
     ("What if two proposers could use the same ballot?", "如果两个提议者可以用同一个提案号呢？"),
-    ("What if a returning follower only appended what it lacks?", "如果归队的跟随者只补缺、不截断呢？"),
+    (
+        "What if a returning follower only appended what it lacks?",
+        "如果归队的跟随者只补缺、不截断呢？",
+    ),
     (
         "What if a joining follower were told to commit what it acknowledged?",
         "如果让刚加入的跟随者提交它确认过的全部内容呢？",
@@ -125,24 +140,42 @@ pub(super) const PHRASES: &[(&str, &str)] = &[
         "What if a new leader preferred its own values to those of the highest ballot?",
         "如果新领导者不沿用提案号最大的值，而用自己的呢？",
     ),
-    ("What if Commit also counted for values of older ballots?", "如果 Commit 对旧提案号下接受的值也算数呢？"),
+    (
+        "What if Commit also counted for values of older ballots?",
+        "如果 Commit 对旧提案号下接受的值也算数呢？",
+    ),
     ("What if a promise did not hold for new instances?", "如果承诺管不到新的实例呢？"),
     ("What if the promised epoch were not on disk?", "如果承诺过的纪元不落盘呢？"),
-    ("What if histories were compared by their last zxid alone?", "如果比较历史时只看最后的 zxid 呢？"),
-    ("What if a follower acknowledged the new history before it is on disk?", "如果新历史还没落盘，跟随者就确认呢？"),
+    (
+        "What if histories were compared by their last zxid alone?",
+        "如果比较历史时只看最后的 zxid 呢？",
+    ),
+    (
+        "What if a follower acknowledged the new history before it is on disk?",
+        "如果新历史还没落盘，跟随者就确认呢？",
+    ),
     (
         "What if a follower took proposals of the old epoch after promising the next?",
         "如果跟随者承诺了新纪元，还接受旧纪元的提议呢？",
     ),
     ("What if a new primary took the longest log?", "如果新的主节点采用最长的日志呢？"),
-    ("What if a replica took part right after a crash, without recovery?", "如果副本重启后不经恢复就直接参与呢？"),
-    ("What if the view number were not on disk, as in the paper?", "如果照论文那样，视图编号不落盘呢？"),
+    (
+        "What if a replica took part right after a crash, without recovery?",
+        "如果副本重启后不经恢复就直接参与呢？",
+    ),
+    (
+        "What if the view number were not on disk, as in the paper?",
+        "如果照论文那样，视图编号不落盘呢？",
+    ),
     ("What if the lease made no allowance for a slow clock?", "如果租约不为慢时钟留余量呢？"),
     (
         "What if the service changed a view that its primary has not acknowledged?",
         "如果主节点还没确认视图，视图服务就更换它呢？",
     ),
-    ("What if the primary answered before its backups have the write?", "如果备份还没收到写入，主节点就答复呢？"),
+    (
+        "What if the primary answered before its backups have the write?",
+        "如果备份还没收到写入，主节点就答复呢？",
+    ),
 ];
 
 /// Chinese sentence templates, keyed by `protocol/reason`.
@@ -172,7 +205,10 @@ const REASONS: &[(&str, &str)] = &[
     ("multi_paxos/Restored", "{node} 安装到实例 {instance} 为止的快照"),
     ("multi_paxos/Compacted", "{node} 把到 {instance} 为止的实例压缩成快照"),
     ("zab/Looks", "{node} 开始寻找领导者，先投自己一票，zxid 为 {zxid}"),
-    ("zab/ChangedVote", "{node} 改投 {candidate}（zxid {zxid}）：依次比较纪元、zxid 和编号，对方更大"),
+    (
+        "zab/ChangedVote",
+        "{node} 改投 {candidate}（zxid {zxid}）：依次比较纪元、zxid 和编号，对方更大",
+    ),
     ("zab/Discovers", "{node} 成为准领导者，等待多数节点加入"),
     ("zab/Joins", "{node} 加入 {leader}，它最后承诺的纪元是 {epoch}"),
     ("zab/ProposedEpoch", "{node} 提议纪元 {epoch}，比多数派承诺过的最大纪元大一"),
@@ -197,15 +233,24 @@ const REASONS: &[(&str, &str)] = &[
     ("vr/Recovered", "{node} 恢复完成：{quorum} 已答复，其中有最新的主节点"),
     ("vr/Compacted", "{node} 把到操作 {op} 为止的日志压缩成检查点"),
     ("primary_backup/Started", "{node} 启动，磁盘上的视图是 {view}"),
-    ("primary_backup/NamedPrimary", "没有未到期的租约，{node} 指定 {primary} 为视图 {view} 的主节点"),
+    (
+        "primary_backup/NamedPrimary",
+        "没有未到期的租约，{node} 指定 {primary} 为视图 {view} 的主节点",
+    ),
     ("primary_backup/NamedBackups", "{node} 开始视图 {view}，主节点不变；备份节点：{backups}"),
-    ("primary_backup/Unacknowledged", "租约已到期，但备份节点未必有完整状态，{node} 不更换视图 {view}"),
+    (
+        "primary_backup/Unacknowledged",
+        "租约已到期，但备份节点未必有完整状态，{node} 不更换视图 {view}",
+    ),
     ("primary_backup/Syncs", "{node} 是视图 {view} 的主节点，等所有备份同步后才开始服务"),
     ("primary_backup/Serves", "{node} 在视图 {view} 开始服务：它持有租约，所有备份都已同步"),
     ("primary_backup/LeaseOver", "租约到期，{node} 停止服务"),
     ("primary_backup/Follows", "{node} 得知视图 {view}，主节点是 {primary}"),
     ("primary_backup/TookState", "{node} 把自己的日志换成主节点的日志（到索引 {index}）"),
-    ("primary_backup/Refused", "{node} 拒绝视图 {view} 的主节点 {primary}：视图 {current} 已经开始"),
+    (
+        "primary_backup/Refused",
+        "{node} 拒绝视图 {view} 的主节点 {primary}：视图 {current} 已经开始",
+    ),
     ("primary_backup/Replicated", "{node} 提交到索引 {index}"),
     ("primary_backup/Compacted", "{node} 把到索引 {index} 为止的日志压缩成快照"),
 ];
@@ -214,13 +259,17 @@ const REASONS: &[(&str, &str)] = &[
 pub fn phrase(lang: Lang, english: &'static str) -> &'static str {
     match lang {
         Lang::En => pseudo::apply(english),
-        Lang::Zh => PHRASES.iter().find(|entry| entry.0 == english).map_or(english, |entry| entry.1),
+        Lang::Zh => {
+            PHRASES.iter().find(|entry| entry.0 == english).map_or(english, |entry| entry.1)
+        }
     }
 }
 
 /// Returns the sentence template for a protocol's decision `reason`, with field names in braces.
 pub fn reason_sentence(lang: Lang, protocol: &str, reason: &str) -> Option<&'static str> {
-    let chinese = REASONS.iter().find(|entry| lang == Lang::Zh && entry.0.split_once('/') == Some((protocol, reason)));
+    let chinese = REASONS
+        .iter()
+        .find(|entry| lang == Lang::Zh && entry.0.split_once('/') == Some((protocol, reason)));
     Some(chinese.or(profile(protocol)?.reasons.iter().find(|entry| entry.0 == reason))?.1)
 }
 
@@ -233,12 +282,22 @@ mod tests {
 
     #[test]
     fn every_profile_is_translated_with_the_same_fields() {
-        let fields = |text: &'static str| text.split(['{', '}']).skip(1).step_by(2).collect::<BTreeSet<_>>();
-        let is_word = |word: &str| word.len() > 1 && word != "zxid" && word.bytes().all(|b| b.is_ascii_lowercase());
-        for (key, profile) in Consensus::TABLE.iter().filter_map(|entry| Some((entry.key, profile(entry.key)?))) {
+        let fields =
+            |text: &'static str| text.split(['{', '}']).skip(1).step_by(2).collect::<BTreeSet<_>>();
+        let is_word = |word: &str| {
+            word.len() > 1 && word != "zxid" && word.bytes().all(|b| b.is_ascii_lowercase())
+        };
+        for (key, profile) in
+            Consensus::TABLE.iter().filter_map(|entry| Some((entry.key, profile(entry.key)?)))
+        {
             let questions = profile.mistakes.iter().map(|rule| rule.question);
-            for english in ROSETTA.into_iter().chain(profile.rosetta).chain(profile.failover).chain(questions) {
-                assert!(!english.split(' ').any(is_word) || phrase(Lang::Zh, english) != english, "{key}: {english}");
+            for english in
+                ROSETTA.into_iter().chain(profile.rosetta).chain(profile.failover).chain(questions)
+            {
+                assert!(
+                    !english.split(' ').any(is_word) || phrase(Lang::Zh, english) != english,
+                    "{key}: {english}"
+                );
             }
             for (reason, english) in profile.reasons {
                 let chinese = reason_sentence(Lang::Zh, key, reason).unwrap_or_default();

@@ -27,7 +27,8 @@ pub fn apply(text: &'static str) -> &'static str {
 }
 
 fn stretch_cached(text: &'static str) -> &'static str {
-    STRETCHED.with_borrow_mut(|cache| *cache.entry(text).or_insert_with(|| String::leak(stretch(text))))
+    STRETCHED
+        .with_borrow_mut(|cache| *cache.entry(text).or_insert_with(|| String::leak(stretch(text))))
 }
 
 /// The accented lower-case and upper-case alphabets. The letters are as wide as the plain ones, but extend further up or down.
@@ -72,7 +73,11 @@ mod tests {
             assert!(long.chars().count() * 10 >= plain.chars().count() * 14, "{long}");
             for index in 0..9 {
                 let placeholder = format!("{{{index}}}");
-                assert_eq!(long.matches(&placeholder).count(), plain.matches(&placeholder).count(), "{long}");
+                assert_eq!(
+                    long.matches(&placeholder).count(),
+                    plain.matches(&placeholder).count(),
+                    "{long}"
+                );
             }
         }
         assert_eq!(stretch("Stop {0} now"), "[Šţóþ {0} ñóŵ one]");

@@ -732,7 +732,8 @@ pub const GROUPS: [Text; 19] = [
 ];
 
 const TABLES: [&[ScenarioEntry]; 4] = [LINES, resilience::LINES, elastic::LINES, batch::LINES];
-const COUNT: usize = LINES.len() + resilience::LINES.len() + elastic::LINES.len() + batch::LINES.len();
+const COUNT: usize =
+    LINES.len() + resilience::LINES.len() + elastic::LINES.len() + batch::LINES.len();
 
 /// The key and group of each scenario, in table order. They are extracted at compile time so that an English page does not download the Chinese texts.
 const GROUP_OF: [(&str, Text); COUNT] = {
@@ -779,7 +780,10 @@ mod tests {
     #[test]
     fn every_built_in_scenario_is_listed_in_a_shown_group() {
         for (key, _) in switchyard::builtin::SCENARIOS {
-            assert!(find_entry(key).is_some_and(|entry| GROUPS.contains(&entry.1)), "{key} has no line here");
+            assert!(
+                find_entry(key).is_some_and(|entry| GROUPS.contains(&entry.1)),
+                "{key} has no line here"
+            );
         }
     }
 }

@@ -89,8 +89,16 @@ mod tests {
 
     #[test]
     fn the_tables_have_the_names_and_examples_of_the_core_and_no_others() {
-        let keys = |table: &[(&'static str, &str)]| table.iter().map(|entry| entry.0).collect::<BTreeSet<_>>();
-        assert_eq!(keys(NAMES), Role::ALL.into_iter().flat_map(Role::names).map(|name| name.name).collect());
-        assert_eq!(keys(EXAMPLES), Role::ALL.into_iter().flat_map(Role::examples).map(|example| example.key).collect());
+        let keys = |table: &[(&'static str, &str)]| {
+            table.iter().map(|entry| entry.0).collect::<BTreeSet<_>>()
+        };
+        assert_eq!(
+            keys(NAMES),
+            Role::ALL.into_iter().flat_map(Role::names).map(|name| name.name).collect()
+        );
+        assert_eq!(
+            keys(EXAMPLES),
+            Role::ALL.into_iter().flat_map(Role::examples).map(|example| example.key).collect()
+        );
     }
 }

@@ -9,7 +9,9 @@ use switchyard::trace::{Adjustment, DiskEvent, EventKind, Incident, JobEvent, Re
 /// Returns the kind and label of an event's mark, or `None` if it gets no mark. `{0}` in the label is the node's name.
 pub fn for_event(kind: &EventKind) -> Option<(MarkKind, Text)> {
     Some(match kind {
-        EventKind::NodeCrashed { .. } | EventKind::ReplicaCrashed { .. } => (Crash, Text::MarkCrashes),
+        EventKind::NodeCrashed { .. } | EventKind::ReplicaCrashed { .. } => {
+            (Crash, Text::MarkCrashes)
+        }
         EventKind::Broken { .. } => (Crash, Text::MarkViolation),
         EventKind::Resilience(incident) => return for_incident(incident),
         EventKind::Disk(DiskEvent::EntryCorrupted { .. } | DiskEvent::ResultsCorrupted { .. }) => {
@@ -19,21 +21,27 @@ pub fn for_event(kind: &EventKind) -> Option<(MarkKind, Text)> {
         EventKind::DiskLies { writes: 1.. } => (Down, Text::MarkLies),
         EventKind::TookOffice { .. } => (Elected, Text::MarkLeads),
         EventKind::NodeDown { .. } => (Down, Text::MarkDetected),
-        EventKind::NodeRestarted { .. } | EventKind::ReplicaRestarted => (Recovered, Text::MarkRestarts),
+        EventKind::NodeRestarted { .. } | EventKind::ReplicaRestarted => {
+            (Recovered, Text::MarkRestarts)
+        }
         EventKind::NetworkCut { .. } => (Down, Text::MarkPartition),
         EventKind::NetworkHealed => (Recovered, Text::MarkHealed),
         EventKind::NodePaused { .. } | EventKind::ReplicaPaused => (Down, Text::MarkStalls),
         EventKind::NodeResumed { .. } | EventKind::ReplicaResumed => (Recovered, Text::MarkResumes),
         EventKind::NodeSlowed { .. } => (Change, Text::MarkSpeed),
         EventKind::DrainBlocked { .. } => (Down, Text::MarkDrainBlocked),
-        EventKind::ContainerGivenUp { .. } | EventKind::ServiceFailed { .. } => (Down, Text::MarkServiceFails),
+        EventKind::ContainerGivenUp { .. } | EventKind::ServiceFailed { .. } => {
+            (Down, Text::MarkServiceFails)
+        }
         EventKind::ServiceSettled { .. } => (Recovered, Text::MarkServiceReady),
         EventKind::NodeDrained { .. } => (Recovered, Text::MarkDrained),
         EventKind::NodeAdded { .. } | EventKind::NodeUncordoned { .. } => (Change, Text::MarkJoins),
         EventKind::NodeRemoved { .. } => (Change, Text::MarkLeaves),
         EventKind::NodeDraining { .. } => (Change, Text::MarkDrains),
         EventKind::PolicyChanged { .. } => (Change, Text::MarkSetting),
-        EventKind::ServiceScaled { .. } | EventKind::ServicesSwitched { .. } => (Change, Text::MarkScaling),
+        EventKind::ServiceScaled { .. } | EventKind::ServicesSwitched { .. } => {
+            (Change, Text::MarkScaling)
+        }
         EventKind::ServiceUpdated { .. } => (Change, Text::MarkUpdate),
         _ => return None,
     })
@@ -58,8 +66,12 @@ fn for_incident(incident: &Incident) -> Option<(MarkKind, Text)> {
 fn for_adjustment(adjustment: &Adjustment) -> Option<(MarkKind, Text)> {
     Some(match adjustment {
         Adjustment::ShardsLost { .. } => (Down, Text::MarkShardsLost),
-        Adjustment::NodeRetiring { reason: Retirement::SpotNotice, .. } => (Down, Text::MarkSpotNotice),
-        Adjustment::NodesOrdered { .. } | Adjustment::ReplacementOrdered { .. } => (Change, Text::MarkNodesOrdered),
+        Adjustment::NodeRetiring { reason: Retirement::SpotNotice, .. } => {
+            (Down, Text::MarkSpotNotice)
+        }
+        Adjustment::NodesOrdered { .. } | Adjustment::ReplacementOrdered { .. } => {
+            (Change, Text::MarkNodesOrdered)
+        }
         Adjustment::RebalancePlanned { .. } => (Change, Text::MarkRebalancing),
         _ => return None,
     })
@@ -67,7 +79,9 @@ fn for_adjustment(adjustment: &Adjustment) -> Option<(MarkKind, Text)> {
 
 fn for_job_event(event: &JobEvent) -> Option<(MarkKind, Text)> {
     Some(match event {
-        JobEvent::GangStopped { .. } | JobEvent::JobEnded { failed: true, .. } => (Down, Text::MarkJobStops),
+        JobEvent::GangStopped { .. } | JobEvent::JobEnded { failed: true, .. } => {
+            (Down, Text::MarkJobStops)
+        }
         JobEvent::StageBegan { .. } => (Change, Text::MarkStage),
         JobEvent::ShareReclaimed { .. } => (Change, Text::MarkPreemption),
         JobEvent::CopyLaunched { .. } => (Change, Text::MarkCopy),

@@ -28,8 +28,11 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     if frame.view.over {
         return end_caption(frame, lang);
     }
-    let caption =
-        if frame.view.control.len() > 1 { control_plane_caption(frame, lang) } else { worker_caption(frame, lang) };
+    let caption = if frame.view.control.len() > 1 {
+        control_plane_caption(frame, lang)
+    } else {
+        worker_caption(frame, lang)
+    };
     if frame.view.broken.is_some() { with_violation(frame, lang, caption) } else { caption }
 }
 
@@ -38,7 +41,10 @@ fn with_violation(frame: &Frame, lang: Lang, caption: StageCaption) -> StageCapt
     let violation = status::violation(frame, lang).unwrap_or_default();
     let at = frame.view.broken_at.and_then(|seq| Some(frame.trace().get(seq)?.at));
     if at.is_some_and(|at| frame.view.now.since(at) <= caption_duration(frame)) {
-        StageCaption { text: violation, detail: broken_assumptions(frame, lang).into_iter().next().unwrap_or_default() }
+        StageCaption {
+            text: violation,
+            detail: broken_assumptions(frame, lang).into_iter().next().unwrap_or_default(),
+        }
     } else {
         StageCaption { detail: violation, ..caption }
     }
@@ -47,10 +53,15 @@ fn with_violation(frame: &Frame, lang: Lang, caption: StageCaption) -> StageCapt
 fn worker_caption(frame: &Frame, lang: Lang) -> StageCaption {
     let narration = narrate(frame, lang);
     let view = &frame.view;
-    let has_tasks_only = view.tally.arrived > 0 && view.metrics.clients().is_none() && view.services.is_empty();
+    let has_tasks_only =
+        view.tally.arrived > 0 && view.metrics.clients().is_none() && view.services.is_empty();
     match status::workers(view, lang) {
-        _ if narration.is_news => StageCaption { text: narration.text, detail: task_summary(frame, lang) },
-        Some(text) if has_tasks_only && !frame.is_behind => StageCaption { text, detail: task_summary(frame, lang) },
+        _ if narration.is_news => {
+            StageCaption { text: narration.text, detail: task_summary(frame, lang) }
+        }
+        Some(text) if has_tasks_only && !frame.is_behind => {
+            StageCaption { text, detail: task_summary(frame, lang) }
+        }
         _ => StageCaption { text: narration.text, detail: String::new() },
     }
 }
@@ -70,7 +81,11 @@ fn control_plane_caption(frame: &Frame, lang: Lang) -> StageCaption {
     let is_contested = frame.leader().is_none() && frame.view.control.iter().any(is_candidate);
     match notable_event {
         Some(event) if !(is_contested || is_worker_event(event) && is_election_fresh(frame)) => {
-            let detail = if is_worker_event(event) { task_summary(frame, lang) } else { leadership(frame, lang) };
+            let detail = if is_worker_event(event) {
+                task_summary(frame, lang)
+            } else {
+                leadership(frame, lang)
+            };
             let text = match (&event.kind, frame.view.cuts.len()) {
                 // Cuts accumulate, but the event counts only the links that it cut.
                 (EventKind::NetworkCut { .. }, link_count @ 2..) => {
@@ -90,7 +105,9 @@ fn is_candidate(node: &ControlView) -> bool {
 
 fn is_notable(event: &Event) -> bool {
     match &event.kind {
-        EventKind::ReadAnswered { .. } | EventKind::ReadRefused { .. } | EventKind::OrderRefused { .. } => true,
+        EventKind::ReadAnswered { .. }
+        | EventKind::ReadRefused { .. }
+        | EventKind::OrderRefused { .. } => true,
         EventKind::Disk(_) => true,
         EventKind::Consensus { note } => {
             matches!(**note, Why::MembershipCommitted { .. } | Why::SnapshotInstalled { .. })
@@ -126,7 +143,8 @@ pub fn election_caption(frame: &Frame, lang: Lang) -> Option<StageCaption> {
     }
     let trace = frame.trace();
     let past = || trace.until(frame.view.next).rev().take(EVENT_WINDOW);
-    let (node, event) = past().find_map(|event| Some((frame.replica(leadership_node(event)?)?, event)))?;
+    let (node, event) =
+        past().find_map(|event| Some((frame.replica(leadership_node(event)?)?, event)))?;
     let since = || past().take_while(|later| later.seq > event.seq);
     let caption = match event.kind {
         _ if !still_holds(frame, node, event) => match refusal(since(), node.id) {
@@ -136,16 +154,22 @@ pub fn election_caption(frame: &Frame, lang: Lang) -> Option<StageCaption> {
             },
             _ => current_state_caption(frame, lang),
         },
-        EventKind::ReplicaCrashed { .. } => {
-            StageCaption { text: lang.fill(Text::CaptionCrashed, &[&node.name]), detail: after_crash(frame, lang) }
-        }
+        EventKind::ReplicaCrashed { .. } => StageCaption {
+            text: lang.fill(Text::CaptionCrashed, &[&node.name]),
+            detail: after_crash(frame, lang),
+        },
         EventKind::Consensus { ref note } => match **note {
-            Why::BecameLeader { granted, voters, .. } => elected_caption(frame, lang, event, [granted, voters]),
+            Why::BecameLeader { granted, voters, .. } => {
+                elected_caption(frame, lang, event, [granted, voters])
+            }
             _ => candidate_caption(frame, lang, node, event),
         },
         _ => {
-            let last = since().take_while(|_| frame.leader().is_none()).find(|later| later.kind.milestone().is_some());
-            let detail = last.map_or_else(|| task_summary(frame, lang), |last| headline(frame, lang, last));
+            let last = since()
+                .take_while(|_| frame.leader().is_none())
+                .find(|later| later.kind.milestone().is_some());
+            let detail =
+                last.map_or_else(|| task_summary(frame, lang), |last| headline(frame, lang, last));
             StageCaption { text: headline(frame, lang, event), detail }
         }
     };
@@ -154,7 +178,11 @@ pub fn election_caption(frame: &Frame, lang: Lang) -> Option<StageCaption> {
 
 /// Returns whether `node` is still in the state into which `event` put it. A leader must also have no rival, unless the event is recent.
 fn still_holds(frame: &Frame, node: &ControlView, event: &Event) -> bool {
-    let leaders = frame.view.control.iter().filter(|node| node.replica.role == Role::Leader && is_awake(node));
+    let leaders = frame
+        .view
+        .control
+        .iter()
+        .filter(|node| node.replica.role == Role::Leader && is_awake(node));
     match event.kind.milestone() {
         Some(Milestone::Became(Role::Leader, _)) => {
             effective_leader(frame).is_some_and(|leader| leader.id == node.id)
@@ -167,8 +195,10 @@ fn still_holds(frame: &Frame, node: &ControlView, event: &Event) -> bool {
 
 /// Returns whether `event` recently started a campaign that has since failed.
 fn has_lost(frame: &Frame, node: &ControlView, event: &Event) -> bool {
-    let became_candidate =
-        matches!(event.kind.milestone(), Some(Milestone::Became(Role::Candidate | Role::PreCandidate, _)));
+    let became_candidate = matches!(
+        event.kind.milestone(),
+        Some(Milestone::Became(Role::Candidate | Role::PreCandidate, _))
+    );
     became_candidate && node.replica.role == Role::Follower && is_recent(frame, event)
 }
 
@@ -177,7 +207,12 @@ fn is_recent(frame: &Frame, event: &Event) -> bool {
 }
 
 /// Returns the caption for a node that became leader with `granted` of `voters` votes.
-fn elected_caption(frame: &Frame, lang: Lang, event: &Event, [granted, voters]: [u8; 2]) -> StageCaption {
+fn elected_caption(
+    frame: &Frame,
+    lang: Lang,
+    event: &Event,
+    [granted, voters]: [u8; 2],
+) -> StageCaption {
     let name = super::site_name(frame, lang, event.site);
     let voters_for = voters_for(frame, lang, event);
     let text = if voters_for.is_empty() {
@@ -199,16 +234,19 @@ fn candidate_caption(frame: &Frame, lang: Lang, node: &ControlView, event: &Even
     let timeout = node.election.map_or(Duration::ZERO, |timer| timer.due.since(timer.set));
     let text = match silence(past(), node.id).filter(|silence| silence.0 >= timeout.0 / 2) {
         _ if is_transfer_target => lang.fill(Text::CaptionStandsAsHeir, &[&node.name]),
-        Some(silence) => {
-            lang.fill(Text::CaptionStandsAfter, &[&node.name, &format_duration(silence).replace(' ', "\u{a0}")])
-        }
+        Some(silence) => lang.fill(
+            Text::CaptionStandsAfter,
+            &[&node.name, &format_duration(silence).replace(' ', "\u{a0}")],
+        ),
         None => lang.fill(Text::CaptionStands, &[&node.name]),
     };
     let supporters = format_names(frame, lang, &votes(past(), node.id));
     let needed = (node.replica.membership.voters.len() / 2 + 1).to_string();
     let detail = match refusal(past().take_while(|later| later.seq > event.seq), node.id) {
         Some(refusal) => headline(frame, lang, refusal),
-        None if !reaches_majority(&frame.view, node) => lang.fill(Text::CaptionAsksInVain, &[&needed]),
+        None if !reaches_majority(&frame.view, node) => {
+            lang.fill(Text::CaptionAsksInVain, &[&needed])
+        }
         None if supporters.is_empty() => lang.fill(Text::CaptionAsks, &[&needed]),
         None => lang.fill(Text::CaptionYes, &[&supporters, &needed]),
     };
@@ -227,7 +265,9 @@ fn leadership_node(event: &Event) -> Option<ReplicaId> {
     let Site::Control(node) = event.site else { return None };
     let affects_leadership = match &event.kind {
         EventKind::ReplicaCrashed { .. } => true,
-        other => matches!(other.milestone(), Some(Milestone::Became(role, _)) if role != Role::Follower),
+        other => {
+            matches!(other.milestone(), Some(Milestone::Became(role, _)) if role != Role::Follower)
+        }
     };
     affects_leadership.then_some(node)
 }
@@ -248,7 +288,9 @@ fn votes<'a>(past: impl Iterator<Item = &'a Event>, node: ReplicaId) -> Vec<Repl
     for event in past.filter(|event| event.site == Site::Control(node)) {
         let EventKind::Consensus { note } = &event.kind else { continue };
         match **note {
-            Why::VoteCounted { from, granted: true, pre_vote: false, .. } if from != node => voters.push(from),
+            Why::VoteCounted { from, granted: true, pre_vote: false, .. } if from != node => {
+                voters.push(from)
+            }
             Why::BecameCandidate { .. } | Why::BecamePreCandidate { .. } => break,
             _ => {}
         }
@@ -259,16 +301,23 @@ fn votes<'a>(past: impl Iterator<Item = &'a Event>, node: ReplicaId) -> Vec<Repl
 
 /// Returns the time from the last message that `node` received from a leader until it first became a candidate.
 fn silence<'a>(past: impl Iterator<Item = &'a Event>, node: ReplicaId) -> Option<Duration> {
-    const FROM_LEADERS: [MessageKind; 3] = [MessageKind::LeaderBeat, MessageKind::Append, MessageKind::Snapshot];
+    const FROM_LEADERS: [MessageKind; 3] =
+        [MessageKind::LeaderBeat, MessageKind::Append, MessageKind::Snapshot];
     let mut campaign_start = None;
     for event in past.filter(|event| event.site == Site::Control(node)) {
         match (&event.kind, event.kind.milestone()) {
             // A heartbeat without new information produces no consensus note, only a delivery event.
-            (EventKind::MessageDelivered { what: message, .. }, _) if FROM_LEADERS.contains(message) => {
+            (EventKind::MessageDelivered { what: message, .. }, _)
+                if FROM_LEADERS.contains(message) =>
+            {
                 return campaign_start.map(|campaign_start: Time| campaign_start.since(event.at));
             }
-            (EventKind::ReplicaRestarted, _) | (_, Some(Milestone::Became(Role::Leader, _))) => return None,
-            (_, Some(Milestone::Became(Role::Candidate | Role::PreCandidate, _))) => campaign_start = Some(event.at),
+            (EventKind::ReplicaRestarted, _) | (_, Some(Milestone::Became(Role::Leader, _))) => {
+                return None;
+            }
+            (_, Some(Milestone::Became(Role::Candidate | Role::PreCandidate, _))) => {
+                campaign_start = Some(event.at)
+            }
             _ => {}
         }
     }

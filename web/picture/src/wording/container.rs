@@ -15,31 +15,38 @@ pub fn sentence(frame: &Frame, lang: Lang, kind: &EventKind) -> Option<String> {
     let service_name = |id: ServiceId| frame.service_name(id);
     let fill = |text: Text, values: &[&str]| lang.fill(text, values);
     Some(match *kind {
-        EventKind::ContainerCreated { container, service, version, .. } => {
-            fill(Text::EvContainerCreated, &[&container_name(container), &service_name(service), &version.to_string()])
-        }
-        EventKind::ContainerPlaced { container, node, attempt, .. } => {
-            fill(Text::EvContainerPlaced, &[&container_name(container), &node_name(node), &attempt.to_string()])
-        }
+        EventKind::ContainerCreated { container, service, version, .. } => fill(
+            Text::EvContainerCreated,
+            &[&container_name(container), &service_name(service), &version.to_string()],
+        ),
+        EventKind::ContainerPlaced { container, node, attempt, .. } => fill(
+            Text::EvContainerPlaced,
+            &[&container_name(container), &node_name(node), &attempt.to_string()],
+        ),
         EventKind::ContainerUnplaced { container, .. } => {
             fill(Text::EvContainerUnplaced, &[&container_name(container)])
         }
-        EventKind::ContainerPulling { container, node, due } => {
-            fill(Text::EvContainerPulling, &[&node_name(node), &container_name(container), &format_time(due)])
-        }
+        EventKind::ContainerPulling { container, node, due } => fill(
+            Text::EvContainerPulling,
+            &[&node_name(node), &container_name(container), &format_time(due)],
+        ),
         EventKind::ContainerStarted { container, node, restarts: 0 } => {
             fill(Text::EvContainerStarted, &[&container_name(container), &node_name(node)])
         }
-        EventKind::ContainerStarted { container, node, restarts } => {
-            fill(Text::EvContainerRestarted, &[&container_name(container), &node_name(node), &restarts.to_string()])
+        EventKind::ContainerStarted { container, node, restarts } => fill(
+            Text::EvContainerRestarted,
+            &[&container_name(container), &node_name(node), &restarts.to_string()],
+        ),
+        EventKind::ContainerHealthy { container, .. } => {
+            fill(Text::EvContainerHealthy, &[&container_name(container)])
         }
-        EventKind::ContainerHealthy { container, .. } => fill(Text::EvContainerHealthy, &[&container_name(container)]),
         EventKind::HealthCheckFailed { container, failures: 0, .. } => {
             fill(Text::EvCheckEarly, &[&container_name(container)])
         }
-        EventKind::HealthCheckFailed { container, failures, retries, .. } => {
-            fill(Text::EvCheckFailed, &[&container_name(container), &failures.to_string(), &retries.to_string()])
-        }
+        EventKind::HealthCheckFailed { container, failures, retries, .. } => fill(
+            Text::EvCheckFailed,
+            &[&container_name(container), &failures.to_string(), &retries.to_string()],
+        ),
         EventKind::ContainerUnhealthy { container, node } => {
             fill(Text::EvContainerUnhealthy, &[&container_name(container), &node_name(node)])
         }
@@ -55,35 +62,51 @@ pub fn sentence(frame: &Frame, lang: Lang, kind: &EventKind) -> Option<String> {
             };
             fill(text, &[&container_name(container), &node_name(node)])
         }
-        EventKind::ContainerBackedOff { container, failures, delay, .. } => {
-            fill(Text::EvBackedOff, &[&container_name(container), &failures.to_string(), &format_duration(delay)])
-        }
+        EventKind::ContainerBackedOff { container, failures, delay, .. } => fill(
+            Text::EvBackedOff,
+            &[&container_name(container), &failures.to_string(), &format_duration(delay)],
+        ),
         EventKind::ContainerGivenUp { container, restarts, .. } => {
             fill(Text::EvGivenUp, &[&container_name(container), &restarts.to_string()])
         }
-        EventKind::ContainerStopping { container, reason } => {
-            fill(Text::EvContainerStopping, &[&container_name(container), lang.translate(stop_text(reason))])
+        EventKind::ContainerStopping { container, reason } => fill(
+            Text::EvContainerStopping,
+            &[&container_name(container), lang.translate(stop_text(reason))],
+        ),
+        EventKind::ContainerRemoved { container } => {
+            fill(Text::EvContainerRemoved, &[&container_name(container)])
         }
-        EventKind::ContainerRemoved { container } => fill(Text::EvContainerRemoved, &[&container_name(container)]),
         EventKind::ContainerDisplaced { container, node, reason, .. } => {
             let reason = match reason {
                 Displaced::NodeLost => Text::RequeueLost,
                 Displaced::NodeRemoved => Text::RequeueRemoved,
                 Displaced::NodeRestarted => Text::RequeueRestarted,
             };
-            fill(Text::EvContainerDisplaced, &[&container_name(container), &node_name(node), lang.translate(reason)])
+            fill(
+                Text::EvContainerDisplaced,
+                &[&container_name(container), &node_name(node), lang.translate(reason)],
+            )
         }
         EventKind::ContainerOrderRefused { container, node, term, current, .. } => {
-            super::order_refused(frame, lang, node, MessageKind::Order, &container_name(container), [term, current])
+            super::order_refused(
+                frame,
+                lang,
+                node,
+                MessageKind::Order,
+                &container_name(container),
+                [term, current],
+            )
         }
-        EventKind::ServiceScaled { service, replicas } => {
-            fill(Text::EvServiceScaled, &[&service_name(service), &super::format_replicas(lang, replicas.into())])
-        }
+        EventKind::ServiceScaled { service, replicas } => fill(
+            Text::EvServiceScaled,
+            &[&service_name(service), &super::format_replicas(lang, replicas.into())],
+        ),
         EventKind::ServiceUpdated { service, version } => {
             fill(Text::EvServiceUpdated, &[&service_name(service), &version.to_string()])
         }
         EventKind::ServiceSettled { service, version } => {
-            let is_job = frame.service(service).is_some_and(|service| service.kind == ServiceKind::Job);
+            let is_job =
+                frame.service(service).is_some_and(|service| service.kind == ServiceKind::Job);
             let text = if is_job { Text::EvServiceCompleted } else { Text::EvServiceSettled };
             fill(text, &[&service_name(service), &version.to_string()])
         }
@@ -93,12 +116,19 @@ pub fn sentence(frame: &Frame, lang: Lang, kind: &EventKind) -> Option<String> {
         EventKind::NodeDraining { node } => fill(Text::EvDraining, &[&node_name(node)]),
         EventKind::DrainBlocked { container, node, ready, must_stay } => fill(
             Text::EvDrainBlocked,
-            &[&container_name(container), &node_name(node), &ready.to_string(), &must_stay.to_string()],
+            &[
+                &container_name(container),
+                &node_name(node),
+                &ready.to_string(),
+                &must_stay.to_string(),
+            ],
         ),
         EventKind::NodeDrained { node } => fill(Text::EvDrained, &[&node_name(node)]),
         EventKind::NodeUncordoned { node } => fill(Text::EvUncordoned, &[&node_name(node)]),
         EventKind::ServicesSwitched { up: true } => lang.translate(Text::EvServicesUp).to_owned(),
-        EventKind::ServicesSwitched { up: false } => lang.translate(Text::EvServicesDown).to_owned(),
+        EventKind::ServicesSwitched { up: false } => {
+            lang.translate(Text::EvServicesDown).to_owned()
+        }
         _ => return None,
     })
 }

@@ -45,7 +45,8 @@ pub fn brief_explanation(frame: &Frame, lang: Lang, seq: Seq) -> Option<(String,
     });
     let compared = compared.collect::<Vec<_>>().join(" · ");
     let parts = [format!("{}{}", rule.name, among_text(lang, reason.among)), compared];
-    let explanation = parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(": ");
+    let explanation =
+        parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(": ");
     Some((title(frame, lang, event), explanation))
 }
 
@@ -105,7 +106,11 @@ impl RuleText {
         } else {
             ScoreKind::Measured(entry.measure)
         };
-        Some(Self { name: policy_name::<F>(lang, entry), source: entry.source, score_kind: Some(score_kind) })
+        Some(Self {
+            name: policy_name::<F>(lang, entry),
+            source: entry.source,
+            score_kind: Some(score_kind),
+        })
     }
 
     /// Returns the description of `rule` in `lang`.
@@ -113,9 +118,15 @@ impl RuleText {
         let plain = |text: Text| Self { name: lang.translate(text), source: "", score_kind: None };
         let or_default = |description: Option<Self>| description.unwrap_or(plain(Text::RuleOrder));
         match rule {
-            Rule::Queue(index) => or_default(Self::from_policy::<Queue>(lang, index, Text::ScriptKey)),
-            Rule::Balance(index) => or_default(Self::from_policy::<Balance>(lang, index, Text::ScriptActive)),
-            Rule::Place(index) => or_default(Self::from_policy::<Place>(lang, index, Text::ScriptScore)),
+            Rule::Queue(index) => {
+                or_default(Self::from_policy::<Queue>(lang, index, Text::ScriptKey))
+            }
+            Rule::Balance(index) => {
+                or_default(Self::from_policy::<Balance>(lang, index, Text::ScriptActive))
+            }
+            Rule::Place(index) => {
+                or_default(Self::from_policy::<Place>(lang, index, Text::ScriptScore))
+            }
             Rule::Slice => plain(Text::RuleSlice),
             Rule::Order => plain(Text::RuleOrder),
             Rule::Inherited => plain(Text::RuleInherited),
@@ -169,7 +180,9 @@ pub fn format_score(measure: Measure, score: i64) -> String {
         Measure::Time => format_time(Time(score.max(0) as u64)),
         Measure::Duration => format_duration(Duration(score.max(0) as u64)),
         Measure::Longest | Measure::Wait => format_duration(Duration(score.unsigned_abs())),
-        Measure::Laxity if score < 0 => format!("−{}", format_duration(Duration(score.unsigned_abs()))),
+        Measure::Laxity if score < 0 => {
+            format!("−{}", format_duration(Duration(score.unsigned_abs())))
+        }
         Measure::Laxity => format_duration(Duration(score.unsigned_abs())),
         Measure::PerWeight => format_duration(Duration(score.unsigned_abs() / 1_000)),
         Measure::Count | Measure::Priority | Measure::Turn | Measure::Pass => score.to_string(),

@@ -18,8 +18,11 @@ const FINDINGS_MAX: usize = 2;
 /// Returns the caption for the end of a run.
 pub fn end_caption(frame: &Frame, lang: Lang) -> StageCaption {
     // The session's progress describes only the shown branch. Other frames share the session but have their own views.
-    let unfinished = (frame.side == StageSide::Shown).then(|| frame.session().world().progress().unfinished).flatten();
-    let (stuck, in_progress) = if unfinished.as_ref().is_some_and(|unfinished| unfinished.stuck > 0) {
+    let unfinished = (frame.side == StageSide::Shown)
+        .then(|| frame.session().world().progress().unfinished)
+        .flatten();
+    let (stuck, in_progress) = if unfinished.as_ref().is_some_and(|unfinished| unfinished.stuck > 0)
+    {
         (unfinished, None)
     } else {
         (None, unfinished)
@@ -35,13 +38,17 @@ pub fn end_caption(frame: &Frame, lang: Lang) -> StageCaption {
     }
     let remaining_slots = FINDINGS_MAX.saturating_sub(sentences.len());
     sentences.extend(findings(frame, lang).into_iter().take(remaining_slots));
-    let cancelled = if frame.side == StageSide::Shown { frame.session().world().cancelled() } else { 0 };
+    let cancelled =
+        if frame.side == StageSide::Shown { frame.session().world().cancelled() } else { 0 };
     sentences.extend(tasks(&frame.view, cancelled, lang));
     sentences.extend(in_progress.map(|unfinished| unfinished_sentence(lang, &unfinished)));
     match sentences.split_first() {
-        Some((text, rest)) => StageCaption { text: text.clone(), detail: join_sentences(lang, rest) },
+        Some((text, rest)) => {
+            StageCaption { text: text.clone(), detail: join_sentences(lang, rest) }
+        }
         None => {
-            let text = lang.fill(Text::EndEmpty, &[&format_duration(frame.view.now.since(Time::ZERO))]);
+            let text =
+                lang.fill(Text::EndEmpty, &[&format_duration(frame.view.now.since(Time::ZERO))]);
             StageCaption { text, detail: String::new() }
         }
     }
@@ -52,7 +59,12 @@ fn findings(frame: &Frame, lang: Lang) -> Vec<String> {
     let view = &frame.view;
     let control = &frame.view.control_tally;
     let disks = view.metrics.disks.unwrap_or_default();
-    let healing = view.metrics.resilience.as_ref().and_then(|resilience| resilience.healing).unwrap_or_default();
+    let healing = view
+        .metrics
+        .resilience
+        .as_ref()
+        .and_then(|resilience| resilience.healing)
+        .unwrap_or_default();
     let counted = [
         (control.stale_reads, Text::EndStaleOne, Text::EndStale),
         (control.refused, Text::EndRefusedOne, Text::EndRefused),
@@ -65,7 +77,8 @@ fn findings(frame: &Frame, lang: Lang) -> Vec<String> {
         (healing.migrations, Text::EndMigratedOne, Text::EndMigrated),
         (view.container_tally.evicted, Text::EndEvictedOne, Text::EndEvicted),
     ];
-    let was_read = frame.session().scenario().script.iter().any(|step| matches!(step.input, Input::Read(_)));
+    let was_read =
+        frame.session().scenario().script.iter().any(|step| matches!(step.input, Input::Read(_)));
     let mut found = Vec::new();
     found.extend((was_read && control.stale_reads == 0).then(|| lang.fill(Text::EndStale, &["0"])));
     found.extend(
@@ -76,7 +89,11 @@ fn findings(frame: &Frame, lang: Lang) -> Vec<String> {
     );
     found.extend(incident::request_summary(frame, lang));
     found.extend(view.metrics.availability().map(|availability| {
-        fill_text(lang, Text::EndAvailable, &[&format_decimal(availability.measured * 100.0, 3), &availability.outages])
+        fill_text(
+            lang,
+            Text::EndAvailable,
+            &[&format_decimal(availability.measured * 100.0, 3), &availability.outages],
+        )
     }));
     found.extend(containers(view, lang));
     if view.control.len() > 1 {
@@ -88,11 +105,18 @@ fn findings(frame: &Frame, lang: Lang) -> Vec<String> {
 /// Describes how many containers are ready or, if all were stopped, how long the slowest service took to become ready.
 fn containers(view: &View, lang: Lang) -> Option<String> {
     let tally = &view.container_tally;
-    let ready = view.services.iter().filter_map(|service| Some((service.time_to_ready?, &service.name)));
+    let ready =
+        view.services.iter().filter_map(|service| Some((service.time_to_ready?, &service.name)));
     match ready.max_by(|left, right| left.0.total_cmp(&right.0)) {
-        Some((after, name)) if tally.present == 0 => Some(lang.fill(Text::EndStopped, &[name, &format_seconds(after)])),
+        Some((after, name)) if tally.present == 0 => {
+            Some(lang.fill(Text::EndStopped, &[name, &format_seconds(after)]))
+        }
         _ if view.services.is_empty() => None,
-        _ => Some(fill_text(lang, Text::NarrateContainers, &[&(tally.ready + tally.completed), &tally.desired])),
+        _ => Some(fill_text(
+            lang,
+            Text::NarrateContainers,
+            &[&(tally.ready + tally.completed), &tally.desired],
+        )),
     }
 }
 
@@ -100,7 +124,8 @@ fn containers(view: &View, lang: Lang) -> Option<String> {
 fn elections(frame: &Frame, lang: Lang) -> String {
     let tally = &frame.view.control_tally;
     let text = if tally.offices == 1 { Text::EndOfficesOne } else { Text::EndOffices };
-    let history = lang.fill(text, &[&tally.offices.to_string(), &format_duration(Duration(tally.leaderless_us))]);
+    let history = lang
+        .fill(text, &[&tally.offices.to_string(), &format_duration(Duration(tally.leaderless_us))]);
     join_sentences(lang, &[leadership(frame, lang), history])
 }
 
@@ -116,8 +141,13 @@ fn tasks(view: &View, cancelled: u64, lang: Lang) -> Option<String> {
         done => fill_text(lang, Text::EndTasks, &[&done, &tally.arrived, &span, &wait]),
     }];
     let rejected = tally.rejected.saturating_sub(cancelled);
-    sentences.extend((rejected > 0).then(|| lang.count(rejected, Text::EndRejectedOne, Text::EndRejected)));
-    sentences.extend((tally.requeued > 0).then(|| lang.count(tally.requeued, Text::EndRequeuedOne, Text::EndRequeued)));
+    sentences.extend(
+        (rejected > 0).then(|| lang.count(rejected, Text::EndRejectedOne, Text::EndRejected)),
+    );
+    sentences.extend(
+        (tally.requeued > 0)
+            .then(|| lang.count(tally.requeued, Text::EndRequeuedOne, Text::EndRequeued)),
+    );
     Some(join_sentences(lang, &sentences))
 }
 

@@ -40,22 +40,30 @@ pub fn reason_text(lang: Lang, reason: &Reason) -> String {
             let taint = if value.is_empty() { key.clone() } else { format!("{key}={value}") };
             lang.fill(Text::ReasonUntolerated, &[&format!("{taint}:{effect:?}")])
         }
-        Reason::OtherLabel { key, wanted, found: None } => lang.fill(Text::ReasonNoLabel, &[key, wanted]),
+        Reason::OtherLabel { key, wanted, found: None } => {
+            lang.fill(Text::ReasonNoLabel, &[key, wanted])
+        }
         Reason::OtherLabel { key, wanted, found: Some(found) } => {
             lang.fill(Text::ReasonOtherLabel, &[key, found, wanted])
         }
         Reason::NoTermMet => lang.translate(Text::ReasonNoTerm).to_owned(),
-        Reason::TooManyPods { pods, max } => lang.fill(Text::ReasonPods, &[&pods.to_string(), &max.to_string()]),
-        Reason::Insufficient { resource, asked: requested, free, allocatable } => {
-            lang.fill(Text::ReasonRoom, &[resource, &amount(*requested), &amount(*free), &amount(*allocatable)])
+        Reason::TooManyPods { pods, max } => {
+            lang.fill(Text::ReasonPods, &[&pods.to_string(), &max.to_string()])
         }
+        Reason::Insufficient { resource, asked: requested, free, allocatable } => lang.fill(
+            Text::ReasonRoom,
+            &[resource, &amount(*requested), &amount(*free), &amount(*allocatable)],
+        ),
         Reason::NoTopology { key } => lang.fill(Text::ReasonNoTopology, &[key]),
         Reason::Skew { domain, count, own: added, least: min_count, max_skew, .. } => {
-            let numbers = [count + added, *min_count, i64::from(*max_skew)].map(|number| number.to_string());
+            let numbers =
+                [count + added, *min_count, i64::from(*max_skew)].map(|number| number.to_string());
             lang.fill(Text::ReasonSkew, &[domain, &numbers[0], &numbers[1], &numbers[2]])
         }
         Reason::NotMet { key, domain } => lang.fill(Text::ReasonNotMet, &[key, domain]),
         Reason::Refused { key, domain } => lang.fill(Text::ReasonRefused, &[key, domain]),
-        Reason::RefusedByOthers { key, domain } => lang.fill(Text::ReasonRefusedByOthers, &[key, domain]),
+        Reason::RefusedByOthers { key, domain } => {
+            lang.fill(Text::ReasonRefusedByOthers, &[key, domain])
+        }
     }
 }

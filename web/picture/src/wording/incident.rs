@@ -16,7 +16,13 @@ pub fn sentence(frame: &Frame, lang: Lang, site: Site, incident: Incident) -> St
     let location = site_name(frame, lang, site);
     let explain = |reason| lang.translate(failure_texts(reason)[1]);
     let alarm_name = |index: u16| {
-        frame.session().scenario().alarms.get(usize::from(index)).map(|alarm| alarm.name.clone()).unwrap_or_default()
+        frame
+            .session()
+            .scenario()
+            .alarms
+            .get(usize::from(index))
+            .map(|alarm| alarm.name.clone())
+            .unwrap_or_default()
     };
     let fill = |text, values: &[&dyn ToString]| fill_text(lang, text, values);
     match incident {
@@ -25,21 +31,33 @@ pub fn sentence(frame: &Frame, lang: Lang, site: Site, incident: Incident) -> St
         Incident::RequestRetried { request, attempt, hedged } => {
             fill(if hedged { Text::EvHedged } else { Text::EvRetried }, &[&request, &attempt])
         }
-        Incident::AttemptFailed { request, reason, .. } => fill(Text::EvAttemptFailed, &[&request, &explain(reason)]),
+        Incident::AttemptFailed { request, reason, .. } => {
+            fill(Text::EvAttemptFailed, &[&request, &explain(reason)])
+        }
         Incident::RequestAnswered { request, latency, .. } => {
             fill(Text::EvAnswered, &[&request, &format_duration(latency)])
         }
-        Incident::RequestFailed { request, reason, .. } => fill(Text::EvRequestFailed, &[&request, &explain(reason)]),
-        Incident::WorkWasted { task, work } => fill(Text::EvWasted, &[&frame.task_name(task), &format_duration(work)]),
+        Incident::RequestFailed { request, reason, .. } => {
+            fill(Text::EvRequestFailed, &[&request, &explain(reason)])
+        }
+        Incident::WorkWasted { task, work } => {
+            fill(Text::EvWasted, &[&frame.task_name(task), &format_duration(work)])
+        }
         Incident::TaskDropped { task, reason, queue, .. } => {
             fill(Text::EvTaskDropped, &[&frame.task_name(task), &queue, &explain(reason)])
         }
         Incident::CircuitChanged { state, .. } => {
             fill(Text::EvCircuit, &[&location, &lang.translate(circuit_text(state))])
         }
-        Incident::NodeSuspected { node } => fill(Text::EvSuspected, &[&location, &frame.node_name(node)]),
-        Incident::SuspicionRefuted { incarnation } => fill(Text::EvRefuted, &[&location, &incarnation]),
-        Incident::FailurePredicted { after, .. } => fill(Text::EvPredicted, &[&location, &format_duration(after)]),
+        Incident::NodeSuspected { node } => {
+            fill(Text::EvSuspected, &[&location, &frame.node_name(node)])
+        }
+        Incident::SuspicionRefuted { incarnation } => {
+            fill(Text::EvRefuted, &[&location, &incarnation])
+        }
+        Incident::FailurePredicted { after, .. } => {
+            fill(Text::EvPredicted, &[&location, &format_duration(after)])
+        }
         Incident::Healed { remedy, .. } => remedy_sentence(frame, lang, remedy),
         Incident::AlarmFired { alarm, value } => {
             fill(Text::EvAlarm, &[&alarm_name(alarm), &format_trimmed(f64::from(value) / 1e3, 3)])
@@ -51,21 +69,33 @@ pub fn sentence(frame: &Frame, lang: Lang, site: Site, incident: Incident) -> St
             &[&location, &format_duration(lost)],
         ),
         Incident::OutageBegan { serving, needed } => fill(Text::EvOutage, &[&serving, &needed]),
-        Incident::OutageEnded { length: span } => fill(Text::EvOutageOver, &[&format_duration(span)]),
-        Incident::Reconfigured { part } => fill(Text::EvReconfigured, &[&lang.translate(part_text(part))]),
+        Incident::OutageEnded { length: span } => {
+            fill(Text::EvOutageOver, &[&format_duration(span)])
+        }
+        Incident::Reconfigured { part } => {
+            fill(Text::EvReconfigured, &[&lang.translate(part_text(part))])
+        }
         Incident::Batch(job_event) => job::sentence(frame, lang, &location, job_event),
         Incident::Elastic(adjustment) => adjustment::sentence(frame, lang, &location, adjustment),
     }
 }
 
 fn remedy_sentence(frame: &Frame, lang: Lang, remedy: Remedy) -> String {
-    let describe = |text, node, detail: &dyn ToString| fill_text(lang, text, &[&frame.node_name(node), detail]);
+    let describe = |text, node, detail: &dyn ToString| {
+        fill_text(lang, text, &[&frame.node_name(node), detail])
+    };
     match remedy {
-        Remedy::Restart { node, after } => describe(Text::EvHealRestart, node, &format_duration(after)),
+        Remedy::Restart { node, after } => {
+            describe(Text::EvHealRestart, node, &format_duration(after))
+        }
         Remedy::Replace { node } => describe(Text::EvHealReplace, node, &""),
         Remedy::Migrate { node, tasks } => describe(Text::EvHealMigrate, node, &tasks),
-        Remedy::Eject { node, length: span } => describe(Text::EvHealEject, node, &format_duration(span)),
-        Remedy::Return { node } | Remedy::Uncordon { node } => describe(Text::EvHealReturn, node, &""),
+        Remedy::Eject { node, length: span } => {
+            describe(Text::EvHealEject, node, &format_duration(span))
+        }
+        Remedy::Return { node } | Remedy::Uncordon { node } => {
+            describe(Text::EvHealReturn, node, &"")
+        }
         Remedy::Drain { node } => describe(Text::EvHealDrain, node, &""),
         Remedy::Withheld { node } => describe(Text::EvHealWithheld, node, &""),
         Remedy::Quarantine { task, times } => {
@@ -87,7 +117,8 @@ pub fn rule(lang: Lang, incident: Incident) -> Option<[&'static str; 2]> {
         F::entry_at(index.into()).map(|entry| [policy_name::<F>(lang, entry), entry.source])
     }
     match incident {
-        Incident::RequestHeld { guard, .. } | Incident::RequestFailed { guard: Some(guard), .. } => {
+        Incident::RequestHeld { guard, .. }
+        | Incident::RequestFailed { guard: Some(guard), .. } => {
             name_and_source::<Guard>(lang, guard)
         }
         Incident::TaskDropped { admit, .. } => name_and_source::<Admit>(lang, admit?),
@@ -151,7 +182,9 @@ fn part_text(part: Part) -> Text {
 pub fn clients_caption(frame: &Frame, lang: Lang) -> Option<String> {
     let Some(metrics) = frame.view.metrics.clients() else {
         let up = frame.view.metrics.availability()?.up;
-        return Some(lang.translate(if up { Text::ServiceIsUp } else { Text::ServiceIsDown }).to_owned());
+        return Some(
+            lang.translate(if up { Text::ServiceIsUp } else { Text::ServiceIsDown }).to_owned(),
+        );
     };
     if metrics.abandoned.is_empty() {
         request_summary(frame, lang)
@@ -163,5 +196,9 @@ pub fn clients_caption(frame: &Frame, lang: Lang) -> Option<String> {
 /// Summarises the answered and failed requests, or returns `None` if the run has no clients.
 pub(super) fn request_summary(frame: &Frame, lang: Lang) -> Option<String> {
     let metrics = frame.view.metrics.clients()?;
-    Some(fill_text(lang, Text::ClientsCaption, &[&metrics.answered, &metrics.requests, &metrics.failed]))
+    Some(fill_text(
+        lang,
+        Text::ClientsCaption,
+        &[&metrics.answered, &metrics.requests, &metrics.failed],
+    ))
 }

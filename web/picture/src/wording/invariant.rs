@@ -36,13 +36,16 @@ pub fn describe_violation(frame: &Frame, lang: Lang, violation: &Violation) -> S
     };
     let name = frame.replica_name(violation.replica);
     let vocabulary = Vocabulary::from_view(&frame.view, lang);
-    vocabulary.fill(text, &[&name, &vocabulary.term_label(violation.term), &violation.index.to_string()])
+    vocabulary
+        .fill(text, &[&name, &vocabulary.term_label(violation.term), &violation.index.to_string()])
 }
 
 /// Returns a sentence for each way in which a disk broke the protocol's assumption that durable writes are kept and read back intact.
 pub fn broken_assumptions(frame: &Frame, lang: Lang) -> Vec<String> {
     let nodes_with_lost_writes = frame.view.control.iter().filter(|node| node.disk_forgot > 0);
-    let describe = |node: &ControlView| lang.fill(Text::BreachByDisk, &[&node.name, &node.disk_forgot.to_string()]);
+    let describe = |node: &ControlView| {
+        lang.fill(Text::BreachByDisk, &[&node.name, &node.disk_forgot.to_string()])
+    };
     let mut explanations: Vec<_> = nodes_with_lost_writes.map(describe).collect();
     for node in &frame.view.control {
         if node.disk_misread > 0 {
@@ -66,9 +69,15 @@ mod tests {
     #[test]
     fn the_page_names_a_property_as_the_command_line_does() {
         use Invariant::*;
-        let raft_invariants = [ElectionSafety, LeaderAppendOnly, LogMatching, LeaderCompleteness, StateMachineSafety];
-        for invariant in raft_invariants.into_iter().chain([ExactlyOnce, Fencing, PeriodOrder, OneLease]) {
-            assert_eq!(Lang::En.translate(invariant_text(invariant)), switchyard::export::invariant_name(invariant));
+        let raft_invariants =
+            [ElectionSafety, LeaderAppendOnly, LogMatching, LeaderCompleteness, StateMachineSafety];
+        for invariant in
+            raft_invariants.into_iter().chain([ExactlyOnce, Fencing, PeriodOrder, OneLease])
+        {
+            assert_eq!(
+                Lang::En.translate(invariant_text(invariant)),
+                switchyard::export::invariant_name(invariant)
+            );
         }
     }
 
@@ -84,12 +93,21 @@ mod tests {
         assert_eq!(violation.invariant, Invariant::LeaderCompleteness);
         let description = describe_violation(&frame, Lang::En, &violation);
         let name = frame.replica_name(violation.replica);
-        assert!(description.starts_with(&format!("{name} is elected in term 2 without entry ")), "{description}");
+        assert!(
+            description.starts_with(&format!("{name} is elected in term 2 without entry ")),
+            "{description}"
+        );
         let explanations = broken_assumptions(&frame, Lang::En);
         assert!(explanations.len() == 1, "{explanations:?}");
-        assert!(explanations[0].starts_with("The disk of n2 had lost 64 writes"), "{explanations:?}");
+        assert!(
+            explanations[0].starts_with("The disk of n2 had lost 64 writes"),
+            "{explanations:?}"
+        );
         let session = frame.session();
-        let event = session.trace().get(frame.view.broken_at.expect("an event tells of it")).expect("it is kept");
+        let event = session
+            .trace()
+            .get(frame.view.broken_at.expect("an event tells of it"))
+            .expect("it is kept");
         let sentence = wording::sentence(&frame, Lang::En, event);
         assert_eq!(sentence, format!("safety violated: leader completeness ({description})"));
     }

@@ -15,32 +15,49 @@ pub(super) fn sentence(frame: &Frame, lang: Lang, site_name: &str, event: JobEve
     let spec = |job: u16| scenario.batch.as_ref()?.jobs.get(usize::from(job));
     let name = |job| spec(job).map_or("", |job| class_name(lang, &scenario.title, &job.name));
     match event {
-        JobEvent::StageBegan { job, stage: 0, tasks } => fill(Text::EvJobArrived, &[&name(job), &tasks]),
+        JobEvent::StageBegan { job, stage: 0, tasks } => {
+            fill(Text::EvJobArrived, &[&name(job), &tasks])
+        }
         JobEvent::StageBegan { job, stage, tasks } => {
-            let class = spec(job).and_then(|job| job.stages.get(usize::from(stage))?.name.as_deref());
-            let stage =
-                class.map_or((stage + 1).to_string(), |class| class_name(lang, &scenario.title, class).to_owned());
+            let class =
+                spec(job).and_then(|job| job.stages.get(usize::from(stage))?.name.as_deref());
+            let stage = class.map_or((stage + 1).to_string(), |class| {
+                class_name(lang, &scenario.title, class).to_owned()
+            });
             fill(Text::EvStageBegan, &[&name(job), &stage, &tasks])
         }
-        JobEvent::GangAdmitted { job, members } => fill(Text::EvGangAdmitted, &[&name(job), &members]),
-        JobEvent::GangHolding { job, held, needed } => fill(Text::EvGangHolding, &[&name(job), &held, &needed]),
-        JobEvent::GangStopped { job, members } => fill(Text::EvGangStopped, &[&name(job), &members]),
-        JobEvent::ShareReclaimed { job, tasks } => fill(Text::EvShareReclaimed, &[&name(job), &tasks]),
+        JobEvent::GangAdmitted { job, members } => {
+            fill(Text::EvGangAdmitted, &[&name(job), &members])
+        }
+        JobEvent::GangHolding { job, held, needed } => {
+            fill(Text::EvGangHolding, &[&name(job), &held, &needed])
+        }
+        JobEvent::GangStopped { job, members } => {
+            fill(Text::EvGangStopped, &[&name(job), &members])
+        }
+        JobEvent::ShareReclaimed { job, tasks } => {
+            fill(Text::EvShareReclaimed, &[&name(job), &tasks])
+        }
         JobEvent::WorkLost { task, lost, kept } if kept.is_zero() => {
             fill(Text::EvWorkLost, &[&task_name(task), &format_duration(lost)])
         }
-        JobEvent::WorkLost { task, lost, kept } => {
-            fill(Text::EvWorkKept, &[&task_name(task), &format_duration(lost), &format_duration(kept)])
-        }
+        JobEvent::WorkLost { task, lost, kept } => fill(
+            Text::EvWorkKept,
+            &[&task_name(task), &format_duration(lost), &format_duration(kept)],
+        ),
         JobEvent::InputFetching { task, shuffle, time } => fill(
             if shuffle { Text::EvShuffle } else { Text::EvBlockFetch },
             &[&task_name(task), &site_name, &format_duration(time)],
         ),
-        JobEvent::CopyLaunched { task, progress } => fill(Text::EvCopyLaunched, &[&task_name(task), &progress]),
+        JobEvent::CopyLaunched { task, progress } => {
+            fill(Text::EvCopyLaunched, &[&task_name(task), &progress])
+        }
         JobEvent::TaskCancelled { task, winner: Some(winner) } => {
             fill(Text::EvOvertaken, &[&task_name(task), &task_name(winner)])
         }
-        JobEvent::TaskCancelled { task, winner: None } => fill(Text::EvTaskOfFailedJob, &[&task_name(task)]),
+        JobEvent::TaskCancelled { task, winner: None } => {
+            fill(Text::EvTaskOfFailedJob, &[&task_name(task)])
+        }
         JobEvent::JobEnded { job, turnaround, failed } => fill(
             if failed { Text::EvBatchJobFailed } else { Text::EvBatchJobDone },
             &[&name(job), &format_duration(turnaround)],

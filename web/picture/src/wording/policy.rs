@@ -21,7 +21,14 @@ pub fn name_of(lang: Lang, input: &Input) -> String {
         Input::SetAdmit(stack) => names(lang, &stack.0),
         Input::SetHeal(stack) => names(lang, &stack.0),
         Input::SetClient(client) => {
-            vec![lang.translate(if client.propagate { Text::Propagate } else { Text::NotPropagated }).to_owned()]
+            vec![
+                lang.translate(if client.propagate {
+                    Text::Propagate
+                } else {
+                    Text::NotPropagated
+                })
+                .to_owned(),
+            ]
         }
         _ => Vec::new(),
     };

@@ -3,15 +3,18 @@
 use super::fill_text;
 use crate::frame::Frame;
 use crate::text::{Lang, Text};
-use switchyard::consensus::raft::{AppendRule, FollowReason, ReadRule, TransferStep, VoteRule, Why};
+use switchyard::consensus::raft::{
+    AppendRule, FollowReason, ReadRule, TransferStep, VoteRule, Why,
+};
 use switchyard::consensus::{Membership, Refusal, ReplicaSet};
 use switchyard::ids::ReplicaId;
 
 /// Describes the `decision` of the control node `node` and its reason, without a full stop.
 pub fn sentence(frame: &Frame, lang: Lang, node: ReplicaId, decision: &Why) -> String {
     let name = |id: ReplicaId| frame.replica_name(id);
-    let fill =
-        |text, values: &[&dyn ToString]| fill_text(lang, text, &[&[&name(node) as &dyn ToString], values].concat());
+    let fill = |text, values: &[&dyn ToString]| {
+        fill_text(lang, text, &[&[&name(node) as &dyn ToString], values].concat())
+    };
     match *decision {
         Why::BecameFollower { term, leader, reason } => {
             let leader = leader.map_or_else(String::new, name);
@@ -19,39 +22,73 @@ pub fn sentence(frame: &Frame, lang: Lang, node: ReplicaId, decision: &Why) -> S
         }
         Why::BecamePreCandidate { term } => fill(Text::WhyPreCandidate, &[&term]),
         Why::BecameCandidate { term, .. } => fill(Text::WhyCandidate, &[&term]),
-        Why::BecameLeader { term, granted, voters } => fill(Text::WhyLeader, &[&term, &granted, &voters]),
+        Why::BecameLeader { term, granted, voters } => {
+            fill(Text::WhyLeader, &[&term, &granted, &voters])
+        }
         Why::CannotCampaign { .. } => fill(Text::WhyCannotCampaign, &[]),
-        Why::Voted { candidate, term, granted, rule, own_term, voted_for, candidate_last, own_last, .. } => {
+        Why::Voted {
+            candidate,
+            term,
+            granted,
+            rule,
+            own_term,
+            voted_for,
+            candidate_last,
+            own_last,
+            ..
+        } => {
             let reason = match rule {
                 VoteRule::FirstCome => lang.translate(Text::VoteFirstCome).to_owned(),
                 VoteRule::SameCandidate => lang.translate(Text::VoteSame).to_owned(),
                 VoteRule::CouldWin => lang.translate(Text::VoteCouldWin).to_owned(),
                 VoteRule::LeaderAlive => lang.translate(Text::VoteAlive).to_owned(),
                 VoteRule::StaleTerm => lang.fill(Text::VoteStale, &[&own_term.to_string()]),
-                VoteRule::AlreadyVoted => lang.fill(Text::VoteTaken, &[&voted_for.map_or_else(String::new, name)]),
+                VoteRule::AlreadyVoted => {
+                    lang.fill(Text::VoteTaken, &[&voted_for.map_or_else(String::new, name)])
+                }
                 VoteRule::LogBehind => {
-                    let last_entries =
-                        [candidate_last.term.0, candidate_last.index.0, own_last.term.0, own_last.index.0];
-                    lang.fill(Text::VoteBehind, &last_entries.map(|end| end.to_string()).each_ref().map(String::as_str))
+                    let last_entries = [
+                        candidate_last.term.0,
+                        candidate_last.index.0,
+                        own_last.term.0,
+                        own_last.index.0,
+                    ];
+                    lang.fill(
+                        Text::VoteBehind,
+                        &last_entries.map(|end| end.to_string()).each_ref().map(String::as_str),
+                    )
                 }
             };
             let text = if granted { Text::WhyVoteGranted } else { Text::WhyVoteRefused };
             fill(text, &[&name(candidate), &term, &reason])
         }
-        Why::VoteCounted { from, votes, needed, .. } => fill(Text::WhyCounted, &[&votes, &needed, &name(from)]),
+        Why::VoteCounted { from, votes, needed, .. } => {
+            fill(Text::WhyCounted, &[&votes, &needed, &name(from)])
+        }
         Why::AppendAccepted { leader, match_index, cut_after: None, .. } => {
             fill(Text::WhyAppended, &[&match_index, &name(leader)])
         }
-        Why::AppendAccepted { match_index, cut_after: Some(cut), .. } => fill(Text::WhyCut, &[&match_index, &cut]),
-        Why::AppendRejected { leader, rule, term, prev_log_index, prev_log_term, own_term, .. } => match rule {
+        Why::AppendAccepted { match_index, cut_after: Some(cut), .. } => {
+            fill(Text::WhyCut, &[&match_index, &cut])
+        }
+        Why::AppendRejected {
+            leader, rule, term, prev_log_index, prev_log_term, own_term, ..
+        } => match rule {
             AppendRule::StaleTerm => fill(Text::WhyAppendStale, &[&name(leader), &term]),
-            AppendRule::LogTooShort => fill(Text::WhyAppendShort, &[&name(leader), &prev_log_index]),
+            AppendRule::LogTooShort => {
+                fill(Text::WhyAppendShort, &[&name(leader), &prev_log_index])
+            }
             AppendRule::TermDiffers => {
                 let local_term = own_term.map_or_else(String::new, |term| term.to_string());
-                fill(Text::WhyAppendDiffers, &[&name(leader), &prev_log_index, &local_term, &prev_log_term])
+                fill(
+                    Text::WhyAppendDiffers,
+                    &[&name(leader), &prev_log_index, &local_term, &prev_log_term],
+                )
             }
         },
-        Why::SteppedBack { peer, from, to } => fill(Text::WhySteppedBack, &[&name(peer), &to, &from]),
+        Why::SteppedBack { peer, from, to } => {
+            fill(Text::WhySteppedBack, &[&name(peer), &to, &from])
+        }
         Why::CommitAdvanced { to, .. } => fill(Text::WhyCommit, &[&to]),
         Why::CommitHeldBack { quorum_index, entry_term, term } => {
             fill(Text::WhyHeldBack, &[&quorum_index, &entry_term, &term])
@@ -64,15 +101,20 @@ pub fn sentence(frame: &Frame, lang: Lang, node: ReplicaId, decision: &Why) -> S
 /// Implements [`sentence`] for snapshots, reads, leadership transfers and membership changes.
 fn secondary_sentence(frame: &Frame, lang: Lang, node: ReplicaId, decision: &Why) -> String {
     let name = |id: ReplicaId| frame.replica_name(id);
-    let fill =
-        |text, values: &[&dyn ToString]| fill_text(lang, text, &[&[&name(node) as &dyn ToString], values].concat());
+    let fill = |text, values: &[&dyn ToString]| {
+        fill_text(lang, text, &[&[&name(node) as &dyn ToString], values].concat())
+    };
     match *decision {
         Why::LogCompacted { base, .. } => fill(Text::WhyCompacted, &[&base]),
         Why::SnapshotSent { peer, last_included_index, .. } => {
             fill(Text::WhySnapshotSent, &[&name(peer), &last_included_index])
         }
-        Why::SnapshotInstalled { last_included_index, .. } => fill(Text::WhySnapshotInstalled, &[&last_included_index]),
-        Why::SnapshotIgnored { last_included_index, .. } => fill(Text::WhySnapshotIgnored, &[&last_included_index]),
+        Why::SnapshotInstalled { last_included_index, .. } => {
+            fill(Text::WhySnapshotInstalled, &[&last_included_index])
+        }
+        Why::SnapshotIgnored { last_included_index, .. } => {
+            fill(Text::WhySnapshotIgnored, &[&last_included_index])
+        }
         Why::ReadConfirmed { index, rule, .. } => {
             let rule = match rule {
                 ReadRule::QuorumAnswered => Text::ReadQuorum,
@@ -92,15 +134,21 @@ fn secondary_sentence(frame: &Frame, lang: Lang, node: ReplicaId, decision: &Why
             };
             fill(Text::WhyTransfer, &[&name(to), &lang.translate(step)])
         }
-        Why::MembershipTaken { index, membership } => fill(Text::WhyMembers, &[&index, &members(frame, &membership)]),
+        Why::MembershipTaken { index, membership } => {
+            fill(Text::WhyMembers, &[&index, &members(frame, &membership)])
+        }
         Why::MembershipReverted { index, membership } => {
             fill(Text::WhyMembersBack, &[&index, &members(frame, &membership)])
         }
         Why::MembershipCommitted { index, membership } => {
             fill(Text::WhyMembersSettled, &[&index, &members(frame, &membership)])
         }
-        Why::RequestRefused { reason } => fill(Text::WhyRequestRefused, &[&lang.translate(refusal_text(reason))]),
-        Why::QuorumChecked { heard, voters, .. } => fill(Text::WhyQuorumChecked, &[&heard, &voters]),
+        Why::RequestRefused { reason } => {
+            fill(Text::WhyRequestRefused, &[&lang.translate(refusal_text(reason))])
+        }
+        Why::QuorumChecked { heard, voters, .. } => {
+            fill(Text::WhyQuorumChecked, &[&heard, &voters])
+        }
         Why::LeaseEnded { .. } => fill(Text::WhyLeaseEnded, &[]),
         _ => fill(Text::WhyIgnored, &[]),
     }
@@ -134,7 +182,8 @@ fn follow_text(reason: FollowReason, no_leader: bool) -> Text {
 
 /// Formats the voters' names. A joint configuration is shown as `old → new`.
 fn members(frame: &Frame, membership: &Membership) -> String {
-    let names = |set: ReplicaSet| set.iter().map(|id| frame.replica_name(id)).collect::<Vec<_>>().join(" ");
+    let names =
+        |set: ReplicaSet| set.iter().map(|id| frame.replica_name(id)).collect::<Vec<_>>().join(" ");
     match membership.outgoing {
         outgoing if outgoing.is_empty() => names(membership.voters),
         outgoing => format!("{} → {}", names(outgoing), names(membership.voters)),
@@ -144,12 +193,10 @@ fn members(frame: &Frame, membership: &Membership) -> String {
 /// Returns the literature reference for the rule behind `decision`, or an empty string if there is none.
 pub fn citation(decision: &Why) -> &'static str {
     match decision {
-        Why::BecameFollower { reason: FollowReason::QuorumSilent, .. } | Why::QuorumChecked { .. } => {
-            "Ongaro, dissertation, section 6.2"
-        }
-        Why::BecameFollower { reason: FollowReason::PreVoteLost, .. } | Why::BecamePreCandidate { .. } => {
-            "Ongaro, dissertation, section 9.6"
-        }
+        Why::BecameFollower { reason: FollowReason::QuorumSilent, .. }
+        | Why::QuorumChecked { .. } => "Ongaro, dissertation, section 6.2",
+        Why::BecameFollower { reason: FollowReason::PreVoteLost, .. }
+        | Why::BecamePreCandidate { .. } => "Ongaro, dissertation, section 9.6",
         Why::Voted { rule: VoteRule::LeaderAlive, .. } => "Raft, section 6",
         Why::Voted { rule: VoteRule::CouldWin, .. } => "Ongaro, dissertation, section 9.6",
         Why::Voted { rule: VoteRule::LogBehind, .. } => "Raft, section 5.4.1",
@@ -159,7 +206,9 @@ pub fn citation(decision: &Why) -> &'static str {
         | Why::CannotCampaign { .. }
         | Why::Voted { .. }
         | Why::VoteCounted { .. } => "Raft, section 5.2",
-        Why::AppendAccepted { .. } | Why::AppendRejected { .. } | Why::SteppedBack { .. } => "Raft, section 5.3",
+        Why::AppendAccepted { .. } | Why::AppendRejected { .. } | Why::SteppedBack { .. } => {
+            "Raft, section 5.3"
+        }
         Why::CommitAdvanced { .. } | Why::CommitHeldBack { .. } => "Raft, section 5.4.2",
         Why::CommitLearned { .. } => "Raft, section 5.3",
         Why::LogCompacted { .. }
@@ -170,12 +219,18 @@ pub fn citation(decision: &Why) -> &'static str {
             "Raft, section 8; dissertation, section 6.4"
         }
         Why::Transfer { .. } => "Ongaro, dissertation, section 3.10",
-        Why::MembershipTaken { .. } | Why::MembershipReverted { .. } | Why::MembershipCommitted { .. } => {
-            "Raft, section 6"
+        Why::MembershipTaken { .. }
+        | Why::MembershipReverted { .. }
+        | Why::MembershipCommitted { .. } => "Raft, section 6",
+        Why::RequestRefused { reason: Refusal::NothingCommittedInTerm } => {
+            "Ongaro, raft-dev, July 2015"
         }
-        Why::RequestRefused { reason: Refusal::NothingCommittedInTerm } => "Ongaro, raft-dev, July 2015",
-        Why::RequestRefused { reason: Refusal::ChangeInProgress } => "Ongaro, dissertation, section 4.1",
-        Why::RequestRefused { reason: Refusal::NotCaughtUp } => "Ongaro, dissertation, section 4.2.1",
+        Why::RequestRefused { reason: Refusal::ChangeInProgress } => {
+            "Ongaro, dissertation, section 4.1"
+        }
+        Why::RequestRefused { reason: Refusal::NotCaughtUp } => {
+            "Ongaro, dissertation, section 4.2.1"
+        }
         Why::RequestRefused { .. } | Why::Ignored { .. } => "",
     }
 }

@@ -21,11 +21,16 @@ pub fn leadership(frame: &Frame, lang: Lang) -> String {
     let vocabulary = Vocabulary::from_view(&frame.view, lang);
     let Some(leader) = frame.leader() else {
         return lang
-            .translate(if can_elect(&frame.view) { Text::ControlStatusVacant } else { Text::ControlStatusNoMajority })
+            .translate(if can_elect(&frame.view) {
+                Text::ControlStatusVacant
+            } else {
+                Text::ControlStatusNoMajority
+            })
             .to_owned();
     };
-    let is_rival_leader =
-        |node: &&ControlView| node.id != leader.id && node.replica.role == Role::Leader && is_awake(node);
+    let is_rival_leader = |node: &&ControlView| {
+        node.id != leader.id && node.replica.role == Role::Leader && is_awake(node)
+    };
     let deposed = frame.view.control.iter().find(is_rival_leader).map(|node| node.name.as_str());
     let text = match deposed {
         _ if leader.health == Health::Paused => Text::ControlStatusFrozen,
@@ -34,8 +39,14 @@ pub fn leadership(frame: &Frame, lang: Lang) -> String {
         Some(_) => Text::ControlStatusLeadsTwo,
         None => Text::ControlStatusLeads,
     };
-    vocabulary
-        .fill(text, &[&leader.name, &vocabulary.term_label(leader.replica.current_term), deposed.unwrap_or_default()])
+    vocabulary.fill(
+        text,
+        &[
+            &leader.name,
+            &vocabulary.term_label(leader.replica.current_term),
+            deposed.unwrap_or_default(),
+        ],
+    )
 }
 
 /// Describes the effect of a control node's crash on the remaining nodes.
@@ -57,7 +68,9 @@ pub(super) fn workers(view: &View, lang: Lang) -> Option<String> {
     let busy = members().filter(|worker| !worker.running.is_empty()).count();
     (total > 1).then(|| match (down().next(), down().count()) {
         (None, _) => fill_text(lang, Text::ControlStatusBusy, &[&busy, &total]),
-        (Some(worker), 1) => fill_text(lang, Text::ControlStatusOneDown, &[&worker.name, &busy, &(total - 1)]),
+        (Some(worker), 1) => {
+            fill_text(lang, Text::ControlStatusOneDown, &[&worker.name, &busy, &(total - 1)])
+        }
         (_, count) => fill_text(lang, Text::ControlStatusDown, &[&count, &total]),
     })
 }
@@ -65,6 +78,10 @@ pub(super) fn workers(view: &View, lang: Lang) -> Option<String> {
 /// Describes the violated safety property and how it was violated, or returns `None` if there is no violation.
 pub fn violation(frame: &Frame, lang: Lang) -> Option<String> {
     let violation = frame.view.broken.as_ref()?;
-    let property = Vocabulary::from_view(&frame.view, lang).translate(invariant_text(violation.invariant));
-    Some(lang.fill(Text::ControlStatusViolated, &[&property, &describe_violation(frame, lang, violation)]))
+    let property =
+        Vocabulary::from_view(&frame.view, lang).translate(invariant_text(violation.invariant));
+    Some(lang.fill(
+        Text::ControlStatusViolated,
+        &[&property, &describe_violation(frame, lang, violation)],
+    ))
 }

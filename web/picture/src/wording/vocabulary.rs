@@ -35,10 +35,16 @@ impl Vocabulary {
     /// Returns the vocabulary of the run's protocol in `lang`.
     pub fn from_view(view: &View, lang: Lang) -> Self {
         let has_own_terminology = view.control.first().is_some_and(|node| node.details.is_some());
-        let terminology = profile(view).filter(|_| has_own_terminology).map(|profile| &profile.rosetta);
+        let terminology =
+            profile(view).filter(|_| has_own_terminology).map(|profile| &profile.rosetta);
         let period = terminology.map(|names| names[0]);
         let roles = terminology.map(|names| [names[1], names[2]]);
-        Self { lang, numbering: view.protocol.map(|protocol| protocol.numbering).unwrap_or_default(), period, roles }
+        Self {
+            lang,
+            numbering: view.protocol.map(|protocol| protocol.numbering).unwrap_or_default(),
+            period,
+            roles,
+        }
     }
 
     /// Formats `term` in the protocol's notation.
@@ -63,7 +69,8 @@ impl Vocabulary {
 
     /// Replaces "term" in `text` with the protocol's word for it.
     pub fn reword(self, text: &'static str) -> Cow<'static, str> {
-        self.period.map_or(text.into(), |period| replace_term(text, phrase(self.lang, period)).into())
+        self.period
+            .map_or(text.into(), |period| replace_term(text, phrase(self.lang, period)).into())
     }
 
     /// Returns the name of `role` for a legend.
@@ -81,9 +88,10 @@ impl Vocabulary {
         match &node.details {
             _ if node.stale => self.lang.translate(Text::StaleLeader),
             Some(details) => phrase(self.lang, details.part),
-            None => {
-                self.lang.translate(role_text(node.replica.role, node.replica.membership.learners.contains(node.id)))
-            }
+            None => self.lang.translate(role_text(
+                node.replica.role,
+                node.replica.membership.learners.contains(node.id),
+            )),
         }
     }
 }
@@ -99,13 +107,16 @@ pub fn format_datum(frame: &Frame, lang: Lang, datum: &Datum) -> String {
     match datum {
         Datum::Text(text) => text.clone(),
         Datum::Replicas(set) if set.is_empty() => lang.translate(Text::NobodyYet).to_owned(),
-        Datum::Replicas(set) => lang.list(&set.iter().map(|id| frame.replica_name(id)).collect::<Vec<_>>()),
+        Datum::Replicas(set) => {
+            lang.list(&set.iter().map(|id| frame.replica_name(id)).collect::<Vec<_>>())
+        }
     }
 }
 
 /// Describes the decision in `note`, made by the control node `node`, and its reason, without a full stop.
 pub fn reason(frame: &Frame, lang: Lang, node: ReplicaId, note: &AnyNote) -> String {
-    let template = frame.view.protocol.and_then(|protocol| reason_sentence(lang, protocol.key, note.key()));
+    let template =
+        frame.view.protocol.and_then(|protocol| reason_sentence(lang, protocol.key, note.key()));
     let fields = note.fields().into_iter().chain([("node", node.into())]);
     fields.fold(template.unwrap_or_default().to_owned(), |sentence, (name, value)| {
         sentence.replace(&format!("{{{name}}}"), &format_datum(frame, lang, &value))
@@ -145,20 +156,30 @@ mod tests {
     #[test]
     fn events_are_described_in_the_terminology_of_their_protocol() {
         let profiles = Consensus::TABLE.iter().filter_map(|entry| consensus::profile(entry.key));
-        for mistake in profiles.filter(|profile| profile.rosetta[0] != "term").flat_map(|profile| profile.mistakes) {
-            let mut player = Player::new(Scenario::parse(mistake.example).expect("it reads")).expect("it is sound");
+        for mistake in profiles
+            .filter(|profile| profile.rosetta[0] != "term")
+            .flat_map(|profile| profile.mistakes)
+        {
+            let mut player = Player::new(Scenario::parse(mistake.example).expect("it reads"))
+                .expect("it is sound");
             player.seek(Time::NEVER);
             let frame = player.frame();
             for lang in [Lang::En, Lang::Zh] {
                 assert!(mistake_question(&frame.view, lang).is_some());
-                for description in frame.trace().until(frame.view.next).map(|event| sentence(&frame, lang, event)) {
-                    let is_malformed =
-                        description.is_empty() || ["{", "term", "任期"].iter().any(|word| description.contains(word));
+                for description in
+                    frame.trace().until(frame.view.next).map(|event| sentence(&frame, lang, event))
+                {
+                    let is_malformed = description.is_empty()
+                        || ["{", "term", "任期"].iter().any(|word| description.contains(word));
                     assert!(!is_malformed, "{}: {description}", mistake.key);
                 }
             }
             let vocabulary = Vocabulary::from_view(&frame.view, Lang::Zh);
-            assert!(frame.view.control.iter().all(|node| !vocabulary.role_label(node).is_ascii()), "{}", mistake.key);
+            assert!(
+                frame.view.control.iter().all(|node| !vocabulary.role_label(node).is_ascii()),
+                "{}",
+                mistake.key
+            );
         }
     }
 }

@@ -19,10 +19,20 @@ struct Parts {
 /// Serialises the result of opening a file, to be sent to the page.
 pub fn encode(opened: OpenResult) -> String {
     const KEYS_ARE_STRINGS: &str = "the keys of a scenario are texts";
-    let parts = opened.map(|Contents { config: RunConfig { mut scenario, additions, .. }, ignored }| {
-        let tasks = scenario.workload.iter_mut().map(|source| std::mem::take(&mut source.tasks)).collect();
-        Parts { scenario: serde_json::to_string(&scenario).expect(KEYS_ARE_STRINGS), tasks, additions, ignored }
-    });
+    let parts =
+        opened.map(|Contents { config: RunConfig { mut scenario, additions, .. }, ignored }| {
+            let tasks = scenario
+                .workload
+                .iter_mut()
+                .map(|source| std::mem::take(&mut source.tasks))
+                .collect();
+            Parts {
+                scenario: serde_json::to_string(&scenario).expect(KEYS_ARE_STRINGS),
+                tasks,
+                additions,
+                ignored,
+            }
+        });
     serde_json::to_string(&parts).expect(KEYS_ARE_STRINGS)
 }
 
@@ -31,7 +41,8 @@ pub fn encode(opened: OpenResult) -> String {
 /// # Errors
 /// Returns an error if the worker could not open the file, or if `answer` is malformed.
 pub fn decode(answer: &str) -> OpenResult {
-    let parts: Result<Parts, OpenError> = serde_json::from_str(answer).map_err(|error| error.to_string())?;
+    let parts: Result<Parts, OpenError> =
+        serde_json::from_str(answer).map_err(|error| error.to_string())?;
     let Parts { scenario, tasks, additions, ignored } = parts?;
     let mut scenario: Scenario = from_text(&scenario)?;
     scenario.workload.iter_mut().zip(tasks).for_each(|(source, tasks)| source.tasks = tasks);
@@ -50,7 +61,10 @@ mod tests {
             ("jobs.csv", "name,arrival,length,cpu,deadline,after\na,0,1.5,0.1,9,\nb,1ms,2,3,,a\n"),
             ("log.swf", "1 0 0 10 1 -1 -1 1 20 -1 1 1 1 1 1 1 -1 -1\n"),
             ("graph.dot", "digraph { a -> b }"),
-            ("compose.yaml", "services: {web: {image: nginx, depends_on: [db]}, db: {image: redis}}"),
+            (
+                "compose.yaml",
+                "services: {web: {image: nginx, depends_on: [db]}, db: {image: redis}}",
+            ),
             ("shop.yaml", switchyard::cluster::EXAMPLE),
         ];
         for (name, text) in files {
@@ -67,7 +81,8 @@ mod tests {
         let text = "{version: 1, context_switch: 1, nodes: [{}], workload: [{tasks: [{work: 1}]}]}";
         let mut config = library::parse(text).unwrap();
         let scenario = &mut config.scenario;
-        let task = TaskSpec { name: Some("a".repeat(1_000)), ..scenario.workload[0].tasks[0].clone() };
+        let task =
+            TaskSpec { name: Some("a".repeat(1_000)), ..scenario.workload[0].tasks[0].clone() };
         scenario.workload[0].tasks = vec![task; TEXT_LIMIT / 1_000];
         let opened = Ok(Contents { config, ignored: Vec::new() });
         assert!(decode(&encode(opened.clone())) == opened);

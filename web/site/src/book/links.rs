@@ -10,7 +10,8 @@ use mdbook_markdown::{MarkdownOptions, new_cmark_parser};
 pub fn to_site(book: &Book, markdown: &str) -> String {
     let mut out = String::new();
     let mut copied = 0;
-    for (event, range) in new_cmark_parser(markdown, &MarkdownOptions::default()).into_offset_iter() {
+    for (event, range) in new_cmark_parser(markdown, &MarkdownOptions::default()).into_offset_iter()
+    {
         if let Event::Start(Tag::Link { link_type: LinkType::Inline, dest_url, title, .. }) = event
             && let Some(address) = address(book, &dest_url, &title)
             && let Some(text_end) = markdown[..range.end].rfind("](")
@@ -41,7 +42,8 @@ fn address(book: &Book, target: &str, title: &str) -> Option<String> {
 /// Makes `address` relative to the pages of `book`. Links within the book keep the reader's language, since even an English-only chapter has a page in both.
 fn relative(book: &Book, address: &str) -> String {
     let path_in_book = address.strip_prefix(book.section.folder());
-    let page = path_in_book.and_then(|rest| rest.strip_prefix("/en/").or(rest.strip_prefix("/zh/")));
+    let page =
+        path_in_book.and_then(|rest| rest.strip_prefix("/en/").or(rest.strip_prefix("/zh/")));
     page.map_or_else(|| book.root_path() + address, str::to_owned)
 }
 
@@ -53,11 +55,19 @@ mod tests {
     #[test]
     fn a_link_to_a_file_becomes_the_address_of_its_page() {
         for (book, source, expected) in [
-            (manual::BOOK, "[a](../../guide/en/hall.md#keys)", "[a](../../embed/guide/en/hall.md#keys)"),
+            (
+                manual::BOOK,
+                "[a](../../guide/en/hall.md#keys)",
+                "[a](../../embed/guide/en/hall.md#keys)",
+            ),
             (guide::BOOK, "[a](../../manual/zh/scripts.md)", "[a](../../../manual/zh/scripts.md)"),
             (manual::BOOK, "[a](../en/limits.md#scenarios)", "[a](limits.md#scenarios)"),
             (guide::BOOK, "[`a`](../../site.md \"play/#jobs\").", "[`a`](../../../play/#jobs)."),
-            (manual::BOOK, "[a](../fields.md#data \"manual/en/fields-data.html\")", "[a](fields-data.html)"),
+            (
+                manual::BOOK,
+                "[a](../fields.md#data \"manual/en/fields-data.html\")",
+                "[a](fields-data.html)",
+            ),
         ] {
             assert_eq!(to_site(&book, source), expected);
         }

@@ -10,13 +10,17 @@ pub fn page(page: &str) -> String {
     // The disabled radio buttons still show which variant is printed.
     let page = page.replace("<fieldset class=\"knob\">", "<fieldset class=\"knob\" disabled>");
     // The content security policy forbids `style` attributes.
-    let page = page.replace("style=\"break-before: page; page-break-before: always;\"", "class=\"break\"");
+    let page =
+        page.replace("style=\"break-before: page; page-break-before: always;\"", "class=\"break\"");
     // An `<aside>` is an ARIA landmark, and many landmarks with the same name are useless.
     let page = page.replace("<aside ", "<aside role=\"note\" ");
     (0..figure::VALUES_MAX).fold(page, |page, number| {
         let (class, sentence) = (format!("class=\"variant v{number}\""), "<p class=\"said\">");
         // Keep the captions of all steps.
-        let page = page.replace(&format!("<div {class}>{sentence}"), &format!("<div>{sentence}{}. ", number + 1));
+        let page = page.replace(
+            &format!("<div {class}>{sentence}"),
+            &format!("<div>{sentence}{}. ", number + 1),
+        );
         if number == 0 { page } else { strip_elements(&page, "div", &class) }
     })
 }
@@ -36,8 +40,9 @@ pub fn dedup_run_links(page: &str) -> String {
 fn strip_elements(page: &str, name: &str, attribute: &str) -> String {
     let opening = format!("<{name} {attribute}");
     let closing = format!("</{name}>");
-    let count_opening_tags =
-        |text: &str| text.matches(&format!("<{name} ")).count() + text.matches(&format!("<{name}>")).count();
+    let count_opening_tags = |text: &str| {
+        text.matches(&format!("<{name} ")).count() + text.matches(&format!("<{name}>")).count()
+    };
     let mut out = String::with_capacity(page.len());
     let mut rest = page;
     while let Some((before, after)) = rest.split_once(&opening) {
@@ -58,16 +63,22 @@ mod tests {
 
     #[test]
     fn strip_elements_removes_nested_content() {
-        let page = "<div>a<div class=\"x\" id=\"y\">b<div>c</div><div id=\"z\">d</div></div>e</div>";
+        let page =
+            "<div>a<div class=\"x\" id=\"y\">b<div>c</div><div id=\"z\">d</div></div>e</div>";
         assert_eq!(strip_elements(page, "div", "class=\"x\""), "<div>ae</div>");
     }
 
     #[test]
     fn print_page_keeps_all_step_captions_and_only_the_first_picture() {
         let step = |number, inner| format!("<div class=\"variant v{number}\">{inner}</div>");
-        let steps =
-            [step(0, "<p class=\"said\">a</p>"), step(1, "<p class=\"said\">b</p>"), step(0, "A"), step(1, "B")];
-        let sentences = "<div><p class=\"said\">1. a</p></div><div><p class=\"said\">2. b</p></div>";
+        let steps = [
+            step(0, "<p class=\"said\">a</p>"),
+            step(1, "<p class=\"said\">b</p>"),
+            step(0, "A"),
+            step(1, "B"),
+        ];
+        let sentences =
+            "<div><p class=\"said\">1. a</p></div><div><p class=\"said\">2. b</p></div>";
         assert_eq!(page(&steps.concat()), sentences.to_owned() + &step(0, "A"));
     }
 

@@ -22,16 +22,32 @@ pub fn sections(file: &str, html: &str) -> Vec<Section> {
     let main = html.split_once("<main").map_or(html, |(_, rest)| rest);
     let main = main.split_once("</main>").map_or(main, |(main, _)| main);
     let main = main.split_once('>').map_or(main, |(_, rest)| rest);
-    let page = main.split_once("<h1").and_then(|(_, rest)| rest.split_once("</h1>")).map_or("", |(title, _)| title);
+    let page = main
+        .split_once("<h1")
+        .and_then(|(_, rest)| rest.split_once("</h1>"))
+        .map_or("", |(title, _)| title);
     let page = plain_text(&format!("<h1{page}"));
     let section = |(number, part): (usize, &str)| {
         if number == 0 {
-            return Section { href: file.to_owned(), page: page.clone(), title: String::new(), text: plain_text(part) };
+            return Section {
+                href: file.to_owned(),
+                page: page.clone(),
+                title: String::new(),
+                text: plain_text(part),
+            };
         }
         let (opening, rest) = part.split_once('>').unwrap_or_default();
-        let id = opening.split_once("id=\"").and_then(|(_, rest)| rest.split_once('"')).map_or("", |(id, _)| id);
+        let id = opening
+            .split_once("id=\"")
+            .and_then(|(_, rest)| rest.split_once('"'))
+            .map_or("", |(id, _)| id);
         let (title, text) = rest.split_once("</h2>").unwrap_or_default();
-        Section { href: format!("{file}#{id}"), page: page.clone(), title: plain_text(title), text: plain_text(text) }
+        Section {
+            href: format!("{file}#{id}"),
+            page: page.clone(),
+            title: plain_text(title),
+            text: plain_text(text),
+        }
     };
     main.split("<h2").enumerate().map(section).collect()
 }
@@ -45,16 +61,20 @@ fn plain_text(html: &str) -> String {
         let hidden = ["svg", "details", "fieldset", "dl", "p class=\"open\""]
             .into_iter()
             .find(|name| after.strip_prefix(name).is_some_and(|rest| rest.starts_with([' ', '>'])));
-        let end = hidden.map_or(">".to_owned(), |name| format!("</{}>", name.split(' ').next().unwrap_or_default()));
+        let end = hidden.map_or(">".to_owned(), |name| {
+            format!("</{}>", name.split(' ').next().unwrap_or_default())
+        });
         rest = after.split_once(end.as_str()).map_or("", |(_, rest)| rest);
         let inline = ["a", "em", "strong", "code", "svg", "span", "time"];
-        let name: String = after.trim_start_matches('/').chars().take_while(char::is_ascii_alphanumeric).collect();
+        let name: String =
+            after.trim_start_matches('/').chars().take_while(char::is_ascii_alphanumeric).collect();
         if !inline.contains(&name.as_str()) {
             out.push(' ');
         }
     }
     out.push_str(rest);
-    let text = out.replace("&lt;", "<").replace("&gt;", ">").replace("&quot;", "\"").replace("&#39;", "'");
+    let text =
+        out.replace("&lt;", "<").replace("&gt;", ">").replace("&quot;", "\"").replace("&#39;", "'");
     text.replace("&amp;", "&").split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
@@ -68,8 +88,10 @@ mod tests {
             <figure><svg><text>no</text></svg><p class=\"open\"><a>no</a></p><dl><dt>no</dt></dl><figcaption>One.</figcaption></figure>\
             <h2 id=\"b\"><a href=\"#b\">排队</a></h2><p>先来先服务</p><details><p>secret</p></details></main><p>end</p>";
         let found = sections("q.html", html);
-        let actual: Vec<_> =
-            found.iter().map(|part| [part.href.as_str(), &part.page, &part.title, &part.text]).collect();
+        let actual: Vec<_> = found
+            .iter()
+            .map(|part| [part.href.as_str(), &part.page, &part.title, &part.text])
+            .collect();
         assert_eq!(
             actual,
             [

@@ -7,12 +7,22 @@ use anyhow::{Context as _, Result};
 use serde_json::{Value, json};
 use switchyard::builtin::{self, TITLES};
 use switchyard::lab::{Builtin, Group, builtins};
-use switchyard_picture::text::{GROUPS, Lang, scenario_group, scenario_headline, scenario_summary, scenario_title};
+use switchyard_picture::text::{
+    GROUPS, Lang, scenario_group, scenario_headline, scenario_summary, scenario_title,
+};
 use switchyard_places::SiteSection;
 
 /// The recommended starting scenarios. All but the first also appear under their own topics.
-pub const SAMPLES: [&str; 8] =
-    ["playground", "paxos-duel", "detect-swim", "feedback", "two-choices", "hot-key", "gang-deadlock", "graph-heft"];
+pub const SAMPLES: [&str; 8] = [
+    "playground",
+    "paxos-duel",
+    "detect-swim",
+    "feedback",
+    "two-choices",
+    "hot-key",
+    "gang-deadlock",
+    "graph-heft",
+];
 
 /// A group of cards, matching a group in the scenario selector of the playground or the laboratory.
 pub struct Topic {
@@ -39,16 +49,28 @@ pub fn topics(lang: Lang) -> Result<Vec<Topic>> {
     let related = RelatedPages::read(lang)?;
     let mut topics = Vec::new();
     for group in GROUPS {
-        let group_keys = TITLES.iter().map(|(key, _)| *key).filter(|key| scenario_group(key) == group);
+        let group_keys =
+            TITLES.iter().map(|(key, _)| *key).filter(|key| scenario_group(key) == group);
         let keys = group_keys.chain(SAMPLES.into_iter().skip(1).filter(|_| group == GROUPS[0]));
-        let card = |key| Ok(Card { related: related.for_scenario(key)?, ..Card::from_scenario(key, lang)? });
+        let card = |key| {
+            Ok(Card { related: related.for_scenario(key)?, ..Card::from_scenario(key, lang)? })
+        };
         let cards = keys.map(card).collect::<Result<_>>()?;
-        topics.push(Topic { id: anchor(Lang::En.translate(group)), title: lang.translate(group).to_owned(), cards });
+        topics.push(Topic {
+            id: anchor(Lang::En.translate(group)),
+            title: lang.translate(group).to_owned(),
+            cards,
+        });
     }
     for group in Group::ALL {
-        let card = |builtin| Card { related: related.for_experiments(group), ..Card::from_experiment(builtin, lang) };
+        let card = |builtin| Card {
+            related: related.for_experiments(group),
+            ..Card::from_experiment(builtin, lang)
+        };
         let cards = builtins().filter(|builtin| builtin.group == group).map(card).collect();
-        let title = [SiteSection::Laboratory.name(lang), lang.pick(": ", "："), group.title().get(lang)].concat();
+        let title =
+            [SiteSection::Laboratory.name(lang), lang.pick(": ", "："), group.title().get(lang)]
+                .concat();
         topics.push(Topic { id: anchor(&group.title().en), title, cards });
     }
     topics.retain(|topic| !topic.cards.is_empty());
@@ -62,19 +84,23 @@ fn anchor(title: &str) -> String {
 
 impl Card {
     pub fn from_scenario(key: &'static str, lang: Lang) -> Result<Self> {
-        let scenario = builtin::scenario(key).with_context(|| format!("there is no scenario {key}"))?;
+        let scenario =
+            builtin::scenario(key).with_context(|| format!("there is no scenario {key}"))?;
         Ok(Self {
             section: SiteSection::Playground,
             key,
             title: scenario_title(lang, key).unwrap_or(&scenario.title).to_owned(),
-            headline: scenario_headline(lang, key).with_context(|| format!("{key} has no headline"))?.to_owned(),
+            headline: scenario_headline(lang, key)
+                .with_context(|| format!("{key} has no headline"))?
+                .to_owned(),
             summary: scenario_summary(lang, key).unwrap_or(&scenario.summary).to_owned(),
             related: Vec::new(),
         })
     }
 
     fn from_experiment(builtin: &Builtin, lang: Lang) -> Self {
-        let [title, headline] = [builtin.title(), builtin.summary()].map(|text| text.get(lang).to_owned());
+        let [title, headline] =
+            [builtin.title(), builtin.summary()].map(|text| text.get(lang).to_owned());
         Self {
             section: SiteSection::Laboratory,
             key: builtin.name,
@@ -92,7 +118,8 @@ impl Card {
 
     /// Returns the card as an HTML list item, with its image from the folder `thumbnails`. The image has no alt text, since it adds nothing to the headline.
     pub fn html(&self, thumbnails: &str) -> String {
-        let link = |Link { href, label }: &Link| format!("<a href=\"{href}\">{}</a>", escaped(label));
+        let link =
+            |Link { href, label }: &Link| format!("<a href=\"{href}\">{}</a>", escaped(label));
         format!(
             "<li><img src=\"{thumbnails}{}\" alt=\"\" loading=\"lazy\"><h3><a href=\"[[root]]{}\">{}</a></h3><p>{}</p>{}</li>\n",
             thumbnail::file(self.section, self.key),

@@ -11,12 +11,21 @@ use switchyard_picture::text::{Lang, Text, scenario_headline};
 /// Returns each scenario's headline by key, followed by the main button's label if that button crashes the leader.
 pub fn all(lang: Lang) -> Result<BTreeMap<&'static str, Vec<&'static str>>> {
     let entry = |key: &'static str| {
-        let scenario = builtin::scenario(key).with_context(|| format!("there is no scenario {key}"))?;
-        let headline = scenario_headline(lang, key).with_context(|| format!("{key} has no headline"))?;
+        let scenario =
+            builtin::scenario(key).with_context(|| format!("there is no scenario {key}"))?;
+        let headline =
+            scenario_headline(lang, key).with_context(|| format!("{key} has no headline"))?;
         let view = World::new(&scenario).map_err(Error::msg)?.view();
-        let shows_control_nodes =
-            view.control.len() > 1 && Picture::for_scenario(&scenario).is_none() && of_protocols(&scenario).is_empty();
-        Ok((key, [headline].into_iter().chain(shows_control_nodes.then(|| lang.translate(Text::LeadCrash))).collect()))
+        let shows_control_nodes = view.control.len() > 1
+            && Picture::for_scenario(&scenario).is_none()
+            && of_protocols(&scenario).is_empty();
+        Ok((
+            key,
+            [headline]
+                .into_iter()
+                .chain(shows_control_nodes.then(|| lang.translate(Text::LeadCrash)))
+                .collect(),
+        ))
     };
     TITLES.iter().map(|(key, _)| entry(key)).collect()
 }

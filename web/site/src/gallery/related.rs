@@ -46,10 +46,15 @@ impl RelatedPages {
         let scenario = builtin::scenario(key).context("a built-in scenario")?;
         let policy = self.policy(key, &scenario)?;
         let best_lesson = |score: &dyn Fn(&Lesson) -> usize| {
-            self.lessons.all().filter(|lesson| score(lesson) > 0).min_by_key(|lesson| Reverse(score(lesson)))
+            self.lessons
+                .all()
+                .filter(|lesson| score(lesson) > 0)
+                .min_by_key(|lesson| Reverse(score(lesson)))
         };
         let topic_run_count = |lesson: &Lesson| {
-            let topic = builtin::TITLES.iter().filter(|(other, _)| scenario_group(other) == scenario_group(key));
+            let topic = builtin::TITLES
+                .iter()
+                .filter(|(other, _)| scenario_group(other) == scenario_group(key));
             topic.map(|(other, _)| lesson.run_count(other)).sum()
         };
         let lesson = best_lesson(&|lesson| lesson.run_count(key)).or_else(|| {
@@ -58,10 +63,17 @@ impl RelatedPages {
             best_lesson(&topic_run_count).filter(|_| topic_run_count(first) == 0).or(Some(first))
         });
         let picture = PictureKind::from_scenario(&scenario);
-        let lesson = lesson
-            .or_else(|| Picture::of_kind(picture).and_then(|_| best_lesson(&|lesson| lesson.picture_count(picture))));
+        let lesson = lesson.or_else(|| {
+            Picture::of_kind(picture)
+                .and_then(|_| best_lesson(&|lesson| lesson.picture_count(picture)))
+        });
         let page = policy.map(|policy| {
-            self.link(SiteSection::Reference, &policy.file(), self.lang.pick("Reference: ", "参考："), &policy.name)
+            self.link(
+                SiteSection::Reference,
+                &policy.file(),
+                self.lang.pick("Reference: ", "参考："),
+                &policy.name,
+            )
         });
         Ok(lesson.map(|lesson| self.lesson(lesson)).into_iter().chain(page).collect())
     }
@@ -74,7 +86,11 @@ impl RelatedPages {
             Group::BrokenRules => "log.html",
             _ => return Vec::new(),
         };
-        self.lessons.all().filter(|lesson| lesson.file == file).map(|lesson| self.lesson(lesson)).collect()
+        self.lessons
+            .all()
+            .filter(|lesson| lesson.file == file)
+            .map(|lesson| self.lesson(lesson))
+            .collect()
     }
 
     /// Returns the scenario's main policy. Among the policies that it sets, prefers one whose reference page demonstrates this scenario, then the first in the families relevant to its picture. A default policy counts only if the picture illustrates that very decision.
@@ -91,7 +107,9 @@ impl RelatedPages {
         };
         let scenario_json = serde_json::to_value(scenario)?;
         let is_chosen = |policy: &&Policy| {
-            policy.key != "none" && uses_policy(&scenario_json, policy) && !uses_policy(&self.defaults, policy)
+            policy.key != "none"
+                && uses_policy(&scenario_json, policy)
+                && !uses_policy(&self.defaults, policy)
         };
         let in_family = |family| self.policies.iter().filter(move |policy| policy.family == family);
         let chosen = || families.iter().copied().flat_map(in_family).filter(is_chosen);
@@ -105,7 +123,12 @@ impl RelatedPages {
     }
 
     fn lesson(&self, lesson: &Lesson) -> Link {
-        self.link(SiteSection::Lessons, &lesson.file, self.lang.pick("Lesson: ", "课程："), &lesson.title)
+        self.link(
+            SiteSection::Lessons,
+            &lesson.file,
+            self.lang.pick("Lesson: ", "课程："),
+            &lesson.title,
+        )
     }
 
     fn link(&self, section: SiteSection, file: &str, kind: &str, title: &str) -> Link {
@@ -117,7 +140,9 @@ impl RelatedPages {
 }
 
 fn uses_policy(scenario: &Value, policy: &Policy) -> bool {
-    scenario.pointer(&format!("/{}", policy.path.replace('.', "/"))).is_some_and(|choice| has_key(choice, policy.key))
+    scenario
+        .pointer(&format!("/{}", policy.path.replace('.', "/")))
+        .is_some_and(|choice| has_key(choice, policy.key))
 }
 
 /// Returns whether a scenario's policy setting, which may be a list, names the policy `key`.
@@ -135,9 +160,17 @@ mod tests {
     #[test]
     fn a_scenario_leads_to_the_page_of_its_own_policy() {
         let related = RelatedPages::read(Lang::En).unwrap();
-        let links = |key| related.for_scenario(key).unwrap().into_iter().map(|link| link.href).collect::<Vec<_>>();
-        assert_eq!(links("convoy-fcfs"), ["../../learn/en/shortest.html", "../../reference/en/queue-fcfs.html"]);
-        assert_eq!(links("detect-swim"), ["../../learn/en/detectors.html", "../../reference/en/detect-swim.html"]);
+        let links = |key| {
+            related.for_scenario(key).unwrap().into_iter().map(|link| link.href).collect::<Vec<_>>()
+        };
+        assert_eq!(
+            links("convoy-fcfs"),
+            ["../../learn/en/shortest.html", "../../reference/en/queue-fcfs.html"]
+        );
+        assert_eq!(
+            links("detect-swim"),
+            ["../../learn/en/detectors.html", "../../reference/en/detect-swim.html"]
+        );
         assert_eq!(links("paxos-duel").last().unwrap(), "../../reference/en/consensus-paxos.html");
         assert_eq!(
             links("autoscaler-settles"),

@@ -31,7 +31,9 @@ pub fn file(section: SiteSection, key: &str) -> String {
 /// Writes all thumbnails into the language folders under `out`.
 pub fn write_all(out: &Path) -> Result<()> {
     let scenarios = TITLES.iter().map(|(key, _)| (SiteSection::Playground, *key));
-    let subjects: Vec<_> = scenarios.chain(builtins().map(|builtin| (SiteSection::Laboratory, builtin.name))).collect();
+    let subjects: Vec<_> = scenarios
+        .chain(builtins().map(|builtin| (SiteSection::Laboratory, builtin.name)))
+        .collect();
     let style = style()?;
     let write = |&(section, key): &(SiteSection, &str)| {
         let svgs = match section {
@@ -39,14 +41,21 @@ pub fn write_all(out: &Path) -> Result<()> {
             _ => draw_scenario(builtin::scenario(key).context("a built-in scenario")?),
         };
         for ((_, folder), svg) in LANGUAGES.into_iter().zip(svgs.with_context(|| key.to_owned())?) {
-            fs::write(out.join(folder).join(file(section, key)), crop(&svg, &style).context("a picture has a size")?)?;
+            fs::write(
+                out.join(folder).join(file(section, key)),
+                crop(&svg, &style).context("a picture has a size")?,
+            )?;
         }
         Ok(())
     };
-    let write_batch = |first: usize| subjects.iter().skip(first).step_by(THREADS).try_for_each(write);
+    let write_batch =
+        |first: usize| subjects.iter().skip(first).step_by(THREADS).try_for_each(write);
     thread::scope(|scope| {
-        let handles: Vec<_> = (0..THREADS).map(|first| scope.spawn(move || write_batch(first))).collect();
-        handles.into_iter().try_for_each(|handle| handle.join().expect("pictures are drawn without a panic"))
+        let handles: Vec<_> =
+            (0..THREADS).map(|first| scope.spawn(move || write_batch(first))).collect();
+        handles
+            .into_iter()
+            .try_for_each(|handle| handle.join().expect("pictures are drawn without a panic"))
     })
 }
 
@@ -63,8 +72,9 @@ fn style() -> Result<String> {
                 .collect::<String>(),
         )
     };
-    let (light, dark) =
-        colours(":root {").zip(colours(":root[data-theme=\"dark\"] {")).context("tokens.css has two themes")?;
+    let (light, dark) = colours(":root {")
+        .zip(colours(":root[data-theme=\"dark\"] {"))
+        .context("tokens.css has two themes")?;
     Ok(format!(
         "<style>:root{{{light}}}@media (prefers-color-scheme: dark){{:root{{color-scheme: dark;{dark}}}}}</style>"
     ))
@@ -86,7 +96,8 @@ fn draw_scenario(scenario: Scenario) -> Result<[String; 2]> {
     let at = busy_time(&scenario)?;
     let width = if Picture::for_scenario(&scenario).is_some() { WIDTH } else { STAGE_WIDTH };
     let mut player = Player::new(scenario).map_err(Error::msg)?;
-    let request = |lang| Request { kind: Kind::Subject, lang, width, caption: false, ..Request::default() };
+    let request =
+        |lang| Request { kind: Kind::Subject, lang, width, caption: false, ..Request::default() };
     Ok(LANGUAGES.map(|(lang, _)| draw(&mut player, at, &request(lang))))
 }
 
@@ -97,6 +108,7 @@ fn draw_experiment(name: &str) -> Result<[String; 2]> {
     };
     let view = if recording.history.is_some() { View::Operations } else { View::Messages };
     let judged = Judged::new(recording, None).map_err(|error| Error::msg(error.to_string()))?;
-    Ok(LANGUAGES
-        .map(|(language, _)| judged.draw(&Options { view, width: DIAGRAM_WIDTH, language, ..Options::default() }).svg))
+    Ok(LANGUAGES.map(|(language, _)| {
+        judged.draw(&Options { view, width: DIAGRAM_WIDTH, language, ..Options::default() }).svg
+    }))
 }

@@ -31,8 +31,10 @@ pub fn form(lang: Lang) -> Result<String> {
         let title = escaped(Assignment::builtin(key)?.file().title.translate(lang.code()));
         Some(format!("<option value=\"{key}\">{title}</option>"))
     });
-    let coding =
-        format!("<select name=\"coding\" data-testid=\"scorm-coding\">{}</select>", coding_options.collect::<String>());
+    let coding = format!(
+        "<select name=\"coding\" data-testid=\"scorm-coding\">{}</select>",
+        coding_options.collect::<String>()
+    );
     let link = "<input name=\"link\" type=\"text\" required spellcheck=\"false\" data-testid=\"scorm-link\">";
     let title = "<input name=\"heading\" type=\"text\" required maxlength=\"100\" data-testid=\"scorm-title\">";
     let fields = [

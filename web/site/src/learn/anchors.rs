@@ -7,7 +7,9 @@ pub const LIST: &str = "learn/anchors.txt";
 pub fn add_old_anchors(list: &str, path: &str, mut page: String) -> String {
     for line in list.lines() {
         let mut words = line.split(' ');
-        let Some(anchor) = words.next().filter(|listed_path| *listed_path == path).and_then(|_| words.next()) else {
+        let Some(anchor) =
+            words.next().filter(|listed_path| *listed_path == path).and_then(|_| words.next())
+        else {
             continue;
         };
         // The heading may be missing in a preview, where a lesson replaces the index. A test catches anchors that are really lost.

@@ -47,9 +47,16 @@ pub fn expand(key: &str, markdown: &str, runs: &RunCache, lang: Lang) -> Result<
     // Exercises come last, because their output contains a figure tag.
     let text = replace_blocks(&text, "exercise", |block| {
         let spec = ExerciseSpec::parse(block)?;
-        if puzzle::is_puzzle(&spec.exercise) { puzzle::html(&spec.exercise, lang) } else { spec.html(lang) }
+        if puzzle::is_puzzle(&spec.exercise) {
+            puzzle::html(&spec.exercise, lang)
+        } else {
+            spec.html(lang)
+        }
     })?;
-    Ok(snippets.iter().enumerate().fold(text, |text, (number, code)| text.replace(&placeholder(number), code)))
+    Ok(snippets
+        .iter()
+        .enumerate()
+        .fold(text, |text, (number, code)| text.replace(&placeholder(number), code)))
 }
 
 /// Returns the placeholder for masked code snippet `number`. It uses private-use characters, which no chapter contains.
@@ -80,7 +87,11 @@ fn mask_code(text: &str) -> (String, Vec<String>) {
                 break;
             }
         }
-        out += &if ["question", prediction::BLOCK, "exercise"].contains(&kind) { block } else { hide(block) };
+        out += &if ["question", prediction::BLOCK, "exercise"].contains(&kind) {
+            block
+        } else {
+            hide(block)
+        };
     }
     (out, snippets)
 }
@@ -91,7 +102,8 @@ fn mask_inline_code(line: &str, hide: &mut impl FnMut(String) -> String) -> Stri
     let last = parts.len() - 1;
     let part = |(index, part): (usize, &&str)| {
         let is_code = index % 2 == 1 && index < last;
-        let looks_like_markup = part.contains("{{") || FIGURES.iter().any(|(name, _)| part.contains(name));
+        let looks_like_markup =
+            part.contains("{{") || FIGURES.iter().any(|(name, _)| part.contains(name));
         if is_code && looks_like_markup { hide((*part).to_owned()) } else { (*part).to_owned() }
     };
     parts.iter().enumerate().map(part).collect::<Vec<_>>().join("`")

@@ -18,8 +18,8 @@ use switchyard_picture::text::Lang;
 /// The name of the element.
 pub const ELEMENT: &str = "curve-figure";
 const ATTRIBUTES: [&str; 14] = [
-    "scenario", "set", "knob", "values", "x", "y", "lines", "formula", "range", "names", "x-label", "y-label",
-    "x-format", "y-format",
+    "scenario", "set", "knob", "values", "x", "y", "lines", "formula", "range", "names", "x-label",
+    "y-label", "x-format", "y-format",
 ];
 /// Maximum number of values in a series. Each value costs one run.
 const VALUES_MAX: usize = 12;
@@ -42,24 +42,40 @@ pub fn html(element: &Element<'_>, runs: &RunCache, lang: Lang) -> Result<String
 
 fn chart<'a>(element: &Element<'a>, runs: &RunCache) -> Result<Chart<'a>> {
     element.check_attributes(&ATTRIBUTES)?;
-    let numbers = |name: &str| split_list(element.get(name)).map(parse_number).collect::<Result<Vec<_>>>();
+    let numbers =
+        |name: &str| split_list(element.get(name)).map(parse_number).collect::<Result<Vec<_>>>();
     let is_measured = !element.get("scenario").is_empty();
     let x_values = numbers(if element.get("x").is_empty() { "values" } else { "x" })?;
     let x_extent = [x_values.as_slice(), &numbers("range")?].concat();
-    let (from, to) = x_extent.iter().fold((f64::MAX, f64::MIN), |(from, to), x| (from.min(*x), to.max(*x)));
+    let (from, to) =
+        x_extent.iter().fold((f64::MAX, f64::MIN), |(from, to), x| (from.min(*x), to.max(*x)));
     ensure!(from < to, "a curve has values, or a range");
 
     let mut series = Vec::new();
     for line in element.get("lines").split('|').filter(|_| is_measured) {
-        series.push(Series { name: "", points: measure_points(element, line, &x_values, runs)?, is_measured: true });
+        series.push(Series {
+            name: "",
+            points: measure_points(element, line, &x_values, runs)?,
+            is_measured: true,
+        });
     }
     for formula in split_list(element.get("formula")) {
-        series.push(Series { name: "", points: sample_formula(formula, from, to)?, is_measured: false });
+        series.push(Series {
+            name: "",
+            points: sample_formula(formula, from, to)?,
+            is_measured: false,
+        });
     }
     let names: Vec<_> = split_list(element.get("names")).collect();
-    ensure!(names.len() == series.len() || names.is_empty() && series.len() == 1, "a name for each line and formula");
+    ensure!(
+        names.len() == series.len() || names.is_empty() && series.len() == 1,
+        "a name for each line and formula"
+    );
     series.iter_mut().zip(names).for_each(|(series, name)| series.name = name);
-    let axis = |label, format| Axis { label: element.get(label), is_percentage: element.get(format) == "%" };
+    let axis = |label, format| Axis {
+        label: element.get(label),
+        is_percentage: element.get(format) == "%",
+    };
     Ok(Chart { series, x: axis("x-label", "x-format"), y: axis("y-label", "y-format") })
 }
 
@@ -71,9 +87,17 @@ fn parse_number(text: &str) -> Result<f64> {
 }
 
 /// Returns one point per value by running the scenario with that value and the overrides in `line`.
-fn measure_points(element: &Element<'_>, line: &str, x_values: &[f64], runs: &RunCache) -> Result<Vec<(f64, f64)>> {
+fn measure_points(
+    element: &Element<'_>,
+    line: &str,
+    x_values: &[f64],
+    runs: &RunCache,
+) -> Result<Vec<(f64, f64)>> {
     let values: Vec<_> = split_list(element.get("values")).collect();
-    ensure!(values.len() == x_values.len() && values.len() <= VALUES_MAX, "up to {VALUES_MAX} values, each with its x");
+    ensure!(
+        values.len() == x_values.len() && values.len() <= VALUES_MAX,
+        "up to {VALUES_MAX} values, each with its x"
+    );
     let point = |(value, x): (&str, &f64)| {
         let overrides = [parse_overrides(element.get("set"))?, parse_overrides(line)?].concat();
         let mut run = RunSpec { scenario: element.get("scenario").to_owned(), overrides, at: None };
@@ -90,7 +114,10 @@ fn measure_points(element: &Element<'_>, line: &str, x_values: &[f64], runs: &Ru
 fn sample_formula(formula: &str, from: f64, to: f64) -> Result<Vec<(f64, f64)>> {
     let formula_error = |error| anyhow!("{formula:?}: {error}");
     let parsed = exmex::parse::<f64>(formula).map_err(formula_error)?;
-    ensure!(parsed.var_names().iter().all(|name| name == "x"), "{formula:?} has another variable than x");
+    ensure!(
+        parsed.var_names().iter().all(|name| name == "x"),
+        "{formula:?} has another variable than x"
+    );
     let mut points = Vec::new();
     for segment in 0..=SEGMENTS {
         let x = from + (to - from) * f64::from(segment) / f64::from(SEGMENTS);
@@ -110,7 +137,9 @@ mod tests {
     fn ends(attributes: &str) -> Result<String> {
         let runs = RunCache::new(lessons_folder().join("scenarios"));
         replace(&format!("<{ELEMENT} {attributes}></{ELEMENT}>"), ELEMENT, |element| {
-            let ends = |series: &Series| format!("{:?}{:?}", series.points[0], series.points[series.points.len() - 1]);
+            let ends = |series: &Series| {
+                format!("{:?}{:?}", series.points[0], series.points[series.points.len() - 1])
+            };
             Ok(chart(element, &runs)?.series.iter().map(ends).collect())
         })
     }

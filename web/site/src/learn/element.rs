@@ -29,7 +29,9 @@ impl<'a> Element<'a> {
     /// Returns an error naming the first unknown attribute.
     pub fn check_attributes(&self, allowed: &[&str]) -> Result<()> {
         match self.attributes().find(|(name, _)| !allowed.contains(name)) {
-            Some((name, _)) => bail!("there is no attribute {name:?}: expected one of {}", allowed.join(", ")),
+            Some((name, _)) => {
+                bail!("there is no attribute {name:?}: expected one of {}", allowed.join(", "))
+            }
             None => Ok(()),
         }
     }
@@ -39,13 +41,18 @@ impl<'a> Element<'a> {
 ///
 /// # Errors
 /// Returns an error if an element is unclosed or malformed, or if `render` fails.
-pub fn replace(text: &str, name: &str, mut render: impl FnMut(&Element<'_>) -> Result<String>) -> Result<String> {
+pub fn replace(
+    text: &str,
+    name: &str,
+    mut render: impl FnMut(&Element<'_>) -> Result<String>,
+) -> Result<String> {
     let opening = format!("<{name} ");
     let closing = format!("</{name}>");
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
     while let Some((before, after)) = rest.split_once(&opening) {
-        let (inside, after) = after.split_once(&closing).with_context(|| format!("{opening} without {closing}"))?;
+        let (inside, after) =
+            after.split_once(&closing).with_context(|| format!("{opening} without {closing}"))?;
         out.push_str(before);
         let element = parse_element(inside).with_context(|| format!("<{name} {inside}"))?;
         out.push_str(&render(&element).with_context(|| format!("<{name} {inside}"))?);
@@ -59,12 +66,17 @@ pub fn replace(text: &str, name: &str, mut render: impl FnMut(&Element<'_>) -> R
 ///
 /// # Errors
 /// Returns an error if a block is unclosed or `render` fails.
-pub fn replace_blocks(text: &str, kind: &str, mut render: impl FnMut(&str) -> Result<String>) -> Result<String> {
+pub fn replace_blocks(
+    text: &str,
+    kind: &str,
+    mut render: impl FnMut(&str) -> Result<String>,
+) -> Result<String> {
     let opening = format!("```{kind}\n");
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
     while let Some((before, after)) = rest.split_once(&opening) {
-        let (block, after) = after.split_once("\n```").with_context(|| format!("{opening} without its end"))?;
+        let (block, after) =
+            after.split_once("\n```").with_context(|| format!("{opening} without its end"))?;
         out.push_str(before);
         out.push_str(&render(block).with_context(|| format!("the {kind}"))?);
         rest = after;
@@ -81,7 +93,9 @@ fn parse_element(text: &str) -> Result<Element<'_>> {
         if let Some(inner) = rest.strip_prefix('>') {
             return Ok(Element { attributes, inner: inner.trim() });
         }
-        let Some((name, after)) = rest.split_once("=\"") else { bail!("expected name=\"value\" at {rest:.30}") };
+        let Some((name, after)) = rest.split_once("=\"") else {
+            bail!("expected name=\"value\" at {rest:.30}")
+        };
         let (value, after) = after.split_once('"').context("a value without its end")?;
         attributes.push((name.trim(), value));
         rest = after.trim_start();
@@ -98,7 +112,13 @@ mod tests {
         let replaced = replace(text, "x-y", |element| {
             assert!(element.check_attributes(&["scenario", "at"]).is_ok());
             assert!(element.check_attributes(&["at"]).is_err());
-            Ok(format!("[{} {} {}{}]", element.get("scenario"), element.get("at"), element.get("no"), element.inner))
+            Ok(format!(
+                "[{} {} {}{}]",
+                element.get("scenario"),
+                element.get("at"),
+                element.get("no"),
+                element.inner
+            ))
         });
         assert_eq!(replaced.unwrap(), "a [one 2s Some <b>words</b>.] b");
         assert!(replace("<x-y a=\"b\">", "x-y", |_| Ok(String::new())).is_err());

@@ -20,8 +20,8 @@ pub struct ExerciseSpec {
 
 /// Loads an exercise from its file, so that it need not be compiled into the program.
 fn assignment(key: &str) -> Result<Assignment> {
-    let text =
-        fs::read_to_string(lessons_folder().join(format!("exercises/{key}.yaml"))).context("there is no file")?;
+    let text = fs::read_to_string(lessons_folder().join(format!("exercises/{key}.yaml")))
+        .context("there is no file")?;
     Assignment::parse(&text).map_err(Error::msg)
 }
 
@@ -36,14 +36,17 @@ pub fn check(key: &str) -> Result<()> {
     let assignment = assignment(key)?;
     let file = assignment.file();
     let exercise = assignment.exercise();
-    let mut texts = [&file.title, &file.task].into_iter().chain(&file.hints).chain(file.goals().map(|goal| &goal.say));
+    let mut texts = [&file.title, &file.task]
+        .into_iter()
+        .chain(&file.hints)
+        .chain(file.goals().map(|goal| &goal.say));
     ensure!(
         texts.all(|text| text.translate("en") != text.translate("zh")) && !file.hints.is_empty(),
         "expected a title, a task, a hint and goals in both languages"
     );
     let solution = crate::static_folder().join(format!("../tests/solutions/{key}.yaml"));
-    let inputs: Vec<Step> =
-        from_text(&fs::read_to_string(solution).context("no solution")?).map_err(|error| anyhow::anyhow!("{error}"))?;
+    let inputs: Vec<Step> = from_text(&fs::read_to_string(solution).context("no solution")?)
+        .map_err(|error| anyhow::anyhow!("{error}"))?;
     let grade = |inputs| exercise.grade(inputs).map_err(|violation| anyhow::anyhow!("{violation}"));
     let solved = grade(&inputs)?;
     ensure!(solved.is_solved(exercise), "its solution does not solve it: {solved:?}");
@@ -68,9 +71,13 @@ impl ExerciseSpec {
         let key = &self.exercise;
         let tag = lang.tag();
         let assignment = assignment(key)?;
-        let goals: String =
-            assignment.file().goals().map(|goal| format!("<li>{}</li>", escaped(goal.description(tag)))).collect();
-        let task = format!("<p>{}</p><ol>{goals}</ol>", escaped(assignment.file().task.translate(tag)));
+        let goals: String = assignment
+            .file()
+            .goals()
+            .map(|goal| format!("<li>{}</li>", escaped(goal.description(tag))))
+            .collect();
+        let task =
+            format!("<p>{}</p><ol>{goals}</ol>", escaped(assignment.file().task.translate(tag)));
         Ok(exercise_box(key, "subject", &task, &format!("[[root]]play/?exercise={key}"), lang))
     }
 }

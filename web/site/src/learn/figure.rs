@@ -23,8 +23,8 @@ use switchyard_picture::wording;
 
 /// The attributes that a figure accepts.
 const ATTRIBUTES: [&str; 15] = [
-    "scenario", "from", "slider", "at", "views", "set", "knob", "values", "names", "label", "show", "labels", "width",
-    "steps", "says",
+    "scenario", "from", "slider", "at", "views", "set", "knob", "values", "names", "label", "show",
+    "labels", "width", "steps", "says",
 ];
 /// Maximum number of values of a knob, limited by the variants that the style sheet can switch between.
 pub const VALUES_MAX: usize = 6;
@@ -44,7 +44,13 @@ const PLAYBACK_US: u64 = 12_000_000;
 ///
 /// # Errors
 /// Returns an error if a view is unknown.
-pub fn stills(player: &mut Player, at: Time, views: &str, wide_width: u32, lang: Lang) -> Result<String> {
+pub fn stills(
+    player: &mut Player,
+    at: Time,
+    views: &str,
+    wide_width: u32,
+    lang: Lang,
+) -> Result<String> {
     let mut out = String::new();
     for view in views.split_whitespace() {
         if view == "funnel" {
@@ -61,7 +67,11 @@ pub fn stills(player: &mut Player, at: Time, views: &str, wide_width: u32, lang:
         let main_only = view == "main";
         let narrow = if kind == Kind::Subject { PHONE_WIDTH } else { NARROW_WIDTH };
         out += &responsive_stills([wide_width, narrow].map(|width| {
-            draw(player, at, &Request { kind, main_only, lang, width, caption: false, ..Request::default() })
+            draw(
+                player,
+                at,
+                &Request { kind, main_only, lang, width, caption: false, ..Request::default() },
+            )
         }));
     }
     Ok(out)
@@ -70,7 +80,8 @@ pub fn stills(player: &mut Player, at: Time, views: &str, wide_width: u32, lang:
 /// Wraps a wide and a narrow image, of which the style sheet shows one.
 pub(super) fn responsive_stills([wide, narrow]: [String; 2]) -> String {
     // A blank line would end the HTML in Markdown.
-    format!("<div class=\"still broad\">{wide}</div><div class=\"still narrow\">{narrow}</div>").replace('\n', " ")
+    format!("<div class=\"still broad\">{wide}</div><div class=\"still narrow\">{narrow}</div>")
+        .replace('\n', " ")
 }
 
 /// Converts view names to those of the interactive figure, which shows the stage and one panel. The funnel is omitted, as it is displayed separately.
@@ -85,7 +96,8 @@ pub(super) fn live_views(views: &str) -> String {
 /// Returns an error if an attribute is invalid or a run fails.
 pub fn html(element: &Element<'_>, figure_id: &str, runs: &RunCache, lang: Lang) -> Result<String> {
     element.check_attributes(&ATTRIBUTES)?;
-    let variants = if element.get("steps").is_empty() { values(element, lang)? } else { steps(element)? };
+    let variants =
+        if element.get("steps").is_empty() { values(element, lang)? } else { steps(element)? };
     ensure!(variants.len() <= VALUES_MAX, "a figure has at most {VALUES_MAX} values or steps");
     let mut choices = String::new();
     let mut first_address = None;
@@ -98,7 +110,10 @@ pub fn html(element: &Element<'_>, figure_id: &str, runs: &RunCache, lang: Lang)
             choices += &knob_button(figure_id, number, &variant.name);
         }
         if !variant.caption.is_empty() {
-            sentences += &format!("<div class=\"variant v{number}\"><p class=\"said\">{}</p></div>", variant.caption);
+            sentences += &format!(
+                "<div class=\"variant v{number}\"><p class=\"said\">{}</p></div>",
+                variant.caption
+            );
         }
         let open = UiText::Open.translate(lang);
         let measured = metrics_html(element, &variant.run, runs, lang)?;
@@ -141,8 +156,12 @@ fn values<'a>(element: &Element<'a>, lang: Lang) -> Result<Vec<Variant<'a>>> {
     let run = run_of(element)?;
     let at = parse_time(element.get("at"))?;
     let knob = element.get("knob");
-    let [values, names] = ["values", "names"].map(|list| split_list(element.get(list)).collect::<Vec<_>>());
-    ensure!(knob.is_empty() == values.is_empty() && values.len() != 1, "a knob has 2 values or more");
+    let [values, names] =
+        ["values", "names"].map(|list| split_list(element.get(list)).collect::<Vec<_>>());
+    ensure!(
+        knob.is_empty() == values.is_empty() && values.len() != 1,
+        "a knob has 2 values or more"
+    );
     ensure!(names.is_empty() || names.len() == values.len(), "as many names as values");
     if values.is_empty() {
         return Ok(vec![Variant { name: String::new(), run, at, caption: "" }]);
@@ -150,7 +169,9 @@ fn values<'a>(element: &Element<'a>, lang: Lang) -> Result<Vec<Variant<'a>>> {
     let variant = |(number, value): (usize, &&str)| {
         let mut run = run.clone();
         run.overrides.push((knob.to_owned(), (*value).to_owned()));
-        let name = names.get(number).map_or_else(|| value_name(knob, value, lang), |name| (*name).to_owned());
+        let name = names
+            .get(number)
+            .map_or_else(|| value_name(knob, value, lang), |name| (*name).to_owned());
         Variant { name, run, at, caption: "" }
     };
     Ok(values.iter().enumerate().map(variant).collect())
@@ -162,9 +183,16 @@ fn steps<'a>(element: &Element<'a>) -> Result<Vec<Variant<'a>>> {
     let times: Vec<_> = split_list(element.get("steps")).map(parse_time).collect::<Result<_>>()?;
     let run = run_of(element)?;
     let captions: Vec<_> = split_list(element.get("says")).collect();
-    ensure!(times.len() == captions.len() && times.is_sorted(), "steps in their order, each with a sentence");
-    let step =
-        |(number, (at, caption)): (usize, _)| Variant { name: (number + 1).to_string(), run: run.clone(), at, caption };
+    ensure!(
+        times.len() == captions.len() && times.is_sorted(),
+        "steps in their order, each with a sentence"
+    );
+    let step = |(number, (at, caption)): (usize, _)| Variant {
+        name: (number + 1).to_string(),
+        run: run.clone(),
+        at,
+        caption,
+    };
     Ok(times.into_iter().zip(captions).enumerate().map(step).collect())
 }
 
@@ -172,27 +200,51 @@ fn steps<'a>(element: &Element<'a>) -> Result<Vec<Variant<'a>>> {
 pub(super) fn knob_button(figure_id: &str, number: usize, name: &str) -> String {
     let checked = if number == 0 { " checked" } else { "" };
     let name = escaped(name);
-    format!("<label><input type=\"radio\" name=\"{figure_id}\" value=\"{number}\"{checked}><span>{name}</span></label>")
+    format!(
+        "<label><input type=\"radio\" name=\"{figure_id}\" value=\"{number}\"{checked}><span>{name}</span></label>"
+    )
 }
 
 /// Wraps `stills` in a `<figure>`, between the radio buttons in `choices` and the caption.
-pub(super) fn figure_frame(element: &Element<'_>, choices: &str, stills: &str, lang: Lang) -> String {
+pub(super) fn figure_frame(
+    element: &Element<'_>,
+    choices: &str,
+    stills: &str,
+    lang: Lang,
+) -> String {
     let default_label = if element.get("says").is_empty() { UiText::Knob } else { UiText::Step };
-    let label = if element.get("label").is_empty() { default_label.translate(lang) } else { element.get("label") };
+    let label = if element.get("label").is_empty() {
+        default_label.translate(lang)
+    } else {
+        element.get("label")
+    };
     let knob = if choices.is_empty() {
         String::new()
     } else {
         format!("<fieldset class=\"knob\"><legend>{}</legend>{choices}</fieldset>", escaped(label))
     };
     let flags = [("slider", " data-slider"), ("from", " data-plays"), ("says", " data-steps")];
-    let flags: String = flags.iter().filter(|(name, _)| !element.get(name).is_empty()).map(|(_, flag)| *flag).collect();
-    format!("<figure class=\"live\"{flags}>{knob}{stills}<figcaption>{}</figcaption></figure>", element.inner)
+    let flags: String = flags
+        .iter()
+        .filter(|(name, _)| !element.get(name).is_empty())
+        .map(|(_, flag)| *flag)
+        .collect();
+    format!(
+        "<figure class=\"live\"{flags}>{knob}{stills}<figcaption>{}</figcaption></figure>",
+        element.inner
+    )
 }
 
 /// Returns a variant's playground URL, and its stills followed by their transcript.
-fn picture(element: &Element<'_>, variant: &Variant<'_>, runs: &RunCache, lang: Lang) -> Result<(String, String)> {
+fn picture(
+    element: &Element<'_>,
+    variant: &Variant<'_>,
+    runs: &RunCache,
+    lang: Lang,
+) -> Result<(String, String)> {
     let at = variant.at;
-    let mut session = Session::from_config(runs.config(&variant.run)?).context("the figure's scenario")?;
+    let mut session =
+        Session::from_config(runs.config(&variant.run)?).context("the figure's scenario")?;
     let playback_url = match element.get("from") {
         "" => None,
         from => Some(playback_address(&mut session, parse_time(from)?, at)?),
@@ -213,7 +265,10 @@ pub const PLAYGROUND: &str = "[[root]]play/";
 
 /// Returns the playground URL of `session` at time `at`.
 pub fn address(session: &Session, at: Time) -> String {
-    format!("{PLAYGROUND}#{}", link::RunLink::from_branch(session, at, Some(session.fingerprint().value())).encode())
+    format!(
+        "{PLAYGROUND}#{}",
+        link::RunLink::from_branch(session, at, Some(session.fingerprint().value())).encode()
+    )
 }
 
 /// Returns a playground URL that starts at `from` and plays to `at` at a watchable speed.
@@ -221,8 +276,10 @@ fn playback_address(session: &mut Session, from: Time, at: Time) -> Result<Strin
     ensure!(from < at, "a figure plays from a moment before that of its still");
     session.seek(from);
     let mut run_link = link::RunLink::from_session(session);
-    run_link.link.view =
-        run_until_params(&format!("time >= {at}"), Speed::for_playback_time(at.since(from), PLAYBACK_US));
+    run_link.link.view = run_until_params(
+        &format!("time >= {at}"),
+        Speed::for_playback_time(at.since(from), PLAYBACK_US),
+    );
     Ok(format!("{PLAYGROUND}#{}", run_link.encode()))
 }
 
@@ -231,8 +288,13 @@ fn transcript(player: &mut Player, lang: Lang) -> String {
     let frame = player.frame();
     let session = frame.session();
     let next = frame.view.next;
-    let recent_events: Vec<_> =
-        session.trace().iter().rev().skip_while(|event| event.seq >= next).take(TRANSCRIPT_EVENTS).collect();
+    let recent_events: Vec<_> = session
+        .trace()
+        .iter()
+        .rev()
+        .skip_while(|event| event.seq >= next)
+        .take(TRANSCRIPT_EVENTS)
+        .collect();
     let line = |event: &&switchyard::trace::Event| {
         let sentence = escaped(&wording::sentence(&frame, lang, event));
         format!("<li><time>{}</time> {sentence}</li>", format_time(event.at))
@@ -245,14 +307,20 @@ fn transcript(player: &mut Player, lang: Lang) -> String {
 }
 
 /// Returns the metrics named in the `show` attribute as an HTML description list.
-fn metrics_html(element: &Element<'_>, run: &RunSpec, runs: &RunCache, lang: Lang) -> Result<String> {
+fn metrics_html(
+    element: &Element<'_>,
+    run: &RunSpec,
+    runs: &RunCache,
+    lang: Lang,
+) -> Result<String> {
     let metrics: Vec<_> = split_list(element.get("show")).collect();
     let labels: Vec<_> = split_list(element.get("labels")).collect();
     ensure!(metrics.len() == labels.len(), "as many labels as figures that are shown");
     let mut rows = String::new();
     for (metric, label) in metrics.iter().zip(labels) {
-        let (name, format) =
-            metric.rsplit_once(' ').with_context(|| format!("expected FIGURE FORMAT, not {metric:?}"))?;
+        let (name, format) = metric
+            .rsplit_once(' ')
+            .with_context(|| format!("expected FIGURE FORMAT, not {metric:?}"))?;
         let (name, at) = match name.rsplit_once('@') {
             Some((name, at)) => (name, Some(parse_time(at)?)),
             None => (name, None),

@@ -22,10 +22,12 @@ pub fn typeset_book(mut book: Book) -> Result<Book> {
 /// # Errors
 /// Returns an error for the first invalid formula.
 pub fn typeset(markdown: &str) -> Result<String> {
-    let converter = LatexToMathML::new(MathCoreConfig::default()).map_err(|error| anyhow!("{error:?}"))?;
+    let converter =
+        LatexToMathML::new(MathCoreConfig::default()).map_err(|error| anyhow!("{error:?}"))?;
     replace(markdown, |latex, display| {
-        let converted =
-            converter.convert_with_local_state(latex, display).map_err(|error| anyhow!("${latex}$: {error}"))?;
+        let converted = converter
+            .convert_with_local_state(latex, display)
+            .map_err(|error| anyhow!("${latex}$: {error}"))?;
         let mathml = escape_mathml(&converted.mathml);
         Ok(match display {
             // A word joiner keeps punctuation on the formula's line.
@@ -40,13 +42,17 @@ pub fn typeset(markdown: &str) -> Result<String> {
 ///
 /// # Errors
 /// Returns an error if a delimiter is unclosed or `render` fails.
-pub fn replace(markdown: &str, mut render: impl FnMut(&str, MathDisplay) -> Result<String>) -> Result<String> {
+pub fn replace(
+    markdown: &str,
+    mut render: impl FnMut(&str, MathDisplay) -> Result<String>,
+) -> Result<String> {
     let mut out = String::new();
     let mut rest = markdown;
     while let Some(start) = rest.find(['$', '`', '\\']) {
         let (before, from) = rest.split_at(start);
         out += before;
-        let fence = ["```", "`", "$$", "$", "\\$", "\\"].into_iter().find(|fence| from.starts_with(fence));
+        let fence =
+            ["```", "`", "$$", "$", "\\$", "\\"].into_iter().find(|fence| from.starts_with(fence));
         let fence = fence.context("one of them was found")?;
         let after = &from[fence.len()..];
         if fence.starts_with('\\') {
@@ -54,8 +60,9 @@ pub fn replace(markdown: &str, mut render: impl FnMut(&str, MathDisplay) -> Resu
             rest = after;
             continue;
         }
-        let (inside, after) =
-            after.split_once(fence).with_context(|| format!("{fence} without its end: {after:.40}"))?;
+        let (inside, after) = after
+            .split_once(fence)
+            .with_context(|| format!("{fence} without its end: {after:.40}"))?;
         out += &match fence {
             "$" => render(inside, MathDisplay::Inline)?,
             "$$" => render(inside, MathDisplay::Block)?,
@@ -69,7 +76,9 @@ pub fn replace(markdown: &str, mut render: impl FnMut(&str, MathDisplay) -> Resu
 /// Escapes the characters that Markdown would interpret. Also renames `style`, which the content security policy forbids, to `data-style`, from which the style sheet reads the alignment.
 fn escape_mathml(mathml: &str) -> String {
     let escape = |c: char| match c {
-        '*' | '_' | '[' | ']' | '\\' | '|' | '`' | '~' | '{' | '}' => format!("&#{};", u32::from(c)),
+        '*' | '_' | '[' | ']' | '\\' | '|' | '`' | '~' | '{' | '}' => {
+            format!("&#{};", u32::from(c))
+        }
         '\n' => " ".to_owned(),
         _ => c.to_string(),
     };
@@ -82,12 +91,20 @@ mod tests {
 
     #[test]
     fn a_formula_becomes_mathml_and_code_and_prices_stay() {
-        let text = typeset("$L = \\lambda |W|$ costs \\$3, `$a$`\n\n$$\\frac{1}{2}$$\n\n```text\n$b\n```\n").unwrap();
+        let text = typeset(
+            "$L = \\lambda |W|$ costs \\$3, `$a$`\n\n$$\\frac{1}{2}$$\n\n```text\n$b\n```\n",
+        )
+        .unwrap();
         assert!(text.starts_with("<math><mi>L</mi><mo>=</mo><mi>λ</mi>"), "{text}");
         assert!(!text.contains('|'), "{text}");
         assert!(text.contains("costs \\$3, `$a$`"), "{text}");
         assert!(text.ends_with("```text\n$b\n```\n"), "{text}");
-        assert!(text.contains("<math display=\"block\"><mfrac><mn>1</mn><mn>2</mn></mfrac></math></div>"), "{text}");
+        assert!(
+            text.contains(
+                "<math display=\"block\"><mfrac><mn>1</mn><mn>2</mn></mfrac></math></div>"
+            ),
+            "{text}"
+        );
     }
 
     #[test]

@@ -11,9 +11,12 @@ use switchyard_picture::wording::funnel::{filter_text, reason_text};
 /// Renders the funnel as HTML. Returns an empty string if nothing has been placed yet.
 pub fn html(frame: &Frame, lang: Lang) -> String {
     let session = frame.session();
-    let Some(funnel) = session.funnels().next_back().and_then(|seq| session.funnel(seq)) else { return String::new() };
+    let Some(funnel) = session.funnels().next_back().and_then(|seq| session.funnel(seq)) else {
+        return String::new();
+    };
     let event = session.trace().get(funnel.seq);
-    let description = event.map(|event| escaped(&wording::sentence(frame, lang, event))).unwrap_or_default();
+    let description =
+        event.map(|event| escaped(&wording::sentence(frame, lang, event))).unwrap_or_default();
     format!(
         "<div class=\"funnel\"><p class=\"kind\">{description}</p><ol>{}</ol><ul>{}</ul></div>",
         stages(&funnel, lang),
@@ -35,7 +38,8 @@ fn stages(funnel: &FunnelView, lang: Lang) -> String {
     };
     let remaining = funnel.stages.last().map_or(total, |stage| stage.left);
     let filters = funnel.stages.iter().filter(|stage| stage.out > 0);
-    let filters: String = filters.map(|stage| bar(filter_text(stage.filter), stage.left, stage.out)).collect();
+    let filters: String =
+        filters.map(|stage| bar(filter_text(stage.filter), stage.left, stage.out)).collect();
     let scored = bar(Text::FunnelScored, remaining, 0);
     let chosen = bar(Text::FunnelChosen, u32::from(funnel.chosen.is_some()), 0);
     bar(Text::FunnelNodes, total, 0) + &filters + &scored + &chosen
@@ -47,7 +51,9 @@ fn nodes(funnel: &FunnelView, frame: &Frame, lang: Lang) -> String {
         let name = escaped(&frame.node_name(node.node));
         let result = match &node.outcome {
             Outcome::Rejected(reasons) => escaped(&reason_text(lang, &reasons.first()?.reason)),
-            Outcome::Scored { total, .. } if funnel.chosen == Some(node.node) => format!("{total} ✓"),
+            Outcome::Scored { total, .. } if funnel.chosen == Some(node.node) => {
+                format!("{total} ✓")
+            }
             Outcome::Scored { total, .. } => total.to_string(),
             Outcome::NotLookedAt => return None,
         };

@@ -59,8 +59,12 @@ pub fn svg(name: &str) -> Result<String> {
         "refused" => {
             "<circle class=\"g-soft-open\" cx=\"40\" cy=\"40\" r=\"24\"/><path class=\"g-sign\" d=\"M28 40h24\"/>"
         }
-        "entry" => "<rect class=\"g-open-entry\" x=\"12\" y=\"14\" width=\"56\" height=\"52\" rx=\"6\"/>",
-        "committed" => "<rect class=\"g-entry\" x=\"12\" y=\"14\" width=\"56\" height=\"52\" rx=\"6\"/>",
+        "entry" => {
+            "<rect class=\"g-open-entry\" x=\"12\" y=\"14\" width=\"56\" height=\"52\" rx=\"6\"/>"
+        }
+        "committed" => {
+            "<rect class=\"g-entry\" x=\"12\" y=\"14\" width=\"56\" height=\"52\" rx=\"6\"/>"
+        }
         "cut" => {
             "<circle class=\"g-soft\" cx=\"14\" cy=\"40\" r=\"9\"/><circle class=\"g-soft\" cx=\"66\" cy=\"40\" r=\"9\"/>\
              <path class=\"g-cut\" d=\"M46 8l-12 20 12 10-12 10 10 24\"/>"
@@ -69,5 +73,7 @@ pub fn svg(name: &str) -> Result<String> {
         "fail" => "<path class=\"g-cut\" d=\"M18 18l44 44M62 18L18 62\"/>",
         _ => bail!("there is no sign {name:?}"),
     };
-    Ok(format!("<svg class=\"glyph\" viewBox=\"0 0 80 80\" aria-hidden=\"true\" focusable=\"false\">{shapes}</svg>"))
+    Ok(format!(
+        "<svg class=\"glyph\" viewBox=\"0 0 80 80\" aria-hidden=\"true\" focusable=\"false\">{shapes}</svg>"
+    ))
 }

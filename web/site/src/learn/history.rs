@@ -21,7 +21,8 @@ use switchyard_picture::text::Lang;
 
 /// The name of the element.
 pub const ELEMENT: &str = "history-figure";
-const ATTRIBUTES: [&str; 8] = ["history", "values", "consistency", "holds", "view", "steps", "label", "names"];
+const ATTRIBUTES: [&str; 8] =
+    ["history", "values", "consistency", "holds", "view", "steps", "label", "names"];
 
 /// Renders the figure as HTML. `figure_id` distinguishes its radio buttons from those of other figures.
 ///
@@ -31,7 +32,11 @@ pub fn html(element: &Element<'_>, figure_id: &str, lang: Lang) -> Result<String
     element.check_attributes(&ATTRIBUTES)?;
     let names: Vec<_> = split_list(element.get("names")).collect();
     ensure!(names.len() != 1 && names.len() <= VALUES_MAX, "a knob has two to {VALUES_MAX} names");
-    let choices: String = names.iter().enumerate().map(|(number, name)| knob_button(figure_id, number, name)).collect();
+    let choices: String = names
+        .iter()
+        .enumerate()
+        .map(|(number, name)| knob_button(figure_id, number, name))
+        .collect();
     let steps = match element.get("steps") {
         "" => String::new(),
         _ => format!(
@@ -43,18 +48,25 @@ pub fn html(element: &Element<'_>, figure_id: &str, lang: Lang) -> Result<String
     };
     let mut stills = String::new();
     for number in 0..names.len().max(1) {
-        let value = |attribute| split_list(element.get(attribute)).take(number + 1).last().unwrap_or_default();
-        let [history, values, consistency, view] = ["history", "values", "consistency", "view"].map(value);
+        let value = |attribute| {
+            split_list(element.get(attribute)).take(number + 1).last().unwrap_or_default()
+        };
+        let [history, values, consistency, view] =
+            ["history", "values", "consistency", "view"].map(value);
         let case = Case::open(Source { history, values, consistency, view })?;
         case.ensure_claims(value("holds")).with_context(|| format!("{history} {values}"))?;
         // A figure with steps stays static, because the interactive one would replace the picture being stepped through.
-        stills += &format!("<div class=\"variant v{number}\"{steps}>{}</div>", variant(&case, steps.is_empty(), lang));
+        stills += &format!(
+            "<div class=\"variant v{number}\"{steps}>{}</div>",
+            variant(&case, steps.is_empty(), lang)
+        );
     }
     Ok(figure_frame(element, &choices, &stills, lang))
 }
 
 fn variant(case: &Case, is_interactive: bool, lang: Lang) -> String {
-    let still = case.verdict(lang) + &case.stills(lang) + &case.reasons(lang) + &case.transcript(lang);
+    let still =
+        case.verdict(lang) + &case.stills(lang) + &case.reasons(lang) + &case.transcript(lang);
     let Some(link) = &case.link else { return still };
     let view = case.view_key();
     let consistency = escaped(&case.consistency);
@@ -79,7 +91,9 @@ mod tests {
     use crate::learn::element::replace;
 
     fn figure(attributes: &str) -> Result<String> {
-        replace(&format!("<{ELEMENT} {attributes}></{ELEMENT}>"), ELEMENT, |element| html(element, "a", Lang::En))
+        replace(&format!("<{ELEMENT} {attributes}></{ELEMENT}>"), ELEMENT, |element| {
+            html(element, "a", Lang::En)
+        })
     }
 
     #[test]
@@ -89,6 +103,9 @@ mod tests {
         assert!(still.matches("<svg").count() == 2, "{still}");
         let error = format!("{:#}", figure(r#"history="stale" holds="yes""#).unwrap_err());
         assert!(error.contains("the checker says: Not linearizable"), "{error}");
-        assert!(figure(r#"history="stale" holds="not linearisable""#).is_err(), "a misspelt fact is not false");
+        assert!(
+            figure(r#"history="stale" holds="not linearisable""#).is_err(),
+            "a misspelt fact is not false"
+        );
     }
 }

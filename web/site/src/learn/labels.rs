@@ -60,16 +60,27 @@ pub fn value_name(path: &str, value: &str, lang: Lang) -> String {
     let key = value.trim_start_matches('{').split([':', '}']).next().unwrap_or_default().trim();
     let to_owned = |found: Option<&'static str>| found.map(str::to_owned);
     let named = match path {
-        "policies.queue" => {
-            to_owned(Queue::TABLE.iter().find(|entry| entry.key == key).map(|entry| policy_name::<Queue>(lang, entry)))
-        }
-        "policies.balance" => to_owned(
-            Balance::TABLE.iter().find(|entry| entry.key == key).map(|entry| policy_name::<Balance>(lang, entry)),
+        "policies.queue" => to_owned(
+            Queue::TABLE
+                .iter()
+                .find(|entry| entry.key == key)
+                .map(|entry| policy_name::<Queue>(lang, entry)),
         ),
-        "policies.place" => {
-            to_owned(Place::TABLE.iter().find(|entry| entry.key == key).map(|entry| policy_name::<Place>(lang, entry)))
+        "policies.balance" => to_owned(
+            Balance::TABLE
+                .iter()
+                .find(|entry| entry.key == key)
+                .map(|entry| policy_name::<Balance>(lang, entry)),
+        ),
+        "policies.place" => to_owned(
+            Place::TABLE
+                .iter()
+                .find(|entry| entry.key == key)
+                .map(|entry| policy_name::<Place>(lang, entry)),
+        ),
+        _ if value.ends_with('s') => {
+            parse_time(value).and_then(|at| format_value(at.as_secs_f64(), "s", lang)).ok()
         }
-        _ if value.ends_with('s') => parse_time(value).and_then(|at| format_value(at.as_secs_f64(), "s", lang)).ok(),
         _ => None,
     };
     named.unwrap_or_else(|| value.to_owned())

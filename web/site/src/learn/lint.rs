@@ -20,8 +20,22 @@ const COUNT_MAX: u32 = 20;
 /// The number by which China's graduate entrance exam in computer science is known. It needs no marker.
 const EXAM_NUMBER: u32 = 408;
 /// Unit suffixes that make a number a quantity, which always needs a marker.
-const UNITS: [&str; 14] =
-    ["s", "ms", "min", "second", "seconds", "milliseconds", "minutes", "times", "%", "×", "秒", "毫秒", "分钟", "倍"];
+const UNITS: [&str; 14] = [
+    "s",
+    "ms",
+    "min",
+    "second",
+    "seconds",
+    "milliseconds",
+    "minutes",
+    "times",
+    "%",
+    "×",
+    "秒",
+    "毫秒",
+    "分钟",
+    "倍",
+];
 
 /// Returns the headings of the summary, the related chapters of other courses, and the sources.
 fn headings(lang: Lang) -> [&'static str; 3] {
@@ -51,7 +65,10 @@ pub fn problems(key: &str) -> Result<Vec<String>> {
         let text = markdown(folder, key)?;
         let parts = Parts::parse(&text).with_context(|| format!("{folder}/{key}.md"))?;
         messages.extend(
-            parts.problems(key, &text, lang).into_iter().map(|message| format!("{folder}/{key}.md: {message}")),
+            parts
+                .problems(key, &text, lang)
+                .into_iter()
+                .map(|message| format!("{folder}/{key}.md: {message}")),
         );
         shared.push(parts.shared);
     }
@@ -59,7 +76,9 @@ pub fn problems(key: &str) -> Result<Vec<String>> {
         [(&shared[0], &shared[1], LANGUAGES[0]), (&shared[1], &shared[0], LANGUAGES[1])]
     {
         let unmatched = parts.iter().filter(|part| !other_parts.contains(part));
-        messages.extend(unmatched.map(|part| format!("{folder}/{key}.md: the other language lacks {part}")));
+        messages.extend(
+            unmatched.map(|part| format!("{folder}/{key}.md: the other language lacks {part}")),
+        );
     }
     Ok(messages)
 }
@@ -103,7 +122,8 @@ impl Parts {
                 maximised,
                 because: explanation,
             } = Question::parse(block)?;
-            let criteria: Vec<_> = choices.iter().map(|choice| [&choice.when, &choice.set]).collect();
+            let criteria: Vec<_> =
+                choices.iter().map(|choice| [&choice.when, &choice.set]).collect();
             shared.push(format!(
                 "the question {:?} {criteria:?}",
                 [&id, &scenario, &set, &paragraph, &views, &minimised, &maximised]
@@ -113,9 +133,18 @@ impl Parts {
             Ok(PICTURE.to_owned())
         })?;
         text = replace_blocks(&text, prediction::BLOCK, |block| {
-            let Prediction { id, history, before, values, ask: prompt, choices, because: explanation, .. } =
-                Prediction::parse(block)?;
-            let criteria: Vec<_> = choices.iter().map(|choice| [&choice.when, &choice.values]).collect();
+            let Prediction {
+                id,
+                history,
+                before,
+                values,
+                ask: prompt,
+                choices,
+                because: explanation,
+                ..
+            } = Prediction::parse(block)?;
+            let criteria: Vec<_> =
+                choices.iter().map(|choice| [&choice.when, &choice.values]).collect();
             shared.push(format!("the prediction {id} {history} {before:?} {values} {criteria:?}"));
             questions.push((id, choices.len()));
             figure_text += &format!("{prompt}\n{explanation}\n");
@@ -129,8 +158,11 @@ impl Parts {
                     element.attributes().filter(|(name, _)| !TRANSLATED.contains(name)).collect();
                 shared.push(format!("<{name} {untranslated:?}>"));
                 figures += 1;
-                let has_attributes = |names: [&str; 2]| names.iter().all(|name| !element.get(name).is_empty());
-                controls += usize::from(has_attributes(["knob", "show"]) || has_attributes(["history", "names"]));
+                let has_attributes =
+                    |names: [&str; 2]| names.iter().all(|name| !element.get(name).is_empty());
+                controls += usize::from(
+                    has_attributes(["knob", "show"]) || has_attributes(["history", "names"]),
+                );
                 figure_text += &format!("{}\n{}\n", element.inner, element.get("says"));
                 Ok(PICTURE.to_owned())
             })?;
@@ -141,11 +173,16 @@ impl Parts {
     fn problems(&self, key: &str, text: &str, lang: Lang) -> Vec<String> {
         let [summary, courses, sources] = headings(lang).map(|title| section(&self.outline, title));
         let items = |section: &str| section.lines().filter(|line| line.starts_with("- ")).count();
-        let prose = [courses, sources].iter().fold(self.outline.clone(), |text, exempt| text.replacen(exempt, "", 1))
+        let prose = [courses, sources]
+            .iter()
+            .fold(self.outline.clone(), |text, exempt| text.replacen(exempt, "", 1))
             + &self.figure_text;
         let (length, allowed_length) = match lang {
             Lang::En => (prose.split_whitespace().count(), 600..=1_700),
-            Lang::Zh => (prose.chars().filter(|c| ('\u{4e00}'..='\u{9fff}').contains(c)).count(), 1_000..=3_400),
+            Lang::Zh => (
+                prose.chars().filter(|c| ('\u{4e00}'..='\u{9fff}').contains(c)).count(),
+                1_000..=3_400,
+            ),
         };
         let opening = text.split("\n\n").nth(2).and_then(|block| block.split_once("-figure "));
         let opens_with_animation =
@@ -157,23 +194,42 @@ impl Parts {
             ((4..=7).contains(&self.figures), "4 to 7 figures"),
             (self.controls > 0, "a figure with a knob that shows what it changes"),
             (!self.questions.is_empty(), "a question"),
-            (self.questions.iter().all(|(_, choices)| (3..=6).contains(choices)), "3 to 6 choices in each question"),
-            (ids.len() == self.questions.len() && !ids.contains(""), "an id of its own for each question"),
-            (text.contains(&format!("```exercise\nexercise: {key}\n")), "the exercise of its own name"),
+            (
+                self.questions.iter().all(|(_, choices)| (3..=6).contains(choices)),
+                "3 to 6 choices in each question",
+            ),
+            (
+                ids.len() == self.questions.len() && !ids.contains(""),
+                "an id of its own for each question",
+            ),
+            (
+                text.contains(&format!("```exercise\nexercise: {key}\n")),
+                "the exercise of its own name",
+            ),
             (items(summary) == 3, "a summary of 3 lines"),
             (items(courses) >= 1, "the chapters that it goes with"),
             (items(sources) >= 2 && sources.contains("](https://"), "2 sources, one with a link"),
             (text.contains("<aside class=\"fidelity\">"), "what is simplified"),
-            (allowed_length.contains(&length), &format!("a length in {allowed_length:?}, not {length}")),
+            (
+                allowed_length.contains(&length),
+                &format!("a length in {allowed_length:?}, not {length}"),
+            ),
         ];
-        let violations = rules.into_iter().filter(|(holds, _)| !holds).map(|(_, rule)| format!("expected {rule}"));
-        let unmarked =
-            prose.lines().filter_map(|line| Some(format!("{} needs a marker: {line:.60}", unmarked_number(line)?)));
-        let body = self.outline.split(&format!("\n## {}\n", headings(lang)[0])).next().unwrap_or_default();
+        let violations = rules
+            .into_iter()
+            .filter(|(holds, _)| !holds)
+            .map(|(_, rule)| format!("expected {rule}"));
+        let unmarked = prose.lines().filter_map(|line| {
+            Some(format!("{} needs a marker: {line:.60}", unmarked_number(line)?))
+        });
+        let body =
+            self.outline.split(&format!("\n## {}\n", headings(lang)[0])).next().unwrap_or_default();
         violations
             .chain(unmarked)
             .chain(
-                third_paragraphs(body).map(|paragraph| format!("a third paragraph without a figure: {paragraph:.60}")),
+                third_paragraphs(body).map(|paragraph| {
+                    format!("a third paragraph without a figure: {paragraph:.60}")
+                }),
             )
             .collect()
     }
@@ -189,17 +245,21 @@ fn section<'a>(text: &'a str, title: &str) -> &'a str {
 /// Returns the third paragraph of each stretch of text that has no figure.
 fn third_paragraphs(outline: &str) -> impl Iterator<Item = &str> {
     let is_paragraph = |block: &&str| {
-        let is_other = ["#", "- ", "1. ", "|", "<pre>", "```"].iter().any(|start| block.starts_with(start));
+        let is_other =
+            ["#", "- ", "1. ", "|", "<pre>", "```"].iter().any(|start| block.starts_with(start));
         !is_other && !["", "<math>"].contains(block)
     };
-    outline.split(PICTURE).filter_map(move |between| between.split("\n\n").map(str::trim).filter(is_paragraph).nth(2))
+    outline
+        .split(PICTURE)
+        .filter_map(move |between| between.split("\n\n").map(str::trim).filter(is_paragraph).nth(2))
 }
 
 /// Returns the first number in `line` that needs a marker. Small counts, the exam number 408, and digits in names, code, tags or URLs are exempt.
 pub fn unmarked_number(line: &str) -> Option<String> {
     let mut line: String = line.split('`').step_by(2).collect();
     for (open, close) in [("<", '>'), ("](", ')')] {
-        while let Some((before, (_, after))) = line.split_once(open).and_then(|(a, b)| Some((a, b.split_once(close)?)))
+        while let Some((before, (_, after))) =
+            line.split_once(open).and_then(|(a, b)| Some((a, b.split_once(close)?)))
         {
             line = format!("{before} {after}");
         }
@@ -207,14 +267,20 @@ pub fn unmarked_number(line: &str) -> Option<String> {
     let mut rest = line.as_str();
     while let Some(start) = rest.find(|c: char| c.is_ascii_digit()) {
         let is_name = rest[..start].ends_with(|c: char| c.is_ascii_alphabetic() || c == '/');
-        let digits = rest[start..].split(|c: char| !c.is_ascii_digit() && c != '.').next().unwrap_or_default();
+        let digits = rest[start..]
+            .split(|c: char| !c.is_ascii_digit() && c != '.')
+            .next()
+            .unwrap_or_default();
         let number = digits.trim_end_matches('.');
         rest = &rest[start + number.len()..];
         let is_followed_by = |unit: &&str| {
             let after = rest.trim_start().strip_prefix(*unit);
-            after.is_some_and(|after| !unit.is_ascii() || !after.starts_with(|c: char| c.is_ascii_alphanumeric()))
+            after.is_some_and(|after| {
+                !unit.is_ascii() || !after.starts_with(|c: char| c.is_ascii_alphanumeric())
+            })
         };
-        let is_count = number.parse().is_ok_and(|count: u32| count <= COUNT_MAX || count == EXAM_NUMBER);
+        let is_count =
+            number.parse().is_ok_and(|count: u32| count <= COUNT_MAX || count == EXAM_NUMBER);
         if !is_name && (!is_count || UNITS.iter().any(is_followed_by)) {
             return Some(number.to_owned());
         }
@@ -244,9 +310,16 @@ mod tests {
 
     #[test]
     fn problems_lists_the_missing_parts_of_a_lesson() {
-        let text = "# T\n\nOne.\n\nTwo take 3 s.\n\n- a list\n\nThree.\n\n## Summary\n\n- a\n- b\n- c\n";
+        let text =
+            "# T\n\nOne.\n\nTwo take 3 s.\n\n- a list\n\nThree.\n\n## Summary\n\n- a\n- b\n- c\n";
         let messages = Parts::parse(text).unwrap().problems("t", text, Lang::En).join("\n");
-        for expected in ["a figure that moves", "4 to 7 figures", "a question", "3 needs a marker", "figure: Three."] {
+        for expected in [
+            "a figure that moves",
+            "4 to 7 figures",
+            "a question",
+            "3 needs a marker",
+            "figure: Three.",
+        ] {
             assert!(messages.contains(expected), "{expected}: {messages}");
         }
         assert!(!messages.contains("summary"), "{messages}");

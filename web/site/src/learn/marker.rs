@@ -24,9 +24,13 @@ pub fn fill(text: &str, runs: &RunCache, lang: Lang) -> Result<String> {
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
     while let Some((before, after)) = rest.split_once("{{") {
-        let (marker, after) = split_marker(after).with_context(|| format!("{{{{ without }}}}: {after:.40}"))?;
+        let (marker, after) =
+            split_marker(after).with_context(|| format!("{{{{ without }}}}: {after:.40}"))?;
         out.push_str(before);
-        out.push_str(&expand_marker(marker.trim(), runs, lang).with_context(|| format!("{{{{{marker}}}}}"))?);
+        out.push_str(
+            &expand_marker(marker.trim(), runs, lang)
+                .with_context(|| format!("{{{{{marker}}}}}"))?,
+        );
         rest = after;
     }
     out.push_str(rest);
@@ -75,8 +79,10 @@ fn expand_marker(marker: &str, runs: &RunCache, lang: Lang) -> Result<String> {
 
 fn colour(marker: &str) -> Result<String> {
     let (colour, words) = marker.split_once(' ').context("expected ink COLOUR WORDS")?;
-    let numbered = |kind: &str, count: u8| (0..count).any(|number| colour == format!("{kind}-{number}"));
-    let is_known = ["good", "bad", "accent"].contains(&colour) || numbered("class", 8) || numbered("term", 6);
+    let numbered =
+        |kind: &str, count: u8| (0..count).any(|number| colour == format!("{kind}-{number}"));
+    let is_known =
+        ["good", "bad", "accent"].contains(&colour) || numbered("class", 8) || numbered("term", 6);
     ensure!(
         is_known,
         "there is no colour {colour:?}: expected class-0 to class-7, term-0 to term-5, good, bad or accent"
@@ -88,8 +94,10 @@ fn colour(marker: &str) -> Result<String> {
 fn check(claim: &str, runs: &RunCache) -> Result<()> {
     let operators = [" <= ", " >= ", " < ", " > ", " ~ ", " = "];
     let claim = claim.trim_start_matches("= ");
-    let operator =
-        operators.into_iter().find(|operator| claim.contains(operator)).context("a comparison has < <= = ~ >= or >")?;
+    let operator = operators
+        .into_iter()
+        .find(|operator| claim.contains(operator))
+        .context("a comparison has < <= = ~ >= or >")?;
     let (left, right) = claim.split_once(operator).context("it was found just now")?;
     let left = evaluate(left, runs)?;
     let right = evaluate(right.trim_start_matches("= "), runs)?;
@@ -115,7 +123,8 @@ fn evaluate(text: &str, runs: &RunCache) -> Result<f64> {
     let result = match text.rsplit_once(" / ").filter(|_| is_bare) {
         Some((numerator, denominator)) => evaluate(numerator, runs)? / evaluate(denominator, runs)?,
         None if is_bare => term_value(text, runs)?,
-        None => exmex::eval_str(&with_values(text, runs)?).map_err(|error| anyhow!("{text:?}: {error}"))?,
+        None => exmex::eval_str(&with_values(text, runs)?)
+            .map_err(|error| anyhow!("{text:?}: {error}"))?,
     };
     ensure!(result.is_finite(), "{text:?} has no finite value");
     Ok(result)
@@ -155,7 +164,9 @@ fn term_value(text: &str, runs: &RunCache) -> Result<f64> {
     let text = setting.unwrap_or(text);
     // Overrides may contain colons, so split after their closing parenthesis.
     let split = match text.rsplit_once(')') {
-        Some((overrides, rest)) => rest.split_once(": ").map(|(at, name)| (format!("{overrides}){at}"), name)),
+        Some((overrides, rest)) => {
+            rest.split_once(": ").map(|(at, name)| (format!("{overrides}){at}"), name))
+        }
         None => text.split_once(": ").map(|(run, name)| (run.to_owned(), name)),
     };
     let (run, name) = split.with_context(|| format!("expected RUN: FIGURE, not {text:?}"))?;
@@ -175,7 +186,9 @@ pub fn parse_run(text: &str) -> Result<RunSpec> {
         None => (text, None),
     };
     let (scenario, overrides) = match text.split_once('(') {
-        Some((scenario, overrides)) => (scenario, overrides.trim().strip_suffix(')').context("( without )")?),
+        Some((scenario, overrides)) => {
+            (scenario, overrides.trim().strip_suffix(')').context("( without )")?)
+        }
         None => (text, ""),
     };
     Ok(RunSpec { scenario: scenario.trim().to_owned(), overrides: parse_overrides(overrides)?, at })
@@ -188,7 +201,8 @@ pub fn parse_run(text: &str) -> Result<RunSpec> {
 pub fn parse_overrides(text: &str) -> Result<Vec<(String, String)>> {
     let parts = text.split(';').map(str::trim).filter(|part| !part.is_empty());
     let pair = |part: &str| {
-        let (path, value) = part.split_once('=').ok_or_else(|| anyhow!("expected path=value, not {part:?}"))?;
+        let (path, value) =
+            part.split_once('=').ok_or_else(|| anyhow!("expected path=value, not {part:?}"))?;
         Ok((path.trim().to_owned(), value.trim().to_owned()))
     };
     parts.map(pair).collect()
@@ -203,10 +217,16 @@ pub fn format_value(value: f64, format: &str, lang: Lang) -> Result<String> {
     let per_cent = lang.pick("\u{a0}%", "%");
     Ok(match format {
         "s" if lang == Lang::Zh => {
-            let units = [(" s", " 秒"), (" min", " 分"), (" ms", " 毫秒"), (" µs", " 微秒"), (" h", " 小时")];
-            non_breaking(
-                units.iter().fold(format_duration(value), |text, (english, chinese)| text.replace(english, chinese)),
-            )
+            let units = [
+                (" s", " 秒"),
+                (" min", " 分"),
+                (" ms", " 毫秒"),
+                (" µs", " 微秒"),
+                (" h", " 小时"),
+            ];
+            non_breaking(units.iter().fold(format_duration(value), |text, (english, chinese)| {
+                text.replace(english, chinese)
+            }))
         }
         "s" => non_breaking(format_duration(value)),
         "n" => format_decimal(value, 0),
@@ -222,7 +242,11 @@ pub fn format_value(value: f64, format: &str, lang: Lang) -> Result<String> {
 
 /// Formats a duration given in seconds. Below 1,000 s it is not converted to minutes, as in the pictures, so that values are easy to compare.
 fn format_duration(value: f64) -> String {
-    if (60.0..1_000.0).contains(&value) { format!("{} s", format_decimal(value, 0)) } else { format_seconds(value) }
+    if (60.0..1_000.0).contains(&value) {
+        format!("{} s", format_decimal(value, 0))
+    } else {
+        format_seconds(value)
+    }
 }
 
 #[cfg(test)]
@@ -241,7 +265,10 @@ mod tests {
             ("{{convoy-fcfs(policies.queue=sjf): all.wait.mean s}}", "3\u{a0}s"),
             ("{{convoy-fcfs: all.wait.mean / convoy-sjf: all.wait.mean x}} times", "5.7 times"),
             ("{{convoy-fcfs@10s: tally.waiting n}}", "2"),
-            ("{{convoy-fcfs(policies.queue={round_robin: {quantum: 3s} })@31s: all.wait.mean s}}", "5\u{a0}s"),
+            (
+                "{{convoy-fcfs(policies.queue={round_robin: {quantum: 3s} })@31s: all.wait.mean s}}",
+                "5\u{a0}s",
+            ),
             ("a{{check convoy-sjf: all.wait.mean < convoy-fcfs: all.wait.mean}}b", "ab"),
             ("{{check convoy-fcfs: all.wait.mean > convoy-sjf: all.wait.mean * 5}}", ""),
             ("{{setting first-election: control.raft.election_timeout_max s}}", "300\u{a0}ms"),

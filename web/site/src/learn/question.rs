@@ -127,12 +127,16 @@ impl Question {
             let reseeded = Self { set: format!("{}; seed={seed}", self.set), ..self.clone() };
             let answer = match objective {
                 None => reseeded.first_true(runs).map(|(_, hit)| hit.sentence),
-                Some((metric, sign)) => {
-                    reseeded.solve_by_comparing(metric, sign, runs, lang).map(|solution| solution.correct_index)
-                }
+                Some((metric, sign)) => reseeded
+                    .solve_by_comparing(metric, sign, runs, lang)
+                    .map(|solution| solution.correct_index),
             };
             let answer = answer.with_context(|| format!("with seed {seed}"))?;
-            ensure!(answer == solution.correct_index, "with seed {seed} the answer is {:?}", self.choices[answer].say);
+            ensure!(
+                answer == solution.correct_index,
+                "with seed {seed} the answer is {:?}",
+                self.choices[answer].say
+            );
         }
         Ok(solution)
     }
@@ -146,12 +150,14 @@ impl Question {
     /// Runs from the question's time until a choice becomes true. Returns the stopped session and the condition that was hit.
     fn first_true(&self, runs: &RunCache) -> Result<(Session, Hit)> {
         let config = runs.config(&self.run("")?)?;
-        let claims = self.choices.iter().map(|choice| parse_predicate(&choice.when, &config.scenario));
+        let claims =
+            self.choices.iter().map(|choice| parse_predicate(&choice.when, &config.scenario));
         let claims: Vec<_> = claims.collect::<Result<_>>()?;
         let mut session = Session::from_config(config)?;
         session.seek(parse_time(&self.at)?);
         // A choice that already holds would not be a prediction.
-        let holds = claims.iter().any(|claim| claim.holds(session.world(), EventCategories::default()));
+        let holds =
+            claims.iter().any(|claim| claim.holds(session.world(), EventCategories::default()));
         ensure!(!holds, "a choice is true at {} already", session.now());
         match session.advance_until(session.until(), u64::MAX, &mut Watch::new(claims)) {
             Advanced::Stopped(hit) => Ok((session, hit)),
@@ -168,30 +174,47 @@ impl Question {
         // Omit earlier events, since the question itself describes them.
         let asked_at = parse_time(&self.at)?;
         let events = chain.links.iter().filter_map(|link| session.trace().get(link.seq));
-        let causes = events.filter(|event| event.at >= asked_at && !is_bookkeeping(&event.kind)).take(CAUSES_MAX);
+        let causes = events
+            .filter(|event| event.at >= asked_at && !is_bookkeeping(&event.kind))
+            .take(CAUSES_MAX);
         // The causal chain follows a single path and may miss the event that the question is about.
-        let since = session.trace().iter().filter(|event| event.at >= asked_at && event.seq <= hit.event);
-        let turning_points = since.rev().filter(|event| is_turning_point(event)).take(TURNING_POINTS_MAX);
-        let listed_events: BTreeMap<_, _> = causes.chain(turning_points).map(|event| (event.seq, event)).collect();
+        let since =
+            session.trace().iter().filter(|event| event.at >= asked_at && event.seq <= hit.event);
+        let turning_points =
+            since.rev().filter(|event| is_turning_point(event)).take(TURNING_POINTS_MAX);
+        let listed_events: BTreeMap<_, _> =
+            causes.chain(turning_points).map(|event| (event.seq, event)).collect();
         let line = |event: &&Event| {
             let sentence = escaped(&wording::sentence(&frame, lang, event));
             let is_choice = decision_reason(&event.kind).is_some_and(|reason| reason.among > 1);
             let compared = brief_explanation(&frame, lang, event.seq).filter(|_| is_choice);
-            let compared =
-                compared.map(|(_, values)| format!("<small>{}</small>", escaped(&values))).unwrap_or_default();
+            let compared = compared
+                .map(|(_, values)| format!("<small>{}</small>", escaped(&values)))
+                .unwrap_or_default();
             format!("<li><time>{}</time> {sentence}{compared}</li>", format_time(event.at))
         };
         let mut reasons: String = listed_events.values().map(line).collect();
         if let Some(picture) = Picture::of_kind(frame.picture_kind) {
             let state = escaped(&(picture.caption)(&frame, lang).text);
-            reasons += &format!("<li><time>{}</time> <b>{state}</b></li>", format_time(session.now()));
+            reasons +=
+                &format!("<li><time>{}</time> <b>{state}</b></li>", format_time(session.now()));
         }
         let at = Some(session.now());
-        Ok(Solution { correct_index: hit.sentence, reasons: format!("<ol class=\"why\">{reasons}</ol>"), at })
+        Ok(Solution {
+            correct_index: hit.sentence,
+            reasons: format!("<ol class=\"why\">{reasons}</ol>"),
+            at,
+        })
     }
 
     /// Finds the choice that minimises `metric` multiplied by `sign`.
-    fn solve_by_comparing(&self, metric: &str, sign: f64, runs: &RunCache, lang: Lang) -> Result<Solution> {
+    fn solve_by_comparing(
+        &self,
+        metric: &str,
+        sign: f64,
+        runs: &RunCache,
+        lang: Lang,
+    ) -> Result<Solution> {
         let (name, format) = metric.rsplit_once(' ').context("expected FIGURE FORMAT")?;
         let values = self.choices.iter().map(|choice| runs.metric(&self.run(&choice.set)?, name));
         let values: Vec<_> = values.collect::<Result<_>>()?;
@@ -205,10 +228,18 @@ impl Question {
             "{name} is {best} against {runner_up}: too close"
         );
         let row = |(choice, value): (&Choice, &f64)| {
-            Ok(format!("<li>{}: {}</li>", escaped(&choice.say), format_value(*value, format, lang)?))
+            Ok(format!(
+                "<li>{}: {}</li>",
+                escaped(&choice.say),
+                format_value(*value, format, lang)?
+            ))
         };
         let reasons: String = self.choices.iter().zip(&values).map(row).collect::<Result<_>>()?;
-        Ok(Solution { correct_index, reasons: format!("<ul class=\"why\">{reasons}</ul>"), at: None })
+        Ok(Solution {
+            correct_index,
+            reasons: format!("<ul class=\"why\">{reasons}</ul>"),
+            at: None,
+        })
     }
 
     /// Returns a playground URL that starts at the question's time and plays until the answer.
@@ -216,8 +247,10 @@ impl Question {
         let mut run_link = RunLink::from_session(session);
         if let Some(at) = solution.at {
             let claim = &self.choices[solution.correct_index].when;
-            let stop_condition = if claim.len() <= STOP_MAX { claim.clone() } else { format!("time >= {at}") };
-            let speed = Speed::for_playback_time(at.since(session.now()), PLAYBACK_US).min(Speed::default());
+            let stop_condition =
+                if claim.len() <= STOP_MAX { claim.clone() } else { format!("time >= {at}") };
+            let speed = Speed::for_playback_time(at.since(session.now()), PLAYBACK_US)
+                .min(Speed::default());
             run_link.link.view = run_until_params(&stop_condition, speed);
         }
         format!("{PLAYGROUND}#{}", run_link.encode())
@@ -240,8 +273,12 @@ impl Question {
                 let stamp = format_time(at);
                 let open = UiText::Open.translate(lang);
                 let link = self.playback_address(&session, &solution);
-                let drawn = stills(&mut Player::from_session(session), at, &self.views, WIDE_WIDTH, lang)?;
-                drawn + &format!("<p class=\"open\"><time>{stamp}</time> <a href=\"{link}\">{open}</a></p>")
+                let drawn =
+                    stills(&mut Player::from_session(session), at, &self.views, WIDE_WIDTH, lang)?;
+                drawn
+                    + &format!(
+                        "<p class=\"open\"><time>{stamp}</time> <a href=\"{link}\">{open}</a></p>"
+                    )
             }
         };
         Ok(format!(
@@ -282,14 +319,19 @@ fn is_bookkeeping(kind: &EventKind) -> bool {
 
 /// Returns the button that reveals the text after a question. The page's script shows it while that text is collapsed.
 pub(super) fn skip_button(lang: Lang) -> String {
-    format!("<button type=\"button\" class=\"skip-question\" hidden>{}</button>", UiText::Skip.translate(lang))
+    format!(
+        "<button type=\"button\" class=\"skip-question\" hidden>{}</button>",
+        UiText::Skip.translate(lang)
+    )
 }
 
 /// Renders the choices of question `question_id` as radio buttons.
 pub(super) fn radios<'a>(question_id: &str, choices: impl Iterator<Item = &'a str>) -> String {
     let radio = |(number, label): (usize, &str)| {
         let label = escaped(label);
-        format!("<label><input type=\"radio\" name=\"{question_id}\" value=\"{number}\"><span>{label}</span></label>")
+        format!(
+            "<label><input type=\"radio\" name=\"{question_id}\" value=\"{number}\"><span>{label}</span></label>"
+        )
     };
     choices.enumerate().map(radio).collect()
 }

@@ -50,7 +50,8 @@ impl RunCache {
         if !self.folder.is_dir() {
             return Ok(Vec::new());
         }
-        let entries = fs::read_dir(&self.folder).with_context(|| self.folder.display().to_string())?;
+        let entries =
+            fs::read_dir(&self.folder).with_context(|| self.folder.display().to_string())?;
         let mut names = Vec::new();
         for entry in entries {
             let path = entry?.path();
@@ -79,14 +80,19 @@ impl RunCache {
     /// Returns an error if the scenario does not exist or is invalid with the overrides.
     pub fn config(&self, run: &RunSpec) -> Result<RunConfig> {
         let name = &run.scenario;
-        let overrides: Vec<_> = run.overrides.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
-        let parse = |text: &str| RunConfig::parse_with(text, &overrides).with_context(|| name.clone());
+        let overrides: Vec<_> =
+            run.overrides.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
+        let parse =
+            |text: &str| RunConfig::parse_with(text, &overrides).with_context(|| name.clone());
         if self.is_local(name) {
             return parse(&fs::read_to_string(self.folder.join(format!("{name}.yaml")))?);
         }
         match builtin::SCENARIOS.iter().find(|(key, _)| key == name) {
             Some((_, text)) => parse(text),
-            None => bail!("there is no scenario {name:?}, neither in {} nor built in", self.folder.display()),
+            None => bail!(
+                "there is no scenario {name:?}, neither in {} nor built in",
+                self.folder.display()
+            ),
         }
     }
 
@@ -96,7 +102,8 @@ impl RunCache {
     /// Returns an error if the scenario cannot be run.
     pub fn with_world<T>(&self, run: &RunSpec, inspect: impl FnOnce(&World) -> T) -> Result<T> {
         if !self.worlds.borrow().contains_key(run) {
-            let mut world = World::from_config(&self.config(run)?).with_context(|| run.scenario.clone())?;
+            let mut world =
+                World::from_config(&self.config(run)?).with_context(|| run.scenario.clone())?;
             world.run(run.at.unwrap_or(Time::NEVER), &mut ());
             self.worlds.borrow_mut().insert(run.clone(), world);
         }
@@ -112,7 +119,9 @@ impl RunCache {
             let named = expect::metric_value(&world.view(), name);
             named.or_else(|| ExpectationTarget::parse(name).ok()?.value(world))
         })?;
-        value.filter(|value| value.is_finite()).ok_or_else(|| anyhow!("{}: there is no figure {name:?}", run.scenario))
+        value
+            .filter(|value| value.is_finite())
+            .ok_or_else(|| anyhow!("{}: there is no figure {name:?}", run.scenario))
     }
 
     /// Returns the setting at `path`, taking defaults into account. Durations are in seconds.
@@ -125,7 +134,9 @@ impl RunCache {
         let number = |value: &serde_json::Value| {
             value.as_f64().or_else(|| Some(parse_time(value.as_str()?).ok()?.as_secs_f64()))
         };
-        value.and_then(number).ok_or_else(|| anyhow!("{}: there is no setting {path:?} that is a number", run.scenario))
+        value.and_then(number).ok_or_else(|| {
+            anyhow!("{}: there is no setting {path:?} that is a number", run.scenario)
+        })
     }
 
     /// Runs the scenario `name` and evaluates its `expect` claims.
@@ -144,7 +155,8 @@ impl RunCache {
 /// # Errors
 /// Returns an error if the predicate is malformed or uses an unknown name.
 pub fn parse_predicate(text: &str, scenario: &Scenario) -> Result<Predicate> {
-    let parsed = Predicate::parse(text).and_then(|predicate| predicate.check(&scenario.names()).map(|()| predicate));
+    let parsed = Predicate::parse(text)
+        .and_then(|predicate| predicate.check(&scenario.names()).map(|()| predicate));
     parsed.map_err(|error| anyhow!("{text:?}: {error}"))
 }
 
@@ -153,6 +165,7 @@ pub fn parse_predicate(text: &str, scenario: &Scenario) -> Result<Predicate> {
 /// # Errors
 /// Returns an error if `text` is not a duration.
 pub fn parse_time(text: &str) -> Result<Time> {
-    let duration: Duration = text.trim().parse().map_err(|error| anyhow!("{text:?} is no moment: {error}"))?;
+    let duration: Duration =
+        text.trim().parse().map_err(|error| anyhow!("{text:?} is no moment: {error}"))?;
     Ok(Time::ZERO + duration)
 }

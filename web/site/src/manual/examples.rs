@@ -31,7 +31,9 @@ pub struct Example {
 /// # Errors
 /// Returns an error if a scenario cannot be read.
 pub fn examples(runs: &RunCache) -> Result<BTreeMap<String, Example>> {
-    let built_in = builtin::SCENARIOS.iter().map(|&(key, text)| (key.to_owned(), key.to_owned(), text.to_owned()));
+    let built_in = builtin::SCENARIOS
+        .iter()
+        .map(|&(key, text)| (key.to_owned(), key.to_owned(), text.to_owned()));
     let mut scenarios: Vec<_> = built_in.collect();
     for name in runs.local_names()? {
         let text = read_static(&format!("manual/scenarios/{name}.yaml"))?;
@@ -43,7 +45,8 @@ pub fn examples(runs: &RunCache) -> Result<BTreeMap<String, Example>> {
         let document: Value = from_text(&text).map_err(|error| anyhow!("{scenario}: {error}"))?;
         visit(ROOT, definition(ROOT), &document, &mut |key, schema, value| {
             let yaml = to_inline_yaml(value);
-            let is_trivial = schema["default"] == *value || ["{}", "[]", "null"].contains(&yaml.as_str());
+            let is_trivial =
+                schema["default"] == *value || ["{}", "[]", "null"].contains(&yaml.as_str());
             let rank = (is_trivial, yaml.len().max(LINE_LENGTH), text.len());
             if best.get(key).is_none_or(|existing| rank < existing.rank) {
                 let scenario = scenario.clone();
@@ -56,7 +59,12 @@ pub fn examples(runs: &RunCache) -> Result<BTreeMap<String, Example>> {
 }
 
 /// Calls `on_field` with the key, schema and value of every field in `value`.
-fn visit(key: &str, schema: &Value, value: &Value, on_field: &mut impl FnMut(&str, &Value, &Value)) {
+fn visit(
+    key: &str,
+    schema: &Value,
+    value: &Value,
+    on_field: &mut impl FnMut(&str, &Value, &Value),
+) {
     if let Some(key) = reference(schema) {
         return visit(key, definition(key), value, on_field);
     }
@@ -66,7 +74,8 @@ fn visit(key: &str, schema: &Value, value: &Value, on_field: &mut impl FnMut(&st
     for item in value.as_array().into_iter().flatten() {
         visit(key, &schema["items"], item, on_field);
     }
-    let mut required = schema["required"].as_array().into_iter().flatten().filter_map(Value::as_str);
+    let mut required =
+        schema["required"].as_array().into_iter().flatten().filter_map(Value::as_str);
     let map = value.as_object().filter(|map| required.all(|name| map.contains_key(name)));
     for (name, inner) in map.into_iter().flatten() {
         match schema["properties"].get(name) {

@@ -31,9 +31,15 @@ pub fn chinese() -> Result<BTreeMap<String, String>> {
 /// # Errors
 /// Returns an error if a field has no description in `lang` or no scenario uses it.
 pub fn pages(lang: Lang, runs: &RunCache) -> Result<(String, Vec<Chapter>)> {
-    let writer = Writer { lang, chinese: chinese()?, examples: examples(runs)?, policies: reference::policies(lang) };
+    let writer = Writer {
+        lang,
+        chinese: chinese()?,
+        examples: examples(runs)?,
+        policies: reference::policies(lang),
+    };
     let top_level = format!("{}\n\n{}\n", writer.entries(&SECTIONS[0])?, writer.index());
-    let names: BTreeSet<_> = SECTIONS[1..].iter().map(|section| (section.page == SHARED_PAGE, &section.page)).collect();
+    let names: BTreeSet<_> =
+        SECTIONS[1..].iter().map(|section| (section.page == SHARED_PAGE, &section.page)).collect();
     Ok((top_level, names.into_iter().map(|(_, page)| writer.page(page)).collect::<Result<_>>()?))
 }
 
@@ -46,9 +52,13 @@ struct Writer {
 
 impl Writer {
     fn page(&self, page: &str) -> Result<Chapter> {
-        let label = if page == SHARED_PAGE { self.lang.pick("shared types", "通用类型") } else { page };
-        let mut text = format!("# {}{label}\n\n", self.lang.pick("Scenario fields: ", "场景字段："));
-        if let Some(field) = SECTIONS[0].fields.iter().find(|field| field.key == format!("{ROOT}.{page}")) {
+        let label =
+            if page == SHARED_PAGE { self.lang.pick("shared types", "通用类型") } else { page };
+        let mut text =
+            format!("# {}{label}\n\n", self.lang.pick("Scenario fields: ", "场景字段："));
+        if let Some(field) =
+            SECTIONS[0].fields.iter().find(|field| field.key == format!("{ROOT}.{page}"))
+        {
             text += &format!("<p>{}</p>\n\n", self.prose(&field.key, field.description)?);
         }
         for section in SECTIONS.iter().filter(|section| section.page == page) {
@@ -61,20 +71,30 @@ impl Writer {
         let key = section.key;
         let name = name(section.key, self.lang);
         let path = escaped(&section.path);
-        let title =
-            if section.page == SHARED_PAGE { name } else { format!("<code>{path}</code> <small>{name}</small>") };
+        let title = if section.page == SHARED_PAGE {
+            name
+        } else {
+            format!("<code>{path}</code> <small>{name}</small>")
+        };
         let body = match family(key) {
             Some(family) => self.policies(family),
             None => {
                 let intro = self.prose(key, description(definition(key)))?;
-                format!("<p>{intro}</p>{}\n\n{}", self.values(key, definition(key))?, self.entries(section)?)
+                format!(
+                    "<p>{intro}</p>{}\n\n{}",
+                    self.values(key, definition(key))?,
+                    self.entries(section)?
+                )
             }
         };
         Ok(format!("<h2 id=\"{key}\">{title}</h2>\n\n{body}\n\n"))
     }
 
     fn entries(&self, section: &Section) -> Result<String> {
-        let entries = section.fields.iter().map(|field| self.entry(field, &field.key[section.key.len() + 1..]));
+        let entries = section
+            .fields
+            .iter()
+            .map(|field| self.entry(field, &field.key[section.key.len() + 1..]));
         Ok(entries.collect::<Result<Vec<_>>>()?.join("\n\n"))
     }
 
@@ -86,14 +106,19 @@ impl Writer {
             (Presence::Alternative, _) => translate("one of the alternatives", "多选一").to_owned(),
             (_, None | Some(Value::Null)) => translate("optional", "可选").to_owned(),
             (_, Some(default)) => {
-                format!("{} <code>{}</code>", translate("default", "默认为"), escaped(&to_inline_yaml(default)))
+                format!(
+                    "{} <code>{}</code>",
+                    translate("default", "默认为"),
+                    escaped(&to_inline_yaml(default))
+                )
             }
         };
         let Example { value, scenario, fragment, .. } = self
             .examples
             .get(key)
             .with_context(|| format!("{key}: no scenario uses it; add one to manual/scenarios"))?;
-        let (class, name) = path.rsplit_once('.').map_or(("field", path), |(_, name)| ("field inner", name));
+        let (class, name) =
+            path.rsplit_once('.').map_or(("field", path), |(_, name)| ("field inner", name));
         Ok(format!(
             "<div class=\"{class}\" id=\"{key}\"><p><a class=\"name\" href=\"#{key}\">{path}</a> <small>{} · {presence}</small></p>\
             <p>{}</p>{}<p class=\"example\"><code>{name}: {}</code> \
@@ -132,8 +157,11 @@ impl Writer {
                 escaped(&to_inline_yaml(&policy.value)),
             )
         };
-        let entries: String = self.policies.iter().filter(|policy| policy.family == family).map(entry).collect();
-        let script = self.lang.pick("A policy of your own, written as a script.", "用脚本编写的自定义策略。");
+        let entries: String =
+            self.policies.iter().filter(|policy| policy.family == family).map(entry).collect();
+        let script = self
+            .lang
+            .pick("A policy of your own, written as a script.", "用脚本编写的自定义策略。");
         let script = format!(
             "\n\n<div class=\"field\"><p><a class=\"name\" href=\"#{SCRIPT}\">script</a></p><p>{script}</p></div>"
         );
@@ -148,12 +176,15 @@ impl Writer {
     /// Embeds the graph that `book.js` uses to resolve `fields.html#at=nodes.0.cpu`. It maps each parent key and field name to the URL of the field's entry, followed by the keys under which its nested fields are found.
     fn index(&self) -> String {
         let mut graph = BTreeMap::<String, Map<String, Value>>::new();
-        for (section, field) in
-            SECTIONS.iter().flat_map(|section| section.fields.iter().map(move |field| (section, field)))
+        for (section, field) in SECTIONS
+            .iter()
+            .flat_map(|section| section.fields.iter().map(move |field| (section, field)))
         {
             let (parent, name) = field.key.rsplit_once('.').unwrap_or_default();
             let mut edge = vec![section.address(&field.key), field.key.clone()];
-            edge.extend(referenced_sections(field.schema).into_iter().map(|(key, _)| key.to_owned()));
+            edge.extend(
+                referenced_sections(field.schema).into_iter().map(|(key, _)| key.to_owned()),
+            );
             graph.entry(parent.to_owned()).or_default().insert(name.to_owned(), json!(edge));
         }
         for policy in &self.policies {
@@ -164,8 +195,15 @@ impl Writer {
     }
 
     fn prose(&self, key: &str, english: &str) -> Result<String> {
-        let text = if self.lang == Lang::Zh { self.chinese.get(key).map_or("", String::as_str) } else { english };
-        ensure!(!text.is_empty(), "{key} has no description; the Chinese ones are in manual/zh/fields.json");
+        let text = if self.lang == Lang::Zh {
+            self.chinese.get(key).map_or("", String::as_str)
+        } else {
+            english
+        };
+        ensure!(
+            !text.is_empty(),
+            "{key} has no description; the Chinese ones are in manual/zh/fields.json"
+        );
         Ok(inline(text))
     }
 }
@@ -173,7 +211,11 @@ impl Writer {
 /// Returns the English description, dropping its final sentence about the default if the entry's first line already shows that value.
 pub(super) fn without_default(field: &Field) -> &str {
     let has_value = !field.schema["default"].is_null();
-    field.description.rsplit_once("Default ").filter(|_| has_value).map_or(field.description, |(before, _)| before)
+    field
+        .description
+        .rsplit_once("Default ")
+        .filter(|_| has_value)
+        .map_or(field.description, |(before, _)| before)
 }
 
 /// Converts a description to single-line HTML, with backticks marking code.

@@ -1,7 +1,9 @@
 //! The reference of scenario fields as one Markdown file, for those who read the manual in a clone.
 //! `BLESS=1 cargo test -p switchyard-site --lib` writes it to `static/manual/fields.md`.
 
-use super::schema::{Field, Presence, SECTIONS, SHARED_PAGE, Section, definition, description, family};
+use super::schema::{
+    Field, Presence, SECTIONS, SHARED_PAGE, Section, definition, description, family,
+};
 use super::types::{describe_type, name, values};
 use crate::{reference, static_folder};
 use serde_json::Value;
@@ -16,7 +18,8 @@ fn file() -> String {
         overrides.\n\n## Top-level keys\n\n{}",
         table(&SECTIONS[0])
     );
-    let pages: BTreeSet<_> = SECTIONS[1..].iter().map(|section| (section.page == SHARED_PAGE, &section.page)).collect();
+    let pages: BTreeSet<_> =
+        SECTIONS[1..].iter().map(|section| (section.page == SHARED_PAGE, &section.page)).collect();
     for (_, page) in pages {
         text += &format!("\n## {page}\n");
         text.extend(SECTIONS.iter().filter(|section| section.page == *page).map(section));
@@ -25,20 +28,27 @@ fn file() -> String {
 }
 
 fn section(section: &Section) -> String {
-    let path = if section.page == SHARED_PAGE { String::new() } else { format!(" at `{}`", section.path) };
+    let path =
+        if section.page == SHARED_PAGE { String::new() } else { format!(" at `{}`", section.path) };
     let body = match family(section.key) {
         Some(family) => policies(family),
         None => {
-            format!("{}\n\n{}", meaning(description(definition(section.key)), definition(section.key)), table(section))
+            format!(
+                "{}\n\n{}",
+                meaning(description(definition(section.key)), definition(section.key)),
+                table(section)
+            )
         }
     };
     format!("\n### {}{path}\n\n{}\n", name(section.key, Lang::En), body.trim())
 }
 
 fn policies(family: &str) -> String {
-    let policies = reference::policies(Lang::En).into_iter().filter(|policy| policy.family == family);
-    let rows: String =
-        policies.map(|policy| row(&[&format!("`{}`", to_inline_yaml(&policy.value)), policy.summary])).collect();
+    let policies =
+        reference::policies(Lang::En).into_iter().filter(|policy| policy.family == family);
+    let rows: String = policies
+        .map(|policy| row(&[&format!("`{}`", to_inline_yaml(&policy.value)), policy.summary]))
+        .collect();
     if rows.is_empty() {
         "A built-in rule, or a [script](en/scripts.md).".to_owned()
     } else {
@@ -56,7 +66,12 @@ fn table(section: &Section) -> String {
         };
         let path = format!("`{}`", &field.key[section.key.len() + 1..]);
         let kind = without_tags(&describe_type(field.schema, Lang::En));
-        row(&[&path, &kind, &default, &meaning(super::fields::without_default(field), field.schema)])
+        row(&[
+            &path,
+            &kind,
+            &default,
+            &meaning(super::fields::without_default(field), field.schema),
+        ])
     };
     let rows: String = section.fields.iter().map(entry).collect();
     if rows.is_empty() {
@@ -68,7 +83,9 @@ fn table(section: &Section) -> String {
 
 /// Returns `summary`, followed by the documented values that `schema` allows.
 fn meaning(summary: &str, schema: &Value) -> String {
-    let values = values("", schema).into_iter().map(|(_, value, summary)| format!("<br>`{value}` {summary}"));
+    let values = values("", schema)
+        .into_iter()
+        .map(|(_, value, summary)| format!("<br>`{value}` {summary}"));
     summary.trim_end().to_owned() + &values.collect::<String>()
 }
 
@@ -78,7 +95,8 @@ fn without_tags(html: &str) -> String {
 }
 
 fn row(cells: &[&str]) -> String {
-    let cells: Vec<_> = cells.iter().map(|cell| cell.replace('|', "\\|").replace('\n', " ")).collect();
+    let cells: Vec<_> =
+        cells.iter().map(|cell| cell.replace('|', "\\|").replace('\n', " ")).collect();
     format!("| {} |\n", cells.join(" | "))
 }
 
@@ -90,5 +108,8 @@ fn fields_file_matches_the_schema() {
         fs::write(&path, &generated).expect("the manual's folder can be written");
     }
     let committed = fs::read_to_string(path).expect("the manual has the fields");
-    assert!(committed == generated, "static/manual/fields.md is out of date: run this test with BLESS=1");
+    assert!(
+        committed == generated,
+        "static/manual/fields.md is out of date: run this test with BLESS=1"
+    );
 }

@@ -102,7 +102,11 @@ pub fn description(schema: &Value) -> &str {
 /// Returns the types with sections that `schema` can contain, each with its path suffix: `[]` in a list and `.*` in a map.
 pub fn referenced_sections(schema: &'static Value) -> Vec<(&'static str, String)> {
     if let Some(key) = reference(schema) {
-        return if has_section(key) { vec![(key, String::new())] } else { referenced_sections(definition(key)) };
+        return if has_section(key) {
+            vec![(key, String::new())]
+        } else {
+            referenced_sections(definition(key))
+        };
     }
     let mut found: Vec<_> = alternatives(schema).flat_map(referenced_sections).collect();
     for (keyword, suffix) in [("items", "[]"), ("additionalProperties", ".*")] {
@@ -114,7 +118,8 @@ pub fn referenced_sections(schema: &'static Value) -> Vec<(&'static str, String)
 
 /// Returns whether a type gets a section, as maps, policies and strings with a pattern do. Enumerations and unions are documented inline.
 fn has_section(key: &str) -> bool {
-    let has_syntax = alternatives(definition(key)).any(|alternative| alternative.get("pattern").is_some());
+    let has_syntax =
+        alternatives(definition(key)).any(|alternative| alternative.get("pattern").is_some());
     has_syntax || family(key).is_some() || !fields(key).is_empty()
 }
 
@@ -131,19 +136,24 @@ fn collect(key: &str, schema: &'static Value, variant: &'static str, found: &mut
     for alternative in alternatives(schema) {
         collect(key, alternative, description(alternative), found);
     }
-    for inner in ["items", "additionalProperties"].into_iter().filter_map(|keyword| schema.get(keyword)) {
+    for inner in
+        ["items", "additionalProperties"].into_iter().filter_map(|keyword| schema.get(keyword))
+    {
         collect(key, inner, "", found);
     }
     for (name, inner) in schema["properties"].as_object().into_iter().flatten() {
         let key = format!("{key}.{name}");
-        let presence =
-            match schema["required"].as_array().and_then(|required| required.iter().position(|entry| entry == name)) {
-                Some(0) if !variant.is_empty() => Presence::Alternative,
-                Some(_) => Presence::Required,
-                None => Presence::Optional,
-            };
+        let presence = match schema["required"]
+            .as_array()
+            .and_then(|required| required.iter().position(|entry| entry == name))
+        {
+            Some(0) if !variant.is_empty() => Presence::Alternative,
+            Some(_) => Presence::Required,
+            None => Presence::Optional,
+        };
         if found.iter().all(|field| field.key != key) {
-            let description = if presence == Presence::Alternative { variant } else { description(inner) };
+            let description =
+                if presence == Presence::Alternative { variant } else { description(inner) };
             found.push(Field { key: key.clone(), schema: inner, description, presence });
             collect(&key, inner, "", found);
         }
@@ -152,14 +162,17 @@ fn collect(key: &str, schema: &'static Value, variant: &'static str, found: &mut
 
 /// Collects the sections breadth-first. A type goes on the page of the nearest top-level field, or on the shared page if there is a tie.
 fn sections() -> Vec<Section> {
-    let mut collected = vec![Section { key: ROOT, path: String::new(), page: String::new(), fields: fields(ROOT) }];
+    let mut collected =
+        vec![Section { key: ROOT, path: String::new(), page: String::new(), fields: fields(ROOT) }];
     let mut level = 0..1;
     while !level.is_empty() {
         let children: Vec<_> = collected[level.clone()].iter().flat_map(children).collect();
         for child in children {
             match collected.iter().position(|existing| existing.key == child.key) {
                 None => collected.push(child),
-                Some(duplicate) if duplicate >= level.end && collected[duplicate].page != child.page => {
+                Some(duplicate)
+                    if duplicate >= level.end && collected[duplicate].page != child.page =>
+                {
                     collected[duplicate].page = SHARED_PAGE.to_owned()
                 }
                 Some(_) => {}

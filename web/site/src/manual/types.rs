@@ -16,7 +16,9 @@ pub fn describe_type(schema: &Value, lang: Lang) -> String {
 fn collect_forms(schema: &Value, lang: Lang, forms: &mut Vec<String>) {
     let form = match reference(schema).map(|key| (key, section(key))) {
         Some((key, None)) => return collect_forms(definition(key), lang, forms),
-        Some((key, Some(section))) => Some(format!("<a href=\"{}\">{}</a>", section.address(key), name(key, lang))),
+        Some((key, Some(section))) => {
+            Some(format!("<a href=\"{}\">{}</a>", section.address(key), name(key, lang)))
+        }
         None => describe_plain(schema, lang),
     };
     forms.extend(form.filter(|form| !forms.contains(form)));
@@ -25,7 +27,10 @@ fn collect_forms(schema: &Value, lang: Lang, forms: &mut Vec<String>) {
 
 /// Returns the display name of type `key`.
 pub fn name(key: &str, lang: Lang) -> String {
-    family(key).map_or_else(|| key.to_owned(), |family| format!("{family} {}", lang.pick("policy", "策略")))
+    family(key).map_or_else(
+        || key.to_owned(),
+        |family| format!("{family} {}", lang.pick("policy", "策略")),
+    )
 }
 
 fn describe_plain(schema: &Value, lang: Lang) -> Option<String> {
@@ -34,12 +39,17 @@ fn describe_plain(schema: &Value, lang: Lang) -> Option<String> {
     }
     // An optional field has the types `[T, "null"]`.
     let kind = schema["type"].as_str().or(schema["type"][0].as_str())?;
-    let describe_container =
-        |english: &str, chinese: &str, inner| lang.pick(english, chinese).replace('…', &describe_type(inner, lang));
+    let describe_container = |english: &str, chinese: &str, inner| {
+        lang.pick(english, chinese).replace('…', &describe_type(inner, lang))
+    };
     let type_name = match kind {
         "array" => return Some(describe_container("list of …", "… 的列表", &schema["items"])),
         "object" if schema["additionalProperties"].is_object() => {
-            return Some(describe_container("map of names to …", "名称到 … 的映射", &schema["additionalProperties"]));
+            return Some(describe_container(
+                "map of names to …",
+                "名称到 … 的映射",
+                &schema["additionalProperties"],
+            ));
         }
         "object" => lang.pick("map", "映射"),
         "string" => lang.pick("string", "字符串"),
@@ -58,5 +68,9 @@ pub fn values<'a>(key: &str, schema: &'a Value) -> Vec<(String, &'a str, &'a str
     }
     let constant = schema["const"].as_str().filter(|_| !description(schema).is_empty());
     let inner = alternatives(schema).chain(schema.get("items")).flat_map(|form| values(key, form));
-    constant.map(|value| (format!("{key}={value}"), value, description(schema))).into_iter().chain(inner).collect()
+    constant
+        .map(|value| (format!("{key}={value}"), value, description(schema)))
+        .into_iter()
+        .chain(inner)
+        .collect()
 }

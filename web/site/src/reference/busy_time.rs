@@ -20,7 +20,10 @@ const ACTIVITY_CAP: u64 = 12;
 pub fn busy_time(scenario: &Scenario) -> Result<Time> {
     let mut full_run = World::new(scenario)?;
     // Redundant units fail only every few days, and days without tasks are cheap to simulate.
-    full_run.run(if scenario.redundancy.is_some() { Time::NEVER } else { Time::ZERO + LATEST }, &mut ());
+    full_run.run(
+        if scenario.redundancy.is_some() { Time::NEVER } else { Time::ZERO + LATEST },
+        &mut (),
+    );
     let step = full_run.now().0.max(SAMPLE_COUNT) / SAMPLE_COUNT;
     let mut world = World::new(scenario)?;
     let mut samples = Vec::new();
@@ -37,8 +40,8 @@ pub fn busy_time(scenario: &Scenario) -> Result<Time> {
 /// Scores the visible activity: tasks, messages and, in availability scenarios, crashed workers.
 fn activity(view: &View) -> u64 {
     let tally = &view.tally;
-    let down =
-        view.metrics.availability().is_some() && view.workers.iter().any(|worker| worker.health == Health::Crashed);
+    let down = view.metrics.availability().is_some()
+        && view.workers.iter().any(|worker| worker.health == Health::Crashed);
     u64::from(down)
         + tally.waiting.min(ACTIVITY_CAP)
         + tally.running.min(ACTIVITY_CAP)

@@ -65,7 +65,8 @@ impl Lessons {
     /// Returns the lessons that select `policy` in an override or run its demo scenario. A non-default consensus protocol matches every lesson with control nodes, since consensus is their topic.
     pub fn using_policy<'a>(&'a self, policy: &'a Policy) -> impl Iterator<Item = &'a Lesson> {
         let names_policy = |value: &str| {
-            value.trim_start_matches('{').split([':', '}']).next().unwrap_or_default().trim() == policy.key
+            value.trim_start_matches('{').split([':', '}']).next().unwrap_or_default().trim()
+                == policy.key
         };
         let is_consensus = policy.path == Consensus::PATH;
         let demo = policy.demo_scenario().filter(|_| !is_consensus);
@@ -93,16 +94,21 @@ fn lesson(chapter: &Chapter, runs: &RunCache) -> Result<Lesson> {
         scenarios.push(element.get("scenario").to_owned());
         overrides.extend(parse_overrides(element.get("set"))?);
         let knob_values = element.get("values").split('|').map(str::trim);
-        overrides.extend(knob_values.map(|value| (element.get("knob").to_owned(), value.to_owned())));
+        overrides
+            .extend(knob_values.map(|value| (element.get("knob").to_owned(), value.to_owned())));
         Ok(String::new())
     })?;
     let stem = chapter.path.as_ref().and_then(|path| path.file_stem()).unwrap_or_default();
     let file = format!("{}.html", stem.to_string_lossy());
     let mut configs = BTreeMap::new();
     for name in scenarios.iter().collect::<BTreeSet<_>>() {
-        configs.insert(name, runs.config(&RunSpec { scenario: name.clone(), ..RunSpec::default() })?);
+        configs
+            .insert(name, runs.config(&RunSpec { scenario: name.clone(), ..RunSpec::default() })?);
     }
-    let replicated = configs.iter().any(|(name, config)| config.scenario.control.is_some() && !runs.is_local(name));
-    let pictures = scenarios.iter().map(|name| PictureKind::from_scenario(&configs[name].scenario)).collect();
+    let replicated = configs
+        .iter()
+        .any(|(name, config)| config.scenario.control.is_some() && !runs.is_local(name));
+    let pictures =
+        scenarios.iter().map(|name| PictureKind::from_scenario(&configs[name].scenario)).collect();
     Ok(Lesson { title: chapter.name.clone(), file, scenarios, pictures, replicated, overrides })
 }

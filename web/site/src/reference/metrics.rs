@@ -146,7 +146,9 @@ fn parse_metric(metric: &str) -> Option<(&'static MetricName, Option<&'static Tr
             let (owner, name) = prefix.rsplit_once('.')?;
             (lookup(name)?, Some(stat), owner)
         }
-        None if prefix.starts_with("layers.") && last == "failed" => (lookup("clients.failed")?, None, prefix),
+        None if prefix.starts_with("layers.") && last == "failed" => {
+            (lookup("clients.failed")?, None, prefix)
+        }
         None => (lookup(last)?, None, prefix),
     };
     let owner = owner.split_once('.').map_or("", |(_, owner)| owner);
@@ -172,8 +174,12 @@ pub fn metric_name(metric: &str, lang: Lang) -> Option<String> {
 /// Formats a metric's value with its unit, or a predicate's value as true or false.
 pub fn value_text(metric: &str, value: f64, lang: Lang) -> String {
     match parse_metric(metric) {
-        None => lang.pick(if value > 0.0 { "true" } else { "false" }, if value > 0.0 { "真" } else { "假" }).to_owned(),
-        Some(((.., true), ..)) if value < 0.0 => format!("−{}", format_seconds(-value)).replace(' ', "\u{a0}"),
+        None => lang
+            .pick(if value > 0.0 { "true" } else { "false" }, if value > 0.0 { "真" } else { "假" })
+            .to_owned(),
+        Some(((.., true), ..)) if value < 0.0 => {
+            format!("−{}", format_seconds(-value)).replace(' ', "\u{a0}")
+        }
         Some(((.., true), ..)) => format_seconds(value).replace(' ', "\u{a0}"),
         Some(_) => format_trimmed(value, 3),
     }
@@ -203,14 +209,16 @@ mod tests {
         let claimed = builtin::SCENARIOS.iter().filter_map(|(key, _)| builtin::scenario(key));
         let claimed: Vec<_> = claimed.flat_map(|scenario| scenario.expect.into_keys()).collect();
         for metric in RUN_METRICS.iter().copied().chain(claimed.iter().map(String::as_str)) {
-            let named = metric_name(metric, Lang::Zh).is_some() && metric_name(metric, Lang::En).is_some();
+            let named =
+                metric_name(metric, Lang::Zh).is_some() && metric_name(metric, Lang::En).is_some();
             assert!(named || Predicate::parse(metric).is_ok(), "{metric} has no name");
         }
     }
 
     #[test]
     fn metrics_are_named_and_formatted_with_units() {
-        let name = |metric: &str| [Lang::En, Lang::Zh].map(|lang| metric_name(metric, lang).unwrap());
+        let name =
+            |metric: &str| [Lang::En, Lang::Zh].map(|lang| metric_name(metric, lang).unwrap());
         assert_eq!(name("all.wait.mean"), ["mean wait", "平均等待时间"]);
         assert_eq!(
             name("classes.web.turnaround.p99"),

@@ -75,7 +75,9 @@ pub fn table(policies: &[Policy], lang: Lang) -> String {
     };
     let rows: String = policies.iter().map(row).collect();
     let head: String = head.iter().map(|head| format!("<th scope=\"col\">{head}</th>")).collect();
-    format!("<table class=\"entries\"><thead><tr>{head}</tr></thead><tbody>{rows}</tbody></table>\n")
+    format!(
+        "<table class=\"entries\"><thead><tr>{head}</tr></thead><tbody>{rows}</tbody></table>\n"
+    )
 }
 
 impl Page<'_> {
@@ -102,14 +104,23 @@ impl Page<'_> {
         }
         let folder = crate::book::folder_of(self.lang);
         let link = |lesson: &super::lessons::Lesson| {
-            format!("<a href=\"[[root]]learn/{folder}/{}\">{}</a>", lesson.file, escaped(&lesson.title))
+            format!(
+                "<a href=\"[[root]]learn/{folder}/{}\">{}</a>",
+                lesson.file,
+                escaped(&lesson.title)
+            )
         };
         let lesson_links: Vec<_> = lessons.using_policy(self.policy).map(link).collect();
         if !lesson_links.is_empty() {
             rows.push((self.translate("Lessons", "课程"), lesson_links.join("<br>")));
         }
-        let row = |(name, value): &(&str, String)| format!("<tr><th scope=\"row\">{name}</th><td>{value}</td></tr>");
-        format!("<table class=\"facts\"><tbody>{}</tbody></table>\n", rows.iter().map(row).collect::<String>())
+        let row = |(name, value): &(&str, String)| {
+            format!("<tr><th scope=\"row\">{name}</th><td>{value}</td></tr>")
+        };
+        format!(
+            "<table class=\"facts\"><tbody>{}</tbody></table>\n",
+            rows.iter().map(row).collect::<String>()
+        )
     }
 
     /// Returns the figure element for the demo scenario.
@@ -120,7 +131,11 @@ impl Page<'_> {
         // Placement that filters and scores nodes is best shown by the funnel view.
         let views = match self.policy.views() {
             _ if session.funnels().next().is_some() => "stage funnel",
-            "stage lanes" if self.scenario.control.is_none() || !self.scenario.compared().is_empty() => "stage",
+            "stage lanes"
+                if self.scenario.control.is_none() || !self.scenario.compared().is_empty() =>
+            {
+                "stage"
+            }
             views => views,
         };
         let title = scenario_title(self.lang, self.key).unwrap_or(&self.scenario.title);
@@ -137,29 +152,41 @@ impl Page<'_> {
     /// Renders the scenario's claimed metrics under this policy and under its neighbours in the family.
     fn comparison(&self) -> Result<String> {
         let policy_claims = outcome(&self.scenario, &[]).context("the scenario runs")?;
-        let others: Vec<_> = self.policy.neighbours.iter().filter_map(|key| self.find(key)).collect();
-        let neighbour_claims = others.iter().map(|other| outcome(&self.scenario, &[(other.path, other.key)]));
+        let others: Vec<_> =
+            self.policy.neighbours.iter().filter_map(|key| self.find(key)).collect();
+        let neighbour_claims =
+            others.iter().map(|other| outcome(&self.scenario, &[(other.path, other.key)]));
         let neighbour_claims: Vec<Option<Vec<Claim>>> = neighbour_claims.collect();
-        let names = others.iter().map(|other| format!("<a href=\"{}\">{}</a>", other.file(), other.name));
+        let names =
+            others.iter().map(|other| format!("<a href=\"{}\">{}</a>", other.file(), other.name));
         let head = [
             self.translate("Metric", "指标").to_owned(),
             self.translate("Expected", "预期").to_owned(),
             self.policy.name.clone(),
         ];
-        let head: String = head.into_iter().chain(names).map(|name| format!("<th scope=\"col\">{name}</th>")).collect();
+        let head: String = head
+            .into_iter()
+            .chain(names)
+            .map(|name| format!("<th scope=\"col\">{name}</th>"))
+            .collect();
         let row = |claim: &Claim| {
             let name = metric_name(&claim.name, self.lang).map(|name| escaped(&name));
             let name = name.unwrap_or_else(|| format!("<code>{}</code>", escaped(&claim.name)));
             let expected = bounds_text(&claim.name, claim.bounds, self.lang);
             let neighbour_cells = neighbour_claims.iter().map(|claims| {
-                let claim = claims.as_ref().and_then(|claims| claims.iter().find(|other| other.name == claim.name));
+                let claim = claims
+                    .as_ref()
+                    .and_then(|claims| claims.iter().find(|other| other.name == claim.name));
                 claim.map_or_else(
                     || format!("<td>{}</td>", self.translate("does not apply", "不适用")),
                     |claim| self.cell(claim),
                 )
             });
             let neighbour_cells: String = neighbour_cells.collect();
-            format!("<tr><th scope=\"row\">{name}</th><td>{expected}</td>{}{neighbour_cells}</tr>", self.cell(claim))
+            format!(
+                "<tr><th scope=\"row\">{name}</th><td>{expected}</td>{}{neighbour_cells}</tr>",
+                self.cell(claim)
+            )
         };
         let rows: String = policy_claims.iter().map(row).collect();
         let [title, text] = [
@@ -176,12 +203,16 @@ impl Page<'_> {
 
     /// Renders a table cell with the measured value, marked if the claim is not met.
     fn cell(&self, claim: &Claim) -> String {
-        let text = claim.value.map_or_else(|| "–".to_owned(), |value| value_text(&claim.name, value, self.lang));
+        let text = claim
+            .value
+            .map_or_else(|| "–".to_owned(), |value| value_text(&claim.name, value, self.lang));
         if claim.is_met() {
             format!("<td>{text}</td>")
         } else {
             let label = self.translate("not as claimed", "不符合断言");
-            format!("<td class=\"off\">{text} <span role=\"img\" aria-label=\"{label}\">✗</span></td>")
+            format!(
+                "<td class=\"off\">{text} <span role=\"img\" aria-label=\"{label}\">✗</span></td>"
+            )
         }
     }
 
@@ -196,7 +227,8 @@ impl Page<'_> {
             self.translate("Takes", "取值"),
             self.translate("What it does", "作用"),
         ];
-        let head: String = head.iter().map(|head| format!("<th scope=\"col\">{head}</th>")).collect();
+        let head: String =
+            head.iter().map(|head| format!("<th scope=\"col\">{head}</th>")).collect();
         let row = |param: &'static Param| {
             let name = match self.lang {
                 Lang::En => String::new(),
@@ -239,24 +271,34 @@ impl Page<'_> {
         out += "```\n";
         if lanes.len() > 1 {
             let link = race_link(&self.scenario, path, &lanes)?;
-            let label = self.translate("Race it against those beside it in the playground", "在演练场里与前后策略竞赛");
-            out += &format!("\n<p class=\"race\"><a href=\"{PLAYGROUND}#{link}\">{label}</a></p>\n");
+            let label = self.translate(
+                "Race it against those beside it in the playground",
+                "在演练场里与前后策略竞赛",
+            );
+            out +=
+                &format!("\n<p class=\"race\"><a href=\"{PLAYGROUND}#{link}\">{label}</a></p>\n");
         }
         Ok(out)
     }
 
     /// Returns the keys of this policy and then its neighbours, limited to those that can race in the demo scenario.
     fn lanes(&self) -> Vec<&'static str> {
-        let keys: Vec<_> = std::iter::once(self.policy.key).chain(self.policy.neighbours.iter().copied()).collect();
+        let keys: Vec<_> = std::iter::once(self.policy.key)
+            .chain(self.policy.neighbours.iter().copied())
+            .collect();
         let can_race = |key: &&str| {
-            self.policy.path.starts_with("policies.") && self.scenario.with(&[(self.policy.path, key)]).is_ok()
+            self.policy.path.starts_with("policies.")
+                && self.scenario.with(&[(self.policy.path, key)]).is_ok()
         };
         keys.into_iter().filter(can_race).collect()
     }
 
     fn neighbours(&self) -> String {
-        let line = |policy: &Policy| format!("- [{}]({}.md): {}\n", policy.name, policy.stem(), policy.summary);
-        let lines: String = self.policy.neighbours.iter().filter_map(|key| self.find(key)).map(line).collect();
+        let line = |policy: &Policy| {
+            format!("- [{}]({}.md): {}\n", policy.name, policy.stem(), policy.summary)
+        };
+        let lines: String =
+            self.policy.neighbours.iter().filter_map(|key| self.find(key)).map(line).collect();
         let family_link = format!("- [{}]({}.md)\n", self.family_info.family, self.policy.family);
         format!("## {}\n\n{lines}{family_link}", self.translate("Beside it", "相邻的策略"))
     }
@@ -267,7 +309,10 @@ impl Page<'_> {
 /// # Errors
 /// Returns an error if a policy is not valid for the scenario.
 fn race_link(scenario: &Scenario, path: &str, keys: &[&str]) -> Result<String> {
-    let setting = |key: &&str| Setting { name: (*key).to_owned(), sets: vec![(path.to_owned(), (*key).to_owned())] };
+    let setting = |key: &&str| Setting {
+        name: (*key).to_owned(),
+        sets: vec![(path.to_owned(), (*key).to_owned())],
+    };
     let lanes = race::lanes(scenario, &keys.iter().map(setting).collect::<Vec<_>>())?;
     let lanes = lanes.into_iter().map(|lane| lane.scenario.policies).collect();
     Ok(Link { lanes, ..Link::to(scenario.clone()) }.encode())
@@ -279,11 +324,13 @@ pub fn snippet(policy: &Policy, demo: &Scenario) -> String {
     let mut path: Vec<&str> = policy.path.split('.').collect();
     // Standby policies need a `redundancy` section with units that fail.
     if let Some(units) = &demo.redundancy {
-        out += &format!("redundancy: {{needed: 1, mttf: {}, repair: {}}}\n", units.mttf, units.repair);
+        out +=
+            &format!("redundancy: {{needed: 1, mttf: {}, repair: {}}}\n", units.mttf, units.repair);
     }
     // Policies that need a central queue also need late binding.
     let early = demo.with(&[("policies.binding", "early"), (policy.path, policy.key)]);
-    let binding_line = if early.is_err() && demo.check().is_ok() { "  binding: late\n" } else { "" };
+    let binding_line =
+        if early.is_err() && demo.check().is_ok() { "  binding: late\n" } else { "" };
     let last = path.pop().unwrap_or_default();
     for part in &path {
         out += &format!("{part}:\n{binding_line}");
@@ -305,7 +352,9 @@ pub fn snippet(policy: &Policy, demo: &Scenario) -> String {
 fn inline_yaml(value: &Value) -> String {
     match value {
         Value::String(text) => text.clone(),
-        Value::Array(list) => format!("[{}]", list.iter().map(inline_yaml).collect::<Vec<_>>().join(", ")),
+        Value::Array(list) => {
+            format!("[{}]", list.iter().map(inline_yaml).collect::<Vec<_>>().join(", "))
+        }
         other => other.to_string(),
     }
 }
@@ -326,7 +375,9 @@ pub fn describe_range(kind: ParamKind, lang: Lang) -> String {
     match kind {
         ParamKind::Duration { min, max, .. } if max.0 >= LONGEST => format!("时长，至少 {min}"),
         ParamKind::Duration { min, max, .. } => format!("时长，{min} 到 {max}"),
-        ParamKind::Durations { min, max, .. } if max.0 >= LONGEST => format!("一个或一列时长，至少 {min}"),
+        ParamKind::Durations { min, max, .. } if max.0 >= LONGEST => {
+            format!("一个或一列时长，至少 {min}")
+        }
         ParamKind::Durations { min, max, .. } => format!("一个或一列时长，{min} 到 {max}"),
         ParamKind::Integer { min, max, .. } => format!("整数，{min} 到 {max}"),
         ParamKind::Integers { min, max, .. } => format!("一个或一列整数，{min} 到 {max}"),

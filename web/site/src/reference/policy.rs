@@ -48,7 +48,12 @@ pub const FAMILIES: [Family; 11] = [
 ];
 
 const fn family<F: Slot>(views: &'static str) -> Family {
-    Family { name: F::NAME, policies: policies::<F>, views, demo_scenarios: find_demo_scenarios::<F> }
+    Family {
+        name: F::NAME,
+        policies: policies::<F>,
+        views,
+        demo_scenarios: find_demo_scenarios::<F>,
+    }
 }
 
 /// A policy and the details shown on its reference page.
@@ -94,7 +99,10 @@ impl Policy {
 
     /// Returns the figure views that best illustrate the policy.
     pub fn views(&self) -> &'static str {
-        FAMILIES.iter().find(|family| family.name == self.family).map_or("stage", |family| family.views)
+        FAMILIES
+            .iter()
+            .find(|family| family.name == self.family)
+            .map_or("stage", |family| family.views)
     }
 }
 
@@ -107,7 +115,9 @@ fn policies<F: Slot>(lang: Lang) -> Vec<Policy> {
         summary: policy_summary::<F>(lang, entry),
         source: entry.source,
         params: entry.params,
-        value: Chosen::<F>::new(entry.key).and_then(|policy| serde_json::to_value(policy).ok()).unwrap_or_default(),
+        value: Chosen::<F>::new(entry.key)
+            .and_then(|policy| serde_json::to_value(policy).ok())
+            .unwrap_or_default(),
         neighbours: neighbours::<F>(index).map(|entry| entry.key).collect(),
         is_default: index == 0,
     };
@@ -115,13 +125,16 @@ fn policies<F: Slot>(lang: Lang) -> Vec<Policy> {
 }
 
 /// The demo scenario for each family and policy key. Computed once, because the search takes hundreds of runs.
-static DEMO_SCENARIOS: LazyLock<BTreeMap<(&'static str, &'static str), &'static str>> = LazyLock::new(|| {
-    let family_demos = |family: &Family| {
-        let name = family.name;
-        (family.demo_scenarios)().into_iter().map(move |(key, scenario)| ((name, key), scenario))
-    };
-    FAMILIES.iter().flat_map(family_demos).collect()
-});
+static DEMO_SCENARIOS: LazyLock<BTreeMap<(&'static str, &'static str), &'static str>> =
+    LazyLock::new(|| {
+        let family_demos = |family: &Family| {
+            let name = family.name;
+            (family.demo_scenarios)()
+                .into_iter()
+                .map(move |(key, scenario)| ((name, key), scenario))
+        };
+        FAMILIES.iter().flat_map(family_demos).collect()
+    });
 
 fn find_demo_scenarios<F: Slot>() -> BTreeMap<&'static str, &'static str> {
     let scenario = |index: usize| {
@@ -130,7 +143,11 @@ fn find_demo_scenarios<F: Slot>() -> BTreeMap<&'static str, &'static str> {
     };
     // A thread for each policy keeps all cores busy.
     thread::scope(|scope| {
-        let handles: Vec<_> = (0..F::TABLE.len()).map(|index| scope.spawn(move || scenario(index))).collect();
-        handles.into_iter().filter_map(|handle| handle.join().expect("runs end without a panic")).collect()
+        let handles: Vec<_> =
+            (0..F::TABLE.len()).map(|index| scope.spawn(move || scenario(index))).collect();
+        handles
+            .into_iter()
+            .filter_map(|handle| handle.join().expect("runs end without a panic"))
+            .collect()
     })
 }

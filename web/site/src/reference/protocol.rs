@@ -17,12 +17,20 @@ pub fn sections(key: &str, lang: Lang) -> Result<String> {
     let Some(profile) = profile(key) else { return Ok(String::new()) };
     let translate = |english| escaped(phrase(lang, english));
     let row = |(question, answer)| {
-        format!("<tr><th scope=\"row\">{}</th><td>{}</td></tr>", translate(question), translate(answer))
+        format!(
+            "<tr><th scope=\"row\">{}</th><td>{}</td></tr>",
+            translate(question),
+            translate(answer)
+        )
     };
     let rows: String = ROSETTA.into_iter().zip(profile.rosetta).map(row).collect();
     let item = |rule: &BrokenRule| {
         let link = link::encode(&Scenario::parse(rule.example)?, &[], Time::ZERO, None);
-        Ok(format!("- `{}`: <a href=\"{PLAYGROUND}#{link}\">{}</a>\n", rule.key, translate(rule.question)))
+        Ok(format!(
+            "- `{}`: <a href=\"{PLAYGROUND}#{link}\">{}</a>\n",
+            rule.key,
+            translate(rule.question)
+        ))
     };
     let items = profile.mistakes.iter().map(item).collect::<Result<String>>()?;
     let terms_heading = lang.pick("Words and costs", "术语与代价");

@@ -8,7 +8,9 @@ use switchyard_places::SiteSection;
 use switchyard_site::static_folder;
 
 fn files(folder: &Path) -> Vec<PathBuf> {
-    let paths = fs::read_dir(folder).expect("a folder of the site").map(|entry| entry.expect("a listed file").path());
+    let paths = fs::read_dir(folder)
+        .expect("a folder of the site")
+        .map(|entry| entry.expect("a listed file").path());
     paths.flat_map(|path| if path.is_dir() { files(&path) } else { vec![path] }).collect()
 }
 
@@ -19,10 +21,12 @@ fn file_is_routed_to_the_only_page_that_can_read_it() {
         let name = file.file_name().unwrap().to_string_lossy();
         let text = fs::read_to_string(&file).unwrap();
         // Skip lesson templates with placeholders, since users would never have such a file.
-        if text.contains("$1") && file.parent().is_some_and(|folder| folder.ends_with("histories")) {
+        if text.contains("$1") && file.parent().is_some_and(|folder| folder.ends_with("histories"))
+        {
             continue;
         }
-        let on_playground = cluster::is_dump(text.as_bytes()) || import::open(&name, text.as_bytes()).is_ok();
+        let on_playground =
+            cluster::is_dump(text.as_bytes()) || import::open(&name, text.as_bytes()).is_ok();
         let expected = match (on_playground, LabInput::open(&text).is_ok()) {
             (true, false) => Some(SiteSection::Playground),
             (false, true) => Some(SiteSection::Laboratory),

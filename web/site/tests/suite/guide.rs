@@ -34,7 +34,8 @@ fn rows(text: &str) -> BTreeSet<&str> {
 /// Extracts the attributes, methods and events of the figure element from its script.
 fn element() -> [BTreeSet<String>; 3] {
     let script = source("scripts/figure.js");
-    let (_, observed) = script.split_once("static observedAttributes = [").expect("it says what it observes");
+    let (_, observed) =
+        script.split_once("static observedAttributes = [").expect("it says what it observes");
     let (_, passed) = script.split_once("const passed = [").expect("it says what it passes on");
     let listed = |text: &str| {
         let (list, _) = text.split_once(']').expect("a list has an end");
@@ -44,17 +45,24 @@ fn element() -> [BTreeSet<String>; 3] {
             .map(str::to_owned)
             .collect::<Vec<_>>()
     };
-    let attributes = [listed(observed), listed(passed)].concat().into_iter().filter(|name| !name.is_empty()).collect();
+    let attributes = [listed(observed), listed(passed)]
+        .concat()
+        .into_iter()
+        .filter(|name| !name.is_empty())
+        .collect();
     let name = |line: &str| {
         let line = line.strip_prefix("  ")?;
         let line = line.strip_prefix("async ").unwrap_or(line);
         let name = line.split_once('(')?.0;
-        let is_public_method = !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_lowercase());
+        let is_public_method =
+            !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_lowercase());
         is_public_method.then(|| name.to_owned())
     };
     let methods = script.lines().filter_map(name).collect();
-    let events =
-        quoted(&script, "tell(\"").union(&quoted(&script, "CustomEvent(\"")).map(|event| (*event).to_owned()).collect();
+    let events = quoted(&script, "tell(\"")
+        .union(&quoted(&script, "CustomEvent(\""))
+        .map(|event| (*event).to_owned())
+        .collect();
     [attributes, methods, events]
 }
 
@@ -66,8 +74,11 @@ fn guide_tables_match_the_element_api() {
     assert!(events.len() == 4, "{attributes:?} {methods:?} {events:?}");
     for (_, folder) in LANGUAGES {
         let text = chapter(folder, "figure");
-        let tables: BTreeSet<_> =
-            rows(&text).into_iter().filter(|name| !name.starts_with('{')).map(str::to_owned).collect();
+        let tables: BTreeSet<_> = rows(&text)
+            .into_iter()
+            .filter(|name| !name.starts_with('{'))
+            .map(str::to_owned)
+            .collect();
         let all = attributes.union(&methods).cloned().collect::<BTreeSet<_>>();
         assert_eq!(tables, all.union(&events).cloned().collect(), "{folder}");
     }
@@ -76,9 +87,12 @@ fn guide_tables_match_the_element_api() {
 #[test]
 fn every_iframe_parameter_is_documented() {
     let embed = source("../web/picture/src/embed.rs");
-    let (parser_source, _) = embed.split_once("pub fn open").expect("it is read before it is opened");
-    let parameters: BTreeSet<_> =
-        ["value(\"", "is(\"", "one_of(\""].into_iter().flat_map(|call| quoted(parser_source, call)).collect();
+    let (parser_source, _) =
+        embed.split_once("pub fn open").expect("it is read before it is opened");
+    let parameters: BTreeSet<_> = ["value(\"", "is(\"", "one_of(\""]
+        .into_iter()
+        .flat_map(|call| quoted(parser_source, call))
+        .collect();
     assert_eq!(parameters.len(), 9, "{parameters:?}");
     for (_, folder) in LANGUAGES {
         let text = chapter(folder, "figure");
@@ -94,7 +108,9 @@ fn every_iframe_parameter_is_documented() {
 #[test]
 fn every_host_command_and_message_is_documented_with_its_fields() {
     let expected = parse_command("fly", "").unwrap_err();
-    let (_, verbs) = expected.split_once("expected ").expect("an unknown order is answered with those there are");
+    let (_, verbs) = expected
+        .split_once("expected ")
+        .expect("an unknown order is answered with those there are");
     let sources = [
         "../web/src/app/embedding.rs",
         "../web/src/app/script.rs",
@@ -104,19 +120,27 @@ fn every_host_command_and_message_is_documented_with_its_fields() {
     ]
     .map(source)
     .concat();
-    let events =
-        quoted(&sources, "(\"event\", \"").union(&quoted(&sources, "event: \"")).copied().collect::<BTreeSet<_>>();
-    assert_eq!(events, BTreeSet::from(["error", "event", "height", "key", "progress", "ready", "solved"]));
+    let events = quoted(&sources, "(\"event\", \"")
+        .union(&quoted(&sources, "event: \""))
+        .copied()
+        .collect::<BTreeSet<_>>();
+    assert_eq!(
+        events,
+        BTreeSet::from(["error", "event", "height", "key", "progress", "ready", "solved"])
+    );
     for (_, folder) in LANGUAGES {
         let text = chapter(folder, "figure");
         for verb in verbs.replace(" or ", ", ").split(", ") {
             assert!(text.contains(&format!("`{verb}`")), "{folder}: {verb}");
         }
-        let messages: Vec<_> = rows(&text).into_iter().filter(|row| row.starts_with("{switchyard: 1")).collect();
+        let messages: Vec<_> =
+            rows(&text).into_iter().filter(|row| row.starts_with("{switchyard: 1")).collect();
         for event in &events {
-            let message = messages.iter().find(|message| message.contains(&format!("event: \"{event}\"")));
+            let message =
+                messages.iter().find(|message| message.contains(&format!("event: \"{event}\"")));
             let message = message.unwrap_or_else(|| panic!("{folder}: {event}"));
-            let (_, fields) = message.split_once(&format!("\"{event}\", ")).expect("a message has fields");
+            let (_, fields) =
+                message.split_once(&format!("\"{event}\", ")).expect("a message has fields");
             for field in fields.trim_end_matches('}').split(", ") {
                 let is_sent = sources.contains(&format!("(\"{field}\","))
                     || [":", " }"].iter().any(|end| sources.contains(&format!(" {field}{end}")));
@@ -135,7 +159,8 @@ fn documented_views_and_limits_match_the_code() {
     assert!(host_messages.contains("const EVENTS_MAX: u64 = 200;"));
     for (_, folder) in LANGUAGES {
         let text = chapter(folder, "figure");
-        let row = text.lines().find(|line| line.starts_with("| `views`")).expect("a row about views");
+        let row =
+            text.lines().find(|line| line.starts_with("| `views`")).expect("a row about views");
         let documented: BTreeSet<_> = row.split('`').skip(1).step_by(2).collect();
         let supported: BTreeSet<_> = Tab::ALL
             .iter()
@@ -151,7 +176,8 @@ fn documented_views_and_limits_match_the_code() {
 
 /// Returns the path and text of each chapter in a book's language folder.
 fn markdown(book: &str, folder: &str) -> Vec<(String, String)> {
-    let entries = fs::read_dir(static_folder().join(book).join(folder)).expect("a folder for each language");
+    let entries =
+        fs::read_dir(static_folder().join(book).join(folder)).expect("a folder for each language");
     let mut files: Vec<_> = entries.map(|entry| entry.expect("a listed file").path()).collect();
     files.sort();
     let text = |path: &std::path::PathBuf| fs::read_to_string(path).expect("a chapter in UTF-8");
@@ -171,13 +197,20 @@ fn a_digit_in_prose_comes_from_a_run_or_is_code() {
                     if fence.len() >= 3 && (open_fence.is_empty() || open_fence == fence) {
                         open_fence = if open_fence.is_empty() { fence } else { String::new() };
                     }
-                    let numbered =
-                        line.split_once(". ").filter(|(number, _)| number.bytes().all(|byte| byte.is_ascii_digit()));
-                    let line = numbered.map_or(line, |(_, rest)| rest).split("](").next().unwrap_or_default();
+                    let numbered = line
+                        .split_once(". ")
+                        .filter(|(number, _)| number.bytes().all(|byte| byte.is_ascii_digit()));
+                    let line = numbered
+                        .map_or(line, |(_, rest)| rest)
+                        .split("](")
+                        .next()
+                        .unwrap_or_default();
                     let is_exempt = code || line.starts_with('<') || line.starts_with("{{");
                     unmarked.extend(
-                        (!is_exempt && unmarked_number(&marker::strip(line).replace("SCORM 1.2", "")).is_some())
-                            .then(|| format!("{file}: {line}")),
+                        (!is_exempt
+                            && unmarked_number(&marker::strip(line).replace("SCORM 1.2", ""))
+                                .is_some())
+                        .then(|| format!("{file}: {line}")),
                     );
                 }
             }
@@ -190,11 +223,17 @@ fn a_digit_in_prose_comes_from_a_run_or_is_code() {
 fn html_snippets_avoid_elements_that_editors_strip() {
     for (_, folder) in LANGUAGES {
         // The chapter on figures is exempt: it documents the element itself and where it can be used.
-        for (file, text) in
-            markdown(guide::BOOK.source_folder, folder).iter().filter(|(file, _)| !file.ends_with("figure.md"))
+        for (file, text) in markdown(guide::BOOK.source_folder, folder)
+            .iter()
+            .filter(|(file, _)| !file.ends_with("figure.md"))
         {
-            for snippet in text.split("```html\n").skip(1).filter_map(|rest| rest.split("```").next()) {
-                assert!(!snippet.contains("<switchyard-figure"), "{file}: Moodle's editor deletes {snippet}");
+            for snippet in
+                text.split("```html\n").skip(1).filter_map(|rest| rest.split("```").next())
+            {
+                assert!(
+                    !snippet.contains("<switchyard-figure"),
+                    "{file}: Moodle's editor deletes {snippet}"
+                );
             }
         }
     }
@@ -210,12 +249,16 @@ fn both_languages_have_the_same_figures_and_the_same_code() {
             Ok(String::new())
         })
         .ok();
-        let shell: Vec<_> =
-            text.split("```sh\n").skip(1).map(|rest| rest.split("```").next().unwrap_or_default().to_owned()).collect();
+        let shell: Vec<_> = text
+            .split("```sh\n")
+            .skip(1)
+            .map(|rest| rest.split("```").next().unwrap_or_default().to_owned())
+            .collect();
         (figures, shell, text.matches("```").count())
     };
     for book in [guide::BOOK.source_folder, reference::BOOK.source_folder] {
-        for ((file, english), (_, chinese)) in markdown(book, "en").iter().zip(markdown(book, "zh")) {
+        for ((file, english), (_, chinese)) in markdown(book, "en").iter().zip(markdown(book, "zh"))
+        {
             assert_eq!(parts(english), parts(&chinese), "{file}");
         }
     }
@@ -237,8 +280,10 @@ fn guide_scenario_meets_its_claims_and_every_chapter_expands() {
                 .unwrap_or_else(|error| panic!("{folder}: {name}: {error:#}"));
             chapter.content = text;
         });
-        let exercises =
-            book.chapters().find(|chapter| chapter.content.contains("verify-code")).expect("a chapter on codes");
+        let exercises = book
+            .chapters()
+            .find(|chapter| chapter.content.contains("verify-code"))
+            .expect("a chapter on codes");
         for (key, _) in EXERCISES {
             assert!(exercises.content.contains(&format!("<code>{key}</code>")), "{folder}: {key}");
         }

@@ -12,8 +12,17 @@ use switchyard_site::learn::runs::RunCache;
 use switchyard_site::learn::{exercise, lessons_folder};
 
 /// The lessons of released versions, whose URLs must not change.
-const RELEASED: [&str; 9] =
-    ["queues", "starvation", "choices", "packing", "log", "election", "partition", "once", "linearizable"];
+const RELEASED: [&str; 9] = [
+    "queues",
+    "starvation",
+    "choices",
+    "packing",
+    "log",
+    "election",
+    "partition",
+    "once",
+    "linearizable",
+];
 
 fn runs() -> RunCache {
     RunCache::new(lessons_folder().join("scenarios"))
@@ -22,9 +31,9 @@ fn runs() -> RunCache {
 /// Returns the key and title of each lesson in the table of contents.
 fn listed(lang: Lang) -> Vec<(String, String)> {
     let book = read_chapters("learn", lang).expect("the contents can be read");
-    let lessons = book
-        .chapters()
-        .filter_map(|chapter| Some((chapter.path.as_ref()?.file_stem()?.to_str()?.to_owned(), chapter.name.clone())));
+    let lessons = book.chapters().filter_map(|chapter| {
+        Some((chapter.path.as_ref()?.file_stem()?.to_str()?.to_owned(), chapter.name.clone()))
+    });
     lessons.filter(|(key, _)| key != "index").collect()
 }
 
@@ -48,8 +57,12 @@ fn every_lesson_has_an_exercise_that_a_script_solves_and_doing_nothing_does_not(
     for key in &keys {
         exercise::check(key).unwrap_or_else(|error| panic!("{key}: {error:#}"));
     }
-    let with_exercise_file = keys.iter().filter(|key| lessons_folder().join(format!("exercises/{key}.yaml")).is_file());
-    assert_eq!(with_exercise_file.collect::<Vec<_>>(), EXERCISES.iter().map(|(key, _)| key).collect::<Vec<_>>());
+    let with_exercise_file =
+        keys.iter().filter(|key| lessons_folder().join(format!("exercises/{key}.yaml")).is_file());
+    assert_eq!(
+        with_exercise_file.collect::<Vec<_>>(),
+        EXERCISES.iter().map(|(key, _)| key).collect::<Vec<_>>()
+    );
 }
 
 #[test]
@@ -76,18 +89,28 @@ fn lesson_scenarios_meet_their_claims() {
 fn every_lesson_is_listed_by_title_and_on_a_learning_path() {
     for (lang, folder) in LANGUAGES {
         let index_page = markdown(folder, "index").unwrap();
-        let paths: String =
-            index_page.split("<div class=\"path\">").skip(1).filter_map(|path| path.split("</div>").next()).collect();
+        let paths: String = index_page
+            .split("<div class=\"path\">")
+            .skip(1)
+            .filter_map(|path| path.split("</div>").next())
+            .collect();
         for (key, title) in listed(lang) {
-            assert!(markdown(folder, &key).unwrap().starts_with(&format!("# {title}\n")), "{folder}/{key}.md: {title}");
-            assert!(paths.contains(&format!("]({key}.md)")), "{folder}/index.md: no path has {key}");
+            assert!(
+                markdown(folder, &key).unwrap().starts_with(&format!("# {title}\n")),
+                "{folder}/{key}.md: {title}"
+            );
+            assert!(
+                paths.contains(&format!("]({key}.md)")),
+                "{folder}/index.md: no path has {key}"
+            );
         }
     }
 }
 
 #[test]
 fn questions_that_a_run_does_not_decide_are_refused() {
-    let solve = |text: &str| Question::parse(text).and_then(|question| question.solve(&runs(), Lang::En));
+    let solve =
+        |text: &str| Question::parse(text).and_then(|question| question.solve(&runs(), Lang::En));
     let question = |first: &str, second: &str| {
         format!(
             "id: q\nscenario: convoy-fcfs\nat: 2s\nask: a\nbecause: b\nchoices:\n  - {{say: a, when: {first}}}\n  - {{say: b, when: {second}}}\n"

@@ -8,8 +8,13 @@ use switchyard_site::{LANGUAGES, reference, static_folder};
 
 /// Collects the names of all properties in `schema`, independently of the page generator.
 fn properties(schema: &Value, found: &mut BTreeSet<String>) {
-    found.extend(schema["properties"].as_object().into_iter().flatten().map(|(name, _)| name.clone()));
-    let members = schema.as_object().into_iter().flat_map(|map| map.iter().filter(|(keyword, _)| *keyword != "$defs"));
+    found.extend(
+        schema["properties"].as_object().into_iter().flatten().map(|(name, _)| name.clone()),
+    );
+    let members = schema
+        .as_object()
+        .into_iter()
+        .flat_map(|map| map.iter().filter(|(keyword, _)| *keyword != "$defs"));
     let inner = members.map(|(_, inner)| inner).chain(schema.as_array().into_iter().flatten());
     inner.for_each(|inner| properties(inner, found));
 }
@@ -17,12 +22,14 @@ fn properties(schema: &Value, found: &mut BTreeSet<String>) {
 #[test]
 fn every_field_of_the_schema_has_its_entry_in_both_languages() {
     let schema = switchyard::scenario::schema();
-    let types = schema["$defs"].as_object().unwrap().iter().map(|(key, inner)| (key.as_str(), inner));
+    let types =
+        schema["$defs"].as_object().unwrap().iter().map(|(key, inner)| (key.as_str(), inner));
     let types: Vec<_> = types.chain([("Scenario", &schema)]).collect();
     for (lang, folder) in LANGUAGES {
         let (top_level, pages) = fields::pages(lang, &BOOK.runs()).unwrap();
         let text = pages.iter().fold(top_level, |text, page| text + &page.content);
-        let anchors: Vec<_> = text.split(" id=\"").skip(1).filter_map(|rest| rest.split('"').next()).collect();
+        let anchors: Vec<_> =
+            text.split(" id=\"").skip(1).filter_map(|rest| rest.split('"').next()).collect();
         let policies = reference::policies(lang);
         for (key, inner) in &types {
             let mut names = BTreeSet::new();
@@ -31,18 +38,25 @@ fn every_field_of_the_schema_has_its_entry_in_both_languages() {
                 let has_entry = match key.strip_suffix("_policy") {
                     Some(_) if name == "script" => text.contains("href=\"#Script\">script<"),
                     Some(family) => policies.iter().any(|policy| {
-                        let has_name = policy.key == name || policy.params.iter().any(|param| param.key == name);
+                        let has_name = policy.key == name
+                            || policy.params.iter().any(|param| param.key == name);
                         policy.family == family && has_name && text.contains(&policy.file())
                     }),
-                    None => anchors
-                        .iter()
-                        .any(|anchor| anchor.starts_with(&format!("{key}.")) && anchor.ends_with(&format!(".{name}"))),
+                    None => anchors.iter().any(|anchor| {
+                        anchor.starts_with(&format!("{key}."))
+                            && anchor.ends_with(&format!(".{name}"))
+                    }),
                 };
                 assert!(has_entry, "{folder}: {name} of {key}");
             }
         }
-        for key in fields::chinese().unwrap().keys().filter(|key| key.contains('.') && !key.contains('=')) {
-            assert!(anchors.contains(&key.as_str()), "fields.json describes {key}, which is no field");
+        for key in
+            fields::chinese().unwrap().keys().filter(|key| key.contains('.') && !key.contains('='))
+        {
+            assert!(
+                anchors.contains(&key.as_str()),
+                "fields.json describes {key}, which is no field"
+            );
         }
     }
 }
@@ -62,18 +76,27 @@ fn the_scenarios_of_the_examples_run_and_meet_their_expectations() {
 
 #[test]
 fn both_languages_list_every_chapter_and_have_the_same_examples() {
-    let read = |folder: &str, file: &str| fs::read_to_string(static_folder().join("manual").join(folder).join(file));
+    let read = |folder: &str, file: &str| {
+        fs::read_to_string(static_folder().join("manual").join(folder).join(file))
+    };
     let listed = LANGUAGES.map(|(_, folder)| {
         let contents = read(folder, "SUMMARY.md").unwrap();
         contents
             .lines()
-            .filter_map(|line| Some(line.split_once("](")?.1.replace(')', "").replace("../en/", "")))
+            .filter_map(|line| {
+                Some(line.split_once("](")?.1.replace(')', "").replace("../en/", ""))
+            })
             .collect::<Vec<_>>()
     });
     assert_eq!(listed[0], listed[1]);
-    assert_eq!(fs::read_dir(static_folder().join("manual/en")).unwrap().count(), listed[0].len() + 1);
+    assert_eq!(
+        fs::read_dir(static_folder().join("manual/en")).unwrap().count(),
+        listed[0].len() + 1
+    );
     // Only the English examples are run.
-    let blocks = |text: String| text.split("\n```").skip(1).step_by(2).map(str::to_owned).collect::<Vec<_>>();
+    let blocks = |text: String| {
+        text.split("\n```").skip(1).step_by(2).map(str::to_owned).collect::<Vec<_>>()
+    };
     for file in &listed[0] {
         if let Ok(chinese) = read("zh", file) {
             assert_eq!(blocks(chinese), blocks(read("en", file).unwrap()), "{file}");

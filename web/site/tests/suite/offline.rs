@@ -8,7 +8,8 @@ use std::process::Command;
 fn html_output_is_a_self_contained_figure() {
     let site = Path::new(env!("CARGO_TARGET_TMPDIR")).join("offline");
     fs::create_dir_all(site.join("embed")).expect("a folder for tests");
-    let template = "{{LANG}}|{{QUERY}}|{{SITE}}|{{TITLE}}|{{NAME}}|{{PICTURE}}|{{ALT}}|{{WORDS}}|rest";
+    let template =
+        "{{LANG}}|{{QUERY}}|{{SITE}}|{{TITLE}}|{{NAME}}|{{PICTURE}}|{{ALT}}|{{WORDS}}|rest";
     fs::write(site.join("embed/offline.tpl"), template).expect("a file for tests");
     let file = site.join("figure.html");
     let export = |arguments: &[&str]| {
@@ -18,7 +19,17 @@ fn html_output_is_a_self_contained_figure() {
         fs::read_to_string(&file).expect("the figure")
     };
     let page = "https://example.org/s/play/";
-    let lanes = export(&["leader-crash", "--at", "12.5s", "--view", "lanes", "--theme", "dark", "--page", page]);
+    let lanes = export(&[
+        "leader-crash",
+        "--at",
+        "12.5s",
+        "--view",
+        "lanes",
+        "--theme",
+        "dark",
+        "--page",
+        page,
+    ]);
     let parts: Vec<_> = lanes.split('|').collect();
     assert_eq!(
         parts[..3],

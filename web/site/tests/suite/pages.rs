@@ -24,9 +24,11 @@ static SITE: LazyLock<PathBuf> = LazyLock::new(|| {
 
 /// Returns the HTML of every page, by path.
 fn pages() -> BTreeMap<PathBuf, String> {
-    let folders =
-        BOOKS.iter().flat_map(|book| LANGUAGES.map(|(_, folder)| SITE.join(book.section.folder()).join(folder)));
-    let files = folders.flat_map(|folder| fs::read_dir(folder).expect("a folder for each language"));
+    let folders = BOOKS.iter().flat_map(|book| {
+        LANGUAGES.map(|(_, folder)| SITE.join(book.section.folder()).join(folder))
+    });
+    let files =
+        folders.flat_map(|folder| fs::read_dir(folder).expect("a folder for each language"));
     let files = files.map(|entry| entry.expect("a listed file").path());
     let pages = files.filter(|file| file.extension().is_some_and(|extension| extension == "html"));
     pages.map(|file| (file.clone(), fs::read_to_string(file).expect("a page in UTF-8"))).collect()
@@ -58,9 +60,15 @@ fn each_language_has_pages_of_the_same_names() {
             pages.map(|file| file.file_name().unwrap().to_owned()).collect::<BTreeSet<_>>()
         });
         assert_eq!(english, chinese);
-        assert_eq!(english.contains(OsStr::new("print.html")), book.is_printable, "{}", book.section.folder());
+        assert_eq!(
+            english.contains(OsStr::new("print.html")),
+            book.is_printable,
+            "{}",
+            book.section.folder()
+        );
     }
-    let lessons = pages().into_keys().filter(|file| file.starts_with(SITE.join("learn/en"))).count();
+    let lessons =
+        pages().into_keys().filter(|file| file.starts_with(SITE.join("learn/en"))).count();
     assert_eq!(lessons, 31, "the start, 29 lessons, and all on one page");
 }
 
@@ -69,7 +77,10 @@ fn every_released_anchor_of_a_lesson_leads_to_a_section() {
     for line in include_str!("../../../../tests/released/3/anchors.txt").lines() {
         let (lesson, anchors) = line.split_once(' ').unwrap();
         let page = fs::read_to_string(SITE.join(format!("learn/{lesson}.html"))).unwrap();
-        let lost: Vec<_> = anchors.split(' ').filter(|anchor| !page.contains(&format!(" id=\"{anchor}\""))).collect();
+        let lost: Vec<_> = anchors
+            .split(' ')
+            .filter(|anchor| !page.contains(&format!(" id=\"{anchor}\"")))
+            .collect();
         assert!(lost.is_empty(), "{lesson}: add {lost:?} to static/learn/anchors.txt");
     }
 }
@@ -98,7 +109,9 @@ fn is_named(fragment: &str) -> bool {
 
 /// Returns the relative path from a page to the site root.
 fn root_of(file: &Path) -> String {
-    "../".repeat(file.strip_prefix(SITE.as_path()).expect("a page of the site").components().count() - 1)
+    "../".repeat(
+        file.strip_prefix(SITE.as_path()).expect("a page of the site").components().count() - 1,
+    )
 }
 
 #[test]
@@ -121,11 +134,18 @@ fn every_link_inside_the_site_leads_somewhere() {
                 assert!(fragment.is_empty() || opens, "{}: {target}", file.display());
                 continue;
             }
-            let target_file = if path.is_empty() { file.clone() } else { file.parent().unwrap().join(path) };
-            let target_file = fs::canonicalize(&target_file).unwrap_or_else(|_| panic!("{}: {target}", file.display()));
+            let target_file =
+                if path.is_empty() { file.clone() } else { file.parent().unwrap().join(path) };
+            let target_file = fs::canonicalize(&target_file)
+                .unwrap_or_else(|_| panic!("{}: {target}", file.display()));
             if !fragment.is_empty() {
-                let page = fs::read_to_string(target_file).unwrap_or_else(|_| panic!("{}: {target}", file.display()));
-                assert!(page.contains(&format!("id=\"{fragment}\"")), "{}: {target}", file.display());
+                let page = fs::read_to_string(target_file)
+                    .unwrap_or_else(|_| panic!("{}: {target}", file.display()));
+                assert!(
+                    page.contains(&format!("id=\"{fragment}\"")),
+                    "{}: {target}",
+                    file.display()
+                );
             }
         }
     }
@@ -146,7 +166,9 @@ fn no_page_has_inline_scripts_or_handlers() {
                 file.display()
             );
             assert!(
-                !attributes.split_whitespace().any(|part| part.starts_with("on") && part.contains("=\"")),
+                !attributes
+                    .split_whitespace()
+                    .any(|part| part.starts_with("on") && part.contains("=\"")),
                 "{}: {attributes}",
                 file.display()
             );
@@ -165,8 +187,13 @@ fn no_page_has_unrendered_emphasis() {
     for (file, page) in pages() {
         // Skip code, where `**` is an operator.
         let prose = page.split("<code").enumerate();
-        let page: String =
-            prose.map(|(index, part)| if index == 0 { part } else { part.split_once("</code>").unwrap().1 }).collect();
+        let page: String = prose
+            .map(
+                |(index, part)| {
+                    if index == 0 { part } else { part.split_once("</code>").unwrap().1 }
+                },
+            )
+            .collect();
         assert!(!page.contains("**"), "{}: {:?}", file.display(), page.split("**").nth(1));
     }
 }
@@ -183,7 +210,8 @@ fn every_tag_that_is_opened_is_closed() {
             }
         }
         assert!(open.is_empty(), "{}: {open:?}", file.display());
-        let ids: Vec<_> = tags(&page).filter_map(|(_, attributes, _)| attribute(attributes, "id")).collect();
+        let ids: Vec<_> =
+            tags(&page).filter_map(|(_, attributes, _)| attribute(attributes, "id")).collect();
         let unique: BTreeSet<_> = ids.iter().collect();
         let duplicate = ids.iter().find(|id| ids.iter().filter(|other| other == id).count() > 1);
         assert_eq!(ids.len(), unique.len(), "{}: an id twice: {duplicate:?}", file.display());
@@ -197,7 +225,8 @@ fn every_page_is_within_its_size_budget() {
     let shared: usize = entries.map(|file| compressed_size(&file)).sum();
     for file in pages().keys() {
         let size = compressed_size(file) + shared;
-        let budget = xtask::site::first_paint_budget(&file.strip_prefix(&*SITE).unwrap().to_string_lossy());
+        let budget =
+            xtask::site::first_paint_budget(&file.strip_prefix(&*SITE).unwrap().to_string_lossy());
         assert!(size <= budget, "{} weighs {size} bytes with what it loads", file.display());
     }
 }
@@ -223,7 +252,8 @@ fn search_data_covers_sections_in_both_languages() {
         let text = fs::read_to_string(SITE.join(folder).join("search.json")).unwrap();
         let sections: Vec<serde_json::Value> = serde_json::from_str(&text).unwrap();
         let found = sections.iter().any(|section| {
-            section["text"].as_str().unwrap().contains(query) && section["href"].as_str().unwrap().starts_with(page)
+            section["text"].as_str().unwrap().contains(query)
+                && section["href"].as_str().unwrap().starts_with(page)
         });
         assert!(found, "{folder}: {query}");
     }
@@ -231,9 +261,15 @@ fn search_data_covers_sections_in_both_languages() {
 
 #[test]
 fn every_block_of_code_in_the_manual_scrolls_with_keys() {
-    let manual: Vec<_> = pages().into_iter().filter(|(file, _)| file.starts_with(SITE.join("manual"))).collect();
+    let manual: Vec<_> =
+        pages().into_iter().filter(|(file, _)| file.starts_with(SITE.join("manual"))).collect();
     assert!(manual.iter().any(|(_, page)| page.contains("language-rust")));
     for (file, page) in manual {
-        assert_eq!(page.matches("<pre").count(), page.matches("<pre tabindex=\"0\">").count(), "{}", file.display());
+        assert_eq!(
+            page.matches("<pre").count(),
+            page.matches("<pre tabindex=\"0\">").count(),
+            "{}",
+            file.display()
+        );
     }
 }

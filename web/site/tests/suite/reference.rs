@@ -37,15 +37,23 @@ fn build_pages(lang: Lang) -> BTreeMap<String, String> {
     let mut book = (BOOK.chapters)(lang, &runs).expect("the book is written");
     let mut pages = BTreeMap::new();
     book.for_each_chapter_mut(|chapter| {
-        let key = chapter.path.as_ref().and_then(|path| path.file_stem()).expect("a file").to_string_lossy();
-        let text = expand(&key, &chapter.content, &runs, lang).unwrap_or_else(|error| panic!("{key}: {error:#}"));
+        let key = chapter
+            .path
+            .as_ref()
+            .and_then(|path| path.file_stem())
+            .expect("a file")
+            .to_string_lossy();
+        let text = expand(&key, &chapter.content, &runs, lang)
+            .unwrap_or_else(|error| panic!("{key}: {error:#}"));
         pages.insert(key.into_owned(), text);
     });
     pages
 }
 
 fn demo_scenario(policy: &Policy) -> (&'static str, Scenario) {
-    let key = policy.demo_scenario().unwrap_or_else(|| panic!("{}: no built-in scenario shows it", policy.stem()));
+    let key = policy
+        .demo_scenario()
+        .unwrap_or_else(|| panic!("{}: no built-in scenario shows it", policy.stem()));
     (key, builtin::scenario(key).expect("it is built in"))
 }
 
@@ -83,18 +91,35 @@ fn every_policy_has_a_page_with_its_parts_in_both_languages() {
                 "{page_name}: name and summary"
             );
             let escaped = |text: &str| switchyard_site::learn::element::escaped(text);
-            assert!(page.contains(&format!("<code>{}: {}</code>", policy.path, policy.key)), "{page_name}: key");
-            assert!(policy.source.is_empty() || page.contains(&escaped(policy.source)), "{page_name}: source");
+            assert!(
+                page.contains(&format!("<code>{}: {}</code>", policy.path, policy.key)),
+                "{page_name}: key"
+            );
+            assert!(
+                policy.source.is_empty() || page.contains(&escaped(policy.source)),
+                "{page_name}: source"
+            );
             assert!(
                 !policy.source.is_empty() || (policy.family, policy.key) == ("consensus", "none"),
                 "{page_name}: no source"
             );
             for param in policy.params {
-                let rest = page.split_once(&format!("<code>{}</code></th>", param.key)).map(|(_, rest)| rest);
+                let rest = page
+                    .split_once(&format!("<code>{}</code></th>", param.key))
+                    .map(|(_, rest)| rest);
                 let row = rest.and_then(|rest| rest.split_once("</tr>")).map(|(row, _)| row);
                 let row = row.unwrap_or_else(|| panic!("{page_name}: {} is missing", param.key));
-                assert!(row.contains(&escaped(&page::describe_range(param.kind, lang))), "{page_name}: {}", param.key);
-                assert_eq!(row.contains(&escaped(param.help)), lang == Lang::En, "{page_name}: help of {}", param.key);
+                assert!(
+                    row.contains(&escaped(&page::describe_range(param.kind, lang))),
+                    "{page_name}: {}",
+                    param.key
+                );
+                assert_eq!(
+                    row.contains(&escaped(param.help)),
+                    lang == Lang::En,
+                    "{page_name}: help of {}",
+                    param.key
+                );
             }
             let family = &pages[policy.family];
             assert!(
@@ -108,25 +133,37 @@ fn every_policy_has_a_page_with_its_parts_in_both_languages() {
 
 /// Asserts that the page has an interactive figure with non-empty static images, a transcript and a playground link.
 fn assert_figure_is_complete(page_name: &str, page: &str) {
-    let (_, element) =
-        page.split_once("<switchyard-figure scenario=\"").unwrap_or_else(|| panic!("{page_name}: no figure"));
+    let (_, element) = page
+        .split_once("<switchyard-figure scenario=\"")
+        .unwrap_or_else(|| panic!("{page_name}: no figure"));
     let (link, _) = element.split_once('"').expect("a value has an end");
-    let link = switchyard::link::decode(link).unwrap_or_else(|error| panic!("{page_name}: {error}"));
-    assert!(link.open().is_ok_and(|(_, divergence)| divergence.is_none()), "{page_name}: the figure is another run");
+    let link =
+        switchyard::link::decode(link).unwrap_or_else(|error| panic!("{page_name}: {error}"));
+    assert!(
+        link.open().is_ok_and(|(_, divergence)| divergence.is_none()),
+        "{page_name}: the figure is another run"
+    );
     let (still, _) = element.split_once("</switchyard-figure>").expect("an element has an end");
-    let svgs: Vec<_> =
-        still.split("<svg xmlns").skip(1).map(|svg| svg.split_once("</svg>").expect("a whole picture").0).collect();
+    let svgs: Vec<_> = still
+        .split("<svg xmlns")
+        .skip(1)
+        .map(|svg| svg.split_once("</svg>").expect("a whole picture").0)
+        .collect();
     assert!(svgs.len() >= 2, "{page_name}: a still for wide and one for narrow screens");
     for svg in svgs {
         assert!(svg.contains("<title"), "{page_name}: a still in words");
         assert!(svg.contains("<desc"), "{page_name}: a still in words");
-        let shapes = ["<rect", "<path", "<circle"].map(|tag| svg.matches(tag).count()).iter().sum::<usize>();
+        let shapes =
+            ["<rect", "<path", "<circle"].map(|tag| svg.matches(tag).count()).iter().sum::<usize>();
         assert!(shapes > 3, "{page_name}: a still with {shapes} marks is empty");
         assert_tags_are_balanced(page_name, svg);
     }
     let (_, transcript) = still.split_once("<details class=\"transcript\">").expect("a transcript");
     assert!(transcript.matches("<li>").count() > 0, "{page_name}: nothing has happened");
-    assert!(page.contains("<p class=\"open\"><a href=\"[[root]]play/#"), "{page_name}: no link into the playground");
+    assert!(
+        page.contains("<p class=\"open\"><a href=\"[[root]]play/#"),
+        "{page_name}: no link into the playground"
+    );
 }
 
 /// Asserts that every tag opened in `svg` is closed.
@@ -163,12 +200,21 @@ fn demo_scenario_meets_its_claims_and_distinguishes_its_policy() {
 fn yaml_snippet_selects_its_policy() {
     for policy in policies(Lang::En) {
         let (_, demo) = demo_scenario(&policy);
-        let text = format!("version: 1\nuntil: 60s\nnodes: [{{count: 2}}]\n{}", page::snippet(&policy, &demo));
-        let scenario = Scenario::parse(&text).unwrap_or_else(|error| panic!("{}: {error}\n{text}", policy.stem()));
+        let text = format!(
+            "version: 1\nuntil: 60s\nnodes: [{{count: 2}}]\n{}",
+            page::snippet(&policy, &demo)
+        );
+        let scenario = Scenario::parse(&text)
+            .unwrap_or_else(|error| panic!("{}: {error}\n{text}", policy.stem()));
         let chosen = serde_json::to_value(&scenario).expect("plain data");
         let part = policy.path.split('.').fold(&chosen, |value, part| &value[part]);
         let left_out = part.is_null() && policy.is_default;
-        assert!(left_out || *part == policy.value, "{}: {part} is not {}", policy.stem(), policy.value);
+        assert!(
+            left_out || *part == policy.value,
+            "{}: {part} is not {}",
+            policy.stem(),
+            policy.value
+        );
     }
 }
 
@@ -179,14 +225,19 @@ fn commands_on_policy_pages_are_valid() {
         let page = &pages[&policy.stem()];
         let command = |start: &str| page.lines().find_map(|line| line.strip_prefix(start));
         let (key, scenario) = demo_scenario(&policy);
-        let set =
-            command("switchyard run my.yaml --set ").expect("a way to choose it").split_once('=').expect("a path");
+        let set = command("switchyard run my.yaml --set ")
+            .expect("a way to choose it")
+            .split_once('=')
+            .expect("a path");
         assert!(scenario.with(&[set]).is_ok(), "{}: {set:?}", policy.stem());
         let Some(race) = command(&format!("switchyard race {key} --policy ")) else { continue };
         let settings = race::product(&[race::axis(race).expect("an axis")]).expect("a few lanes");
         assert!(race::lanes(&scenario, &settings).is_ok(), "{}: {race}", policy.stem());
-        let (_, link) = page.split_once("<p class=\"race\"><a href=\"[[root]]play/#").expect("a link to the race");
-        let link = switchyard::link::decode(link.split('"').next().unwrap_or_default()).expect("a good link");
+        let (_, link) = page
+            .split_once("<p class=\"race\"><a href=\"[[root]]play/#")
+            .expect("a link to the race");
+        let link = switchyard::link::decode(link.split('"').next().unwrap_or_default())
+            .expect("a good link");
         assert_eq!(link.lanes.len(), settings.len(), "{}", policy.stem());
     }
 }

@@ -79,8 +79,13 @@ pub(super) fn failures(scene: &Scene, metrics: &ClientFigures) -> Html {
 pub(crate) fn tables(scene: &Scene, metrics: &ClientFigures) -> Html {
     let name = |class| scene.frame.class_name(scene.ui.lang, class);
     let render_layer = |layer: &LayerFigures| {
-        let counts = [layer.requests, layer.answered, layer.failed, layer.requests - layer.answered - layer.failed]
-            .map(|count| count.to_string());
+        let counts = [
+            layer.requests,
+            layer.answered,
+            layer.failed,
+            layer.requests - layer.answered - layer.failed,
+        ]
+        .map(|count| count.to_string());
         [&[name(layer.class)], &counts[..], &[format_decimal(layer.amplification, 2)]].concat()
     };
     let render_client = |client: &ClientView| {
@@ -121,12 +126,21 @@ pub fn marks(scene: &Scene, metrics: &ClientFigures, class: ClassId) -> Html {
         metrics.layers.iter().filter(|layer| layer.class == class).map(read).sum::<u64>()
     };
     let counts = [
-        ("waits", Text::ClientWaits, sum(|layer| layer.requests - layer.answered - layer.failed - layer.retrying)),
+        (
+            "waits",
+            Text::ClientWaits,
+            sum(|layer| layer.requests - layer.answered - layer.failed - layer.retrying),
+        ),
         ("retries", Text::ClientRetries, sum(|layer| layer.retrying)),
         ("gave-up", Text::ClientGaveUp, sum(|layer| layer.failed)),
     ];
-    let clients: Vec<_> = metrics.each.iter().filter(|client| client.class == class).take(DOTS_MAX).collect();
-    let circuit = clients.iter().filter_map(|client| client.circuit).max().filter(|state| *state != Circuit::Closed);
+    let clients: Vec<_> =
+        metrics.each.iter().filter(|client| client.class == class).take(DOTS_MAX).collect();
+    let circuit = clients
+        .iter()
+        .filter_map(|client| client.circuit)
+        .max()
+        .filter(|state| *state != Circuit::Closed);
     html! {
         <span class="patience" data-testid="patience">
             { for counts.map(|(class, label, count)| html! { <span title={scene.translate(label)}><i {class}></i><b>{ count }</b><small>{ scene.translate(label) }</small></span> }) }

@@ -34,7 +34,12 @@ fn remedies(scenario: &Scenario) -> Vec<Remedy> {
     let base = &scenario.policies;
     let lanes = LaneChoice::declared_in(scenario);
     let to_remedy = |LaneChoice { policies: lane, .. }: &LaneChoice| {
-        let [apply] = lane.inputs().filter(|input| base.is_changed_by(input)).collect::<Vec<_>>().try_into().ok()?;
+        let [apply] = lane
+            .inputs()
+            .filter(|input| base.is_changed_by(input))
+            .collect::<Vec<_>>()
+            .try_into()
+            .ok()?;
         Some(Remedy { apply, undo: base.inputs().find(|input| lane.is_changed_by(input))? })
     };
     lanes.iter().filter(|_| lanes[0].policies == *base).filter_map(to_remedy).collect()
@@ -42,11 +47,23 @@ fn remedies(scenario: &Scenario) -> Vec<Remedy> {
 
 /// Returns the label and the command for stalling the last worker in service, which in a call chain is the innermost.
 fn stall(scene: &Scene, duration: Duration) -> Option<(String, Option<Command>)> {
-    let node = scene.frame.view.workers.iter().rfind(|worker| worker.health != Health::Removed)?.name.clone();
+    let node = scene
+        .frame
+        .view
+        .workers
+        .iter()
+        .rfind(|worker| worker.health != Health::Removed)?
+        .name
+        .clone();
     let label = scene.fill(Text::StallFor, &[&node, &format_duration(duration)]);
     Some((
         label,
-        input_command(&scene.frame, scene.ui.lang, Input::Stall(TimedCondition { node, length: duration })).ok(),
+        input_command(
+            &scene.frame,
+            scene.ui.lang,
+            Input::Stall(TimedCondition { node, length: duration }),
+        )
+        .ok(),
     ))
 }
 
@@ -57,15 +74,24 @@ pub(super) fn Controls(scene: &Scene) -> Html {
     let millis = use_state(|| DEFAULT_STALL_MS);
     let duration = Duration::from_millis(*millis);
     let setter = millis.setter();
-    let (Some(view), Some((label, command))) = (&scene.frame.view.metrics.resilience, stall(scene, duration)) else {
+    let (Some(view), Some((label, command))) =
+        (&scene.frame.view.metrics.resilience, stall(scene, duration))
+    else {
         return html! {};
     };
     let oninput = move |event: InputEvent| {
-        setter.set(event.target_unchecked_into::<HtmlInputElement>().value().parse().unwrap_or(DEFAULT_STALL_MS))
+        setter.set(
+            event
+                .target_unchecked_into::<HtmlInputElement>()
+                .value()
+                .parse()
+                .unwrap_or(DEFAULT_STALL_MS),
+        )
     };
     let switch = |remedy: &Remedy| {
         let is_applied = !view.policies.is_changed_by(&remedy.apply);
-        let onclick = scene.on(Command::ApplyInput(if is_applied { &remedy.undo } else { &remedy.apply }.clone()));
+        let onclick = scene
+            .on(Command::ApplyInput(if is_applied { &remedy.undo } else { &remedy.apply }.clone()));
         html! { <button class="plain boxed" data-testid="cure" aria-pressed={is_applied.to_string()} {onclick}>{ name_of(scene.ui.lang, &remedy.apply) }</button> }
     };
     html! {
@@ -88,7 +114,8 @@ pub fn headline(scene: &Scene) -> Html {
 #[component]
 fn Headline(scene: &Scene) -> Html {
     let remedies = use_memo(scene.frame.run_id, |_| remedies(scene.frame.session().scenario()));
-    let (message, offer) = outage_headline(scene, &remedies).unwrap_or_else(|| (summary(scene), None));
+    let (message, offer) =
+        outage_headline(scene, &remedies).unwrap_or_else(|| (summary(scene), None));
     let play = if scene.frame.view.next == Seq(0) { Text::LeadRun } else { Text::LeadResume };
     let run = (!scene.frame.playing && !scene.frame.at_end())
         .then(|| (scene.translate(play).to_owned(), Some(Command::Play(true))));
@@ -106,22 +133,36 @@ fn outage_headline(scene: &Scene, remedies: &[Remedy]) -> Option<HeadlineParts> 
     let last = remedies.last()?;
     let _ = view.policies.client?.timeout?;
     let offer = input_command(frame, scene.ui.lang, last.apply.clone()).ok();
-    let remedy_action =
-        offer.map(|command| (scene.fill(Text::CureWith, &[&name_of(scene.ui.lang, &last.apply)]), Some(command)));
+    let remedy_action = offer.map(|command| {
+        (scene.fill(Text::CureWith, &[&name_of(scene.ui.lang, &last.apply)]), Some(command))
+    });
     let Rates { requests, attempts, served, answered } = recent_rates(&clients.trend);
     if let Some(worker) = frame.view.workers.iter().find(|worker| worker.health != Health::Up) {
-        return (worker.health == Health::Paused)
-            .then(|| (scene.fill(Text::LeadStalled, &[&worker.name]), stall(scene, Duration::SECOND)));
+        return (worker.health == Health::Paused).then(|| {
+            (scene.fill(Text::LeadStalled, &[&worker.name]), stall(scene, Duration::SECOND))
+        });
     }
-    let failing =
-        if clients.outage > 0.0 { clients.calm < 1.0 } else { clients.abandoned.len() as f64 > requests / 4.0 };
+    let failing = if clients.outage > 0.0 {
+        clients.calm < 1.0
+    } else {
+        clients.abandoned.len() as f64 > requests / 4.0
+    };
     Some(
-        if failing && attempts > STORM_ATTEMPTS_PER_REQUEST * requests && served > STORM_SERVED_PER_ANSWER * answered {
+        if failing
+            && attempts > STORM_ATTEMPTS_PER_REQUEST * requests
+            && served > STORM_SERVED_PER_ANSWER * answered
+        {
             (scene.translate(Text::LeadStorm).to_owned(), remedy_action)
         } else if failing {
             (scene.translate(Text::LeadFailing).to_owned(), remedy_action)
         } else if clients.outage > 0.0 {
-            (scene.fill(Text::LeadCured, &[&format_seconds(clients.outage).replace(' ', "\u{a0}")]), None)
+            (
+                scene.fill(
+                    Text::LeadCured,
+                    &[&format_seconds(clients.outage).replace(' ', "\u{a0}")],
+                ),
+                None,
+            )
         } else {
             (
                 summary(scene),
@@ -140,10 +181,17 @@ mod tests {
     #[test]
     fn retry_storm_lanes_are_reversible_remedies() {
         let scenario = switchyard::builtin::scenario("retry-storm").unwrap();
-        let names: Vec<_> = remedies(&scenario).iter().map(|remedy| name_of(Lang::En, &remedy.apply)).collect();
+        let names: Vec<_> =
+            remedies(&scenario).iter().map(|remedy| name_of(Lang::En, &remedy.apply)).collect();
         assert_eq!(
             names,
-            ["Full jitter", "Retry budget (Finagle)", "Circuit breaker", "Short queue", "Last in, first out"]
+            [
+                "Full jitter",
+                "Retry budget (Finagle)",
+                "Circuit breaker",
+                "Short queue",
+                "Last in, first out"
+            ]
         );
         for Remedy { apply, undo } in remedies(&scenario) {
             let mut policies = scenario.policies.clone();

@@ -5,7 +5,9 @@ use crate::state::Scene;
 use crate::widgets::plot::axis;
 use switchyard::clock::Time;
 use switchyard::ids::NodeId;
-use switchyard::view::{AlarmView, AvailabilityFigures, DetectorFigures, HealingFigures, SpareOption, Trend};
+use switchyard::view::{
+    AlarmView, AvailabilityFigures, DetectorFigures, HealingFigures, SpareOption, Trend,
+};
 use switchyard_diagram::svg::{Area, Style};
 use switchyard_picture::chart::Scale;
 use switchyard_picture::chart::line::Series;
@@ -19,7 +21,11 @@ pub(super) fn detection(scene: &Scene, metrics: &DetectorFigures) -> Html {
         (
             "time-to-detect",
             Text::TimeToDetect,
-            if metrics.detected > 0 { format_seconds(metrics.time_to_detect) } else { "–".to_owned() },
+            if metrics.detected > 0 {
+                format_seconds(metrics.time_to_detect)
+            } else {
+                "–".to_owned()
+            },
         ),
         ("false-alarms", Text::FalseAlarms, metrics.false_alarms.to_string()),
         ("detector-messages", Text::DetectorMessages, format_decimal(metrics.messages, 1)),
@@ -37,8 +43,9 @@ pub(super) fn suspicion(scene: &Scene, trend: &Trend) -> Html {
     };
     let strip = |(node, line): (u16, &Vec<f32>)| {
         let name = scene.frame.node_name(NodeId(node));
-        let [last, max] = [line.last().copied().unwrap_or(0.0), line.iter().copied().fold(0.0, f32::max)]
-            .map(|level| format_trimmed(level.into(), 2));
+        let [last, max] =
+            [line.last().copied().unwrap_or(0.0), line.iter().copied().fold(0.0, f32::max)]
+                .map(|level| format_trimmed(level.into(), 2));
         html! {
             <><span>{ &name }</span>
                 <svg viewBox="0 0 1000 100" preserveAspectRatio="none" role="img" aria-label={scene.fill(Text::ChartLabel, &[&name, &last, &max])}>
@@ -56,8 +63,8 @@ pub(super) fn suspicion(scene: &Scene, trend: &Trend) -> Html {
 
 pub(super) fn healing(scene: &Scene, metrics: &HealingFigures) -> Html {
     use Text::{
-        HealDrains, HealEjections, HealMigrations, HealPromotions, HealQuarantines, HealReplacements, HealRestarts,
-        HealRollbacks, HealWithheld,
+        HealDrains, HealEjections, HealMigrations, HealPromotions, HealQuarantines,
+        HealReplacements, HealRestarts, HealRollbacks, HealWithheld,
     };
     let labels = [
         HealRestarts,
@@ -90,11 +97,17 @@ pub(super) fn alarms(scene: &Scene, alarms: &[AlarmView]) -> Html {
 }
 
 pub(super) fn availability(scene: &Scene, metrics: &AvailabilityFigures) -> Html {
-    let share = |share: f64| format!("{} %", format_trimmed(share * 100.0, if share < 0.9999 { 3 } else { 5 }));
+    let share = |share: f64| {
+        format!("{} %", format_trimmed(share * 100.0, if share < 0.9999 { 3 } else { 5 }))
+    };
     let key_metrics = [
         ("measured", Text::AvailabilityMeasured, share(metrics.measured)),
         ("formula", Text::AvailabilityFormula, share(metrics.formula)),
-        ("nines", Text::Nines, metrics.nines.map_or("–".to_owned(), |nines| format_decimal(nines, 1))),
+        (
+            "nines",
+            Text::Nines,
+            metrics.nines.map_or("–".to_owned(), |nines| format_decimal(nines, 1)),
+        ),
         ("downtime", Text::Downtime, format_decimal(metrics.downtime, 0)),
         ("mttr", Text::Mttr, format_seconds(metrics.mttr)),
         ("rpo", Text::Rpo, format_seconds(metrics.rpo)),

@@ -15,8 +15,8 @@ use yew::{Html, classes, html};
 pub fn chart(scene: &Scene, sweep: &Sweep, Comparison { metric, rows }: &Comparison) -> Html {
     // The database may come from a version that has more metrics.
     let definition = FIGURES.iter().find(|definition| definition.key == metric);
-    let (unit, better) =
-        definition.map_or((Unit::Ratio, Better::Neither), |definition| (definition.unit, definition.better));
+    let (unit, better) = definition
+        .map_or((Unit::Ratio, Better::Neither), |definition| (definition.unit, definition.better));
     let axis = Axis::from_estimates(rows.iter().map(|row| row.estimate));
     let verdict = match rows.iter().find(|row| row.wins) {
         Some(winner) => Some(scene.fill(Text::DatabaseWinner, &[&truncate(&winner.setting)])),
@@ -32,10 +32,14 @@ pub fn chart(scene: &Scene, sweep: &Sweep, Comparison { metric, rows }: &Compari
         Better::Neither => None,
     };
     let label = metric_label(metric).filter(|label| !metric.contains(scene.translate(*label)));
-    let reserved = (sweep.utilisation_counts_reserved && metric == "utilisation").then_some(Text::DatabaseReserved);
-    let annotations = [label, (unit == Unit::Seconds).then_some(Text::DatabaseSeconds), reserved, direction_hint];
-    let requires_finished_work = definition.is_some_and(|definition| definition.favours_undone_work());
-    let shortfall = |row: &Row| sweep.shortfalls.get(&row.setting).copied().filter(|_| requires_finished_work);
+    let reserved = (sweep.utilisation_counts_reserved && metric == "utilisation")
+        .then_some(Text::DatabaseReserved);
+    let annotations =
+        [label, (unit == Unit::Seconds).then_some(Text::DatabaseSeconds), reserved, direction_hint];
+    let requires_finished_work =
+        definition.is_some_and(|definition| definition.favours_undone_work());
+    let shortfall =
+        |row: &Row| sweep.shortfalls.get(&row.setting).copied().filter(|_| requires_finished_work);
     html! {
         <figure class="db-chart" data-testid={format!("chart-{}", truncate(metric))}>
             <figcaption>
@@ -49,7 +53,12 @@ pub fn chart(scene: &Scene, sweep: &Sweep, Comparison { metric, rows }: &Compari
 }
 
 /// Renders the table. `shortfall` returns the fraction of work that a row leaves unfinished, if that disqualifies it from winning.
-fn table(scene: &Scene, rows: &[Row], axis: &Axis, shortfall: &dyn Fn(&Row) -> Option<f64>) -> Html {
+fn table(
+    scene: &Scene,
+    rows: &[Row],
+    axis: &Axis,
+    shortfall: &dyn Fn(&Row) -> Option<f64>,
+) -> Html {
     let baseline = rows.first().map(|row| truncate(&row.baseline)).unwrap_or_default();
     let label = |(tick, label): &(f64, String)| html! { <text x={percent(axis, *tick)} y="13">{ label.replace('-', "−") }</text> };
     html! {
@@ -72,14 +81,15 @@ fn table(scene: &Scene, rows: &[Row], axis: &Axis, shortfall: &dyn Fn(&Row) -> O
 }
 
 fn table_row(scene: &Scene, row: &Row, axis: &Axis, shortfall: Option<f64>) -> Html {
-    let [mean, low, high] =
-        numbers(row.estimate).map(|value| value.filter(|value| value.is_finite()).map(|value| percent(axis, value)));
+    let [mean, low, high] = numbers(row.estimate)
+        .map(|value| value.filter(|value| value.is_finite()).map(|value| percent(axis, value)));
     let grid = |(tick, _): &(f64, String)| {
         let x = percent(axis, *tick);
         html! { <line x1={x.clone()} x2={x} y2="100%" /> }
     };
-    let format_estimate =
-        |estimate: Option<_>| estimate.map_or_else(|| "–".to_owned(), |_| spread(estimate).replace('-', "−"));
+    let format_estimate = |estimate: Option<_>| {
+        estimate.map_or_else(|| "–".to_owned(), |_| spread(estimate).replace('-', "−"))
+    };
     html! {
         <tr class={classes!(row.wins.then_some("db-winner"))}>
             <th scope="row">{ truncate(&row.setting) }</th>

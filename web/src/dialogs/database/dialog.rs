@@ -30,9 +30,11 @@ impl Component for Listing {
     type Properties = Scene;
 
     fn create(cx: &Context<Self>) -> Self {
-        let without_runs = cx.props().ui.database.as_ref().filter(|database| database.contents.runs.is_empty());
+        let without_runs =
+            cx.props().ui.database.as_ref().filter(|database| database.contents.runs.is_empty());
         Self {
-            expanded: without_runs.and_then(|database| database.contents.sweeps.keys().next_back().copied()),
+            expanded: without_runs
+                .and_then(|database| database.contents.sweeps.keys().next_back().copied()),
             metric_index: 0,
         }
     }
@@ -40,7 +42,10 @@ impl Component for Listing {
     fn update(&mut self, _: &Context<Self>, msg: Msg) -> bool {
         match msg {
             Msg::Toggle(number) => {
-                *self = Self { expanded: (self.expanded != Some(number)).then_some(number), metric_index: 0 }
+                *self = Self {
+                    expanded: (self.expanded != Some(number)).then_some(number),
+                    metric_index: 0,
+                }
             }
             Msg::Metric(index) => self.metric_index = index,
         }
@@ -99,7 +104,8 @@ impl Listing {
         let scene = cx.props();
         let design = &sweep.design;
         let is_expanded = self.expanded == Some(number);
-        let trials = scene.fill(Text::DatabaseTrials, &[&sweep.trials.to_string(), &design.trials().to_string()]);
+        let trials = scene
+            .fill(Text::DatabaseTrials, &[&sweep.trials.to_string(), &design.trials().to_string()]);
         html! {
             <li>
                 <button class="db-line" data-testid={format!("database-sweep-{number}")} aria-expanded={is_expanded.to_string()}
@@ -128,8 +134,10 @@ impl Listing {
             return html! { <p class="soft">{ scene.translate(Text::DatabaseNoResult) }</p> };
         };
         let is_long = comparisons.len() > 1 && comparisons.len() * chosen.rows.len() > ROWS_AT_ONCE;
-        let metric_options: Vec<_> =
-            comparisons.iter().map(|comparison| (comparison.metric.clone(), truncate(&comparison.metric))).collect();
+        let metric_options: Vec<_> = comparisons
+            .iter()
+            .map(|comparison| (comparison.metric.clone(), truncate(&comparison.metric)))
+            .collect();
         html! {
             <>
                 if is_long {

@@ -46,8 +46,10 @@ pub fn row(scene: &Scene, number: i64, run: &Run) -> Html {
 
 /// Returns the title of `run`, translated if it is a built-in scenario.
 fn title(lang: Lang, run: &Run) -> String {
-    let translated =
-        TITLES.iter().find(|(_, title)| *title == run.title).and_then(|(key, _)| scenario_title(lang, key));
+    let translated = TITLES
+        .iter()
+        .find(|(_, title)| *title == run.title)
+        .and_then(|(key, _)| scenario_title(lang, key));
     truncate(translated.unwrap_or(if run.title.is_empty() { &run.source } else { &run.title }))
 }
 
@@ -62,11 +64,18 @@ fn policies(lang: Lang, run: &Run) -> Option<[&'static str; 2]> {
 }
 
 fn expectations(lang: Lang, run: &Run) -> Html {
-    let unmet: Vec<_> =
-        run.claims.iter().filter(|(_, holds)| !holds).take(LISTED_MAX).map(|claim| truncate(&claim.0)).collect();
+    let unmet: Vec<_> = run
+        .claims
+        .iter()
+        .filter(|(_, holds)| !holds)
+        .take(LISTED_MAX)
+        .map(|claim| truncate(&claim.0))
+        .collect();
     match (run.claims.is_empty(), unmet.is_empty()) {
         (true, _) => html! {},
         (false, true) => html! { <span class="good">{ lang.translate(Text::DatabaseMet) }</span> },
-        (false, false) => html! { <span class="bad">{ lang.fill(Text::DatabaseUnmet, &[&lang.list(&unmet)]) }</span> },
+        (false, false) => {
+            html! { <span class="bad">{ lang.fill(Text::DatabaseUnmet, &[&lang.list(&unmet)]) }</span> }
+        }
     }
 }

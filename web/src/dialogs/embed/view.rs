@@ -34,18 +34,28 @@ impl EmbedDialog {
             option("start", Text::EmbedDialogStart),
         ];
         let visitor_default = option("own", Text::EmbedDialogOwn);
-        let themes =
-            [visitor_default.clone(), option("light", Text::EmbedDialogLight), option("dark", Text::EmbedDialogDark)];
-        let langs =
-            [visitor_default, ("en".to_owned(), "English".to_owned()), ("zh".to_owned(), "简体中文".to_owned())];
+        let themes = [
+            visitor_default.clone(),
+            option("light", Text::EmbedDialogLight),
+            option("dark", Text::EmbedDialogDark),
+        ];
+        let langs = [
+            visitor_default,
+            ("en".to_owned(), "English".to_owned()),
+            ("zh".to_owned(), "简体中文".to_owned()),
+        ];
         let panel = self.embed.panel.map_or("none", Tab::key);
         let theme = self.theme.map_or("own", Theme::key);
         let lang = self.lang.map_or("own", |lang| if lang == Lang::En { "en" } else { "zh" });
-        let on_panel = link
-            .callback(move |index: usize| Msg::Panel(index.checked_sub(1).and_then(|index| tabs.get(index).copied())));
-        let on_theme =
-            link.callback(|index: usize| Msg::Theme([None, Some(Theme::Light), Some(Theme::Dark)][index.min(2)]));
-        let on_lang = link.callback(|index: usize| Msg::Lang([None, Some(Lang::En), Some(Lang::Zh)][index.min(2)]));
+        let on_panel = link.callback(move |index: usize| {
+            Msg::Panel(index.checked_sub(1).and_then(|index| tabs.get(index).copied()))
+        });
+        let on_theme = link.callback(|index: usize| {
+            Msg::Theme([None, Some(Theme::Light), Some(Theme::Dark)][index.min(2)])
+        });
+        let on_lang = link.callback(|index: usize| {
+            Msg::Lang([None, Some(Lang::En), Some(Lang::Zh)][index.min(2)])
+        });
         let is_interactive = self.form != SnippetForm::Picture;
         html! {
             <>
@@ -85,7 +95,13 @@ impl EmbedDialog {
         let scene = cx.props();
         let onchange = filter_callback(&cx.link().callback(Msg::Height), |event: Event| {
             let input = event.target_dyn_into::<HtmlInputElement>()?;
-            Some(input.value().parse().ok().map(|height: u32| height.clamp(*HEIGHTS.start(), *HEIGHTS.end())))
+            Some(
+                input
+                    .value()
+                    .parse()
+                    .ok()
+                    .map(|height: u32| height.clamp(*HEIGHTS.start(), *HEIGHTS.end())),
+            )
         });
         html! {
             <label>
@@ -111,7 +127,9 @@ impl EmbedDialog {
                     location.key().to_owned(),
                     match location {
                         PictureLocation::Site => scene.translate(Text::EmbedDialogSite).to_owned(),
-                        PictureLocation::Inline => scene.fill(Text::EmbedDialogInline, &[&format_bytes(picture)]),
+                        PictureLocation::Inline => {
+                            scene.fill(Text::EmbedDialogInline, &[&format_bytes(picture)])
+                        }
                         PictureLocation::File => scene.translate(Text::EmbedDialogFile).to_owned(),
                     },
                 )
@@ -145,7 +163,8 @@ impl EmbedDialog {
     /// Renders the section for downloading everything as one offline HTML file.
     pub(super) fn offline(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
-        let size_label = self.sizes.map(|sizes| format!(" ({})", format_bytes(sizes.offline as usize)));
+        let size_label =
+            self.sizes.map(|sizes| format!(" ({})", format_bytes(sizes.offline as usize)));
         let disabled = self.svg.is_none() || self.is_fetching_template;
         html! {
             <section class="quote-offline" aria-label={scene.translate(Text::EmbedDialogOffline)}>
@@ -165,8 +184,10 @@ impl EmbedDialog {
         let link = cx.link();
         let width = |width: Option<u32>| {
             let pressed = self.width == width;
-            let label =
-                width.map_or_else(|| scene.translate(Text::EmbedDialogFull).to_owned(), |width| width.to_string());
+            let label = width.map_or_else(
+                || scene.translate(Text::EmbedDialogFull).to_owned(),
+                |width| width.to_string(),
+            );
             html! {
                 <button class={classes!("plain", pressed.then_some("pressed"))} aria-pressed={pressed.to_string()}
                     data-testid={format!("embed-width-{}", width.unwrap_or(0))} onclick={link.callback(move |_| Msg::Width(width))}>{ label }</button>
@@ -204,12 +225,16 @@ impl EmbedDialog {
 
     fn picture(&self, scene: &Scene) -> Html {
         match (&self.problem, &self.svg) {
-            (Some(error), _) => html! { <p class="bad" role="alert">{ scene.fill(Text::ExportFailed, &[error]) }</p> },
+            (Some(error), _) => {
+                html! { <p class="bad" role="alert">{ scene.fill(Text::ExportFailed, &[error]) }</p> }
+            }
             (None, Some(_)) if self.location() == PictureLocation::Site => {
                 html! { <img src={self.picture_url()} alt={self.title.clone()} /> }
             }
             (None, Some(svg)) => html! { <img src={data_url(svg)} alt={self.title.clone()} /> },
-            (None, None) => html! { <p class="soft" role="status">{ scene.translate(Text::ExportDrawing) }</p> },
+            (None, None) => {
+                html! { <p class="soft" role="status">{ scene.translate(Text::ExportDrawing) }</p> }
+            }
         }
     }
 
@@ -225,7 +250,8 @@ impl EmbedDialog {
                 <div><dt>{ scene.translate(label) }</dt><dd data-testid={id}>{ value }</dd></div>
             }
         };
-        let characters = |count: usize| scene.fill(Text::EmbedDialogCharacters, &[&count.to_string()]);
+        let characters =
+            |count: usize| scene.fill(Text::EmbedDialogCharacters, &[&count.to_string()]);
         let download_sizes = self.sizes.filter(|_| self.form != SnippetForm::Picture).map(|sizes| {
             let picture_bytes =
                 self.svg.as_ref().filter(|_| self.location() != PictureLocation::Inline).map_or(0, |svg| svg.len());

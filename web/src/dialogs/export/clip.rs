@@ -82,7 +82,15 @@ impl Component for Clip {
         let default_span = Duration::from_secs(DEFAULT_SECS.into()).0;
         let from = Time(session.now().0.saturating_sub(default_span) / 1_000 * 1_000);
         let to = Time(from.0 + default_span).min(end);
-        Self { from, to, end, length_secs: DEFAULT_SECS, width: WIDTHS[0], job: None, problem: None }
+        Self {
+            from,
+            to,
+            end,
+            length_secs: DEFAULT_SECS,
+            width: WIDTHS[0],
+            job: None,
+            problem: None,
+        }
     }
 
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
@@ -119,7 +127,8 @@ impl Component for Clip {
         // The button that was pressed becomes the one that cancels, so the focus stays where it is.
         let button = |(extension, label): (&'static str, Text)| {
             let cancels = self.job.as_ref().is_some_and(|job| job.extension == extension);
-            let onclick = link.callback(move |_| if cancels { Msg::Cancel } else { Msg::Save(extension) });
+            let onclick =
+                link.callback(move |_| if cancels { Msg::Cancel } else { Msg::Save(extension) });
             html! {
                 <button class="plain boxed" data-testid={format!("save-{extension}")} disabled={self.job.is_some() && !cancels} {onclick}>
                     { scene.translate(if cancels { Text::ClipCancel } else { label }) }
@@ -157,7 +166,11 @@ impl Clip {
         }
         // A link cannot be followed in a video.
         let request = ExportRequest { width: self.width, link: None, ..cx.props().request.clone() };
-        let name = format!("switchyard-{}-{}.{extension}", request.what, format_time(self.from).replace(':', "-"));
+        let name = format!(
+            "switchyard-{}-{}.{extension}",
+            request.what,
+            format_time(self.from).replace(':', "-")
+        );
         let count = self.length_secs * FRAME_RATE;
         let job = Job::Frames { order: request, moments: frame_times(self.from, self.to, count) };
         let background = Some(BackgroundWorker::start(&job, &cx.link().callback(Msg::FromWorker))?);
@@ -195,14 +208,22 @@ impl Clip {
 /// Returns `count` evenly spaced times from `from` to `to` inclusive, in microseconds.
 fn frame_times(from: Time, to: Time, count: u32) -> Vec<u64> {
     let span = (to.0 - from.0) as f64;
-    (0..count).map(|index| from.0 + (span * f64::from(index) / f64::from(count - 1)).round() as u64).collect()
+    (0..count)
+        .map(|index| from.0 + (span * f64::from(index) / f64::from(count - 1)).round() as u64)
+        .collect()
 }
 
 /// Encodes the frames one by one and downloads the file. Stops early if the owner of `alive` is dropped.
-async fn save(encoder: Option<Promise>, name: &str, alive: &Weak<()>, callback: &Callback<Msg>) -> Result<(), JsValue> {
+async fn save(
+    encoder: Option<Promise>,
+    name: &str,
+    alive: &Weak<()>,
+    callback: &Callback<Msg>,
+) -> Result<(), JsValue> {
     let encoder = encoder.ok_or_else(|| js_sys::Error::new("header.js is not loaded"))?;
     let step: Function = JsFuture::from(encoder).await?.unchecked_into();
-    let call_encoder = |command: &str| step.call2(&JsValue::UNDEFINED, &command.into(), &JsValue::UNDEFINED);
+    let call_encoder =
+        |command: &str| step.call2(&JsValue::UNDEFINED, &command.into(), &JsValue::UNDEFINED);
     loop {
         let answer = JsFuture::from(call_encoder("next")?.unchecked_into::<Promise>()).await?;
         if alive.strong_count() == 0 {
@@ -216,7 +237,13 @@ async fn save(encoder: Option<Promise>, name: &str, alive: &Weak<()>, callback: 
 }
 
 /// Renders an input for a simulated time in seconds. Invalid values are ignored.
-fn time_field(scene: &Scene, label: Text, id: &'static str, at: Time, set: &Callback<Time>) -> Html {
+fn time_field(
+    scene: &Scene,
+    label: Text,
+    id: &'static str,
+    at: Time,
+    set: &Callback<Time>,
+) -> Html {
     let onchange = filter_callback(set, |event: Event| {
         let secs = event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()?;
         Some(Time(Duration::from_secs_f64(secs)?.0))

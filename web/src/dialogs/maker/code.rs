@@ -57,11 +57,14 @@ impl CodeExercise {
         let measure = measures(self.role).get(bound.measure)?;
         let max = bound.max.to_string();
         let rival = bound.rival.and_then(|index| reference_policies(self.role).get(index).copied());
-        let describe = |lang: Lang| match rival.map(|key| ScheduleAuthor::Builtin(key).name(self.role, lang)) {
-            Some(name) => lang.fill(Text::MakeFactorSaid, &[lang.translate(measure.label), &max, name]),
-            None if measure.is_time => {
-                lang.fill(Text::MakeBoundSaid, &[lang.translate(measure.label), &format!("{max} s")])
+        let describe = |lang: Lang| match rival
+            .map(|key| ScheduleAuthor::Builtin(key).name(self.role, lang))
+        {
+            Some(name) => {
+                lang.fill(Text::MakeFactorSaid, &[lang.translate(measure.label), &max, name])
             }
+            None if measure.is_time => lang
+                .fill(Text::MakeBoundSaid, &[lang.translate(measure.label), &format!("{max} s")]),
             None => lang.fill(Text::MakeBoundSaid, &[lang.translate(measure.label), &max]),
         };
         let mut test = Test::default();

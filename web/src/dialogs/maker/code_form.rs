@@ -39,14 +39,24 @@ fn numbered<'a>(names: impl Iterator<Item = &'a str>) -> Vec<(String, String)> {
 pub fn fields(cx: &Context<ExerciseMaker>, code: &CodeExercise, roles: &[Role]) -> Html {
     let scene = cx.props();
     let all_roles = roles.to_vec();
-    let names: Vec<_> =
-        roles.iter().map(|role| (role.key().to_owned(), scene.translate(role_texts(*role)[0]).to_owned())).collect();
-    let choose = edit_callback(cx, edit_code(move |code, index: usize| *code = CodeExercise::new(all_roles[index])));
+    let names: Vec<_> = roles
+        .iter()
+        .map(|role| (role.key().to_owned(), scene.translate(role_texts(*role)[0]).to_owned()))
+        .collect();
+    let choose = edit_callback(
+        cx,
+        edit_code(move |code, index: usize| *code = CodeExercise::new(all_roles[index])),
+    );
     let seeds = text_callback(
         cx,
-        edit_code(|code, text: String| code.seeds = text.parse().unwrap_or(code.seeds).clamp(1, SEEDS_MAX)),
+        edit_code(|code, text: String| {
+            code.seeds = text.parse().unwrap_or(code.seeds).clamp(1, SEEDS_MAX)
+        }),
     );
-    let add = edit_callback(cx, edit_code(|code, _| code.bounds.extend(CodeExercise::new(code.role).bounds)));
+    let add = edit_callback(
+        cx,
+        edit_code(|code, _| code.bounds.extend(CodeExercise::new(code.role).bounds)),
+    );
     html! {
         <>
             <ol class="maker-lines"><li>
@@ -71,15 +81,22 @@ pub fn fields(cx: &Context<ExerciseMaker>, code: &CodeExercise, roles: &[Role]) 
 fn test_row(cx: &Context<ExerciseMaker>, code: &CodeExercise, index: usize, bound: &Bound) -> Html {
     let scene = cx.props();
     let role = code.role;
-    let metric_options = numbered(measures(role).iter().map(|measure| scene.translate(measure.label)));
-    let rivals = reference_policies(role).iter().map(|key| ScheduleAuthor::Builtin(key).name(role, scene.ui.lang));
+    let metric_options =
+        numbered(measures(role).iter().map(|measure| scene.translate(measure.label)));
+    let rivals = reference_policies(role)
+        .iter()
+        .map(|key| ScheduleAuthor::Builtin(key).name(role, scene.ui.lang));
     let rivals = numbered([scene.translate(Text::MakeNoReference)].into_iter().chain(rivals));
     let measure = edit_callback(cx, edit_bound(index, |bound, chosen| bound.measure = chosen));
-    let rival = edit_callback(cx, edit_bound(index, |bound, chosen: usize| bound.rival = chosen.checked_sub(1)));
+    let rival = edit_callback(
+        cx,
+        edit_bound(index, |bound, chosen: usize| bound.rival = chosen.checked_sub(1)),
+    );
     let max = text_callback(
         cx,
         edit_bound(index, |bound, text: String| {
-            bound.max = text.parse().ok().filter(|max| (0.0..=1e9).contains(max)).unwrap_or(bound.max);
+            bound.max =
+                text.parse().ok().filter(|max| (0.0..=1e9).contains(max)).unwrap_or(bound.max);
         }),
     );
     let remove = edit_callback(
@@ -91,7 +108,10 @@ fn test_row(cx: &Context<ExerciseMaker>, code: &CodeExercise, index: usize, boun
             browser::focus("make-test");
         }),
     );
-    let name = scene.fill(Text::MakeRemove, &[metric_options.get(bound.measure).map_or("", |option| &option.1)]);
+    let name = scene.fill(
+        Text::MakeRemove,
+        &[metric_options.get(bound.measure).map_or("", |option| &option.1)],
+    );
     // A `<select>` ignores `selected` once the user has changed it, so the key recreates the rows when one is added or removed.
     html! {
         <li key={format!("{}/{index}/{}", role.key(), code.bounds.len())} data-testid="make-line">

@@ -56,7 +56,8 @@ impl CapturedRun {
         let end = scenario.until.map(|_| session.until());
         Self {
             title,
-            scenario: serde_json::to_value(session.config()).expect("scenarios have text keys and finite numbers"),
+            scenario: serde_json::to_value(session.config())
+                .expect("scenarios have text keys and finite numbers"),
             inputs: session.inputs().to_vec(),
             now,
             until: end.unwrap_or(Time(now.0.next_multiple_of(1_000_000) + EXTRA_RUN_US)),
@@ -149,11 +150,15 @@ impl Draft {
         }
         let assignment = Assignment::new(file).map_err(|detail| lang.translate_error(&detail))?;
         let exercise = assignment.exercise();
-        let solves = |inputs: &[Step]| assignment.grade(inputs).is_ok_and(|grade| grade.is_solved(exercise));
+        let solves =
+            |inputs: &[Step]| assignment.grade(inputs).is_ok_and(|grade| grade.is_solved(exercise));
         let solvability = match assignment.answer() {
             Some((index, at)) => Solvability::Answer(index, at),
             None if solves(&[]) => Solvability::SolvedWithoutInput,
-            None if !self.keeps_inputs && !self.run.inputs.is_empty() && solves(&self.run.inputs) => {
+            None if !self.keeps_inputs
+                && !self.run.inputs.is_empty()
+                && solves(&self.run.inputs) =>
+            {
                 Solvability::Solved
             }
             None => Solvability::Untried,
@@ -161,18 +166,28 @@ impl Draft {
         Ok((assignment, solvability))
     }
 
-    fn build_code_exercise(&self, code: &CodeExercise, lang: Lang) -> Result<(Assignment, Solvability), String> {
+    fn build_code_exercise(
+        &self,
+        code: &CodeExercise,
+        lang: Lang,
+    ) -> Result<(Assignment, Solvability), String> {
         let missing_test_error = || lang.translate(Text::MakeNeedsTest).to_owned();
-        let scenario = self.run.parsed().filter(|_| !code.bounds.is_empty()).ok_or_else(missing_test_error)?;
+        let scenario =
+            self.run.parsed().filter(|_| !code.bounds.is_empty()).ok_or_else(missing_test_error)?;
         let mut file = self.base_file(Text::MakeUsualCode);
         code.fill(&mut file, &scenario);
         let assignment = Assignment::new(file).map_err(|detail| lang.translate_error(&detail))?;
         let coding = assignment.coding().ok_or_else(missing_test_error)?;
         // Use one judge per seed, so that a script is rejected at the first seed that it fails.
-        let judges: Vec<_> = coding.seeds().into_iter().map(|seed| Judge::new(coding, &[seed])).collect();
-        let passes = |script: &Script| judges.iter().flat_map(|judge| judge.judge(script)).all(|judged| judged.passed);
-        let solvability = match (coding.trivial_scripts().into_iter().find(passes), scenario.policies.script(code.role))
-        {
+        let judges: Vec<_> =
+            coding.seeds().into_iter().map(|seed| Judge::new(coding, &[seed])).collect();
+        let passes = |script: &Script| {
+            judges.iter().flat_map(|judge| judge.judge(script)).all(|judged| judged.passed)
+        };
+        let solvability = match (
+            coding.trivial_scripts().into_iter().find(passes),
+            scenario.policies.script(code.role),
+        ) {
             (Some(trivial), _) if trivial == coding.start() => Solvability::SolvedWithoutInput,
             (Some(trivial), _) => Solvability::Trivial(trivial.source().to_owned()),
             (None, Some(teacher_script)) if passes(teacher_script) => Solvability::Solved,
@@ -185,19 +200,34 @@ impl Draft {
     fn base_file(&self, default_task: Text) -> ExerciseFile {
         let mut file = ExerciseFile::default();
         file.title = self.title.trim().into();
-        file.task =
-            if self.task.trim().is_empty() { fill_bilingual(default_task, "") } else { self.task.trim().into() };
+        file.task = if self.task.trim().is_empty() {
+            fill_bilingual(default_task, "")
+        } else {
+            self.task.trim().into()
+        };
         file.scenario = self.scenario();
         if !self.is_prediction {
-            file.hints = self.hints.lines().map(str::trim).filter(|hint| !hint.is_empty()).map(Words::from).collect();
+            file.hints = self
+                .hints
+                .lines()
+                .map(str::trim)
+                .filter(|hint| !hint.is_empty())
+                .map(Words::from)
+                .collect();
         }
         file
     }
 
     fn file(&self) -> ExerciseFile {
         let filled_rows = || self.goal_rows().iter().filter(|row| !row.goal.when.trim().is_empty());
-        let goals_of_kind = |kind| filled_rows().filter(|row| row.kind == kind).map(|row| row.goal.clone()).collect();
-        let mut file = self.base_file(if self.is_prediction { Text::MakeUsualQuestion } else { Text::MakeUsualTask });
+        let goals_of_kind = |kind| {
+            filled_rows().filter(|row| row.kind == kind).map(|row| row.goal.clone()).collect()
+        };
+        let mut file = self.base_file(if self.is_prediction {
+            Text::MakeUsualQuestion
+        } else {
+            Text::MakeUsualTask
+        });
         if self.is_prediction {
             file.at = self.run.now;
             file.choices = filled_rows().map(|row| row.goal.clone()).collect();
@@ -213,8 +243,11 @@ impl Draft {
 
     /// Returns the exercise's scenario. A prediction keeps all inputs of the captured run, whereas an exercise may leave them to the student.
     fn scenario(&self) -> Value {
-        let mut script =
-            if self.drops_script && !self.is_prediction { Vec::new() } else { self.run.scenario_inputs().to_vec() };
+        let mut script = if self.drops_script && !self.is_prediction {
+            Vec::new()
+        } else {
+            self.run.scenario_inputs().to_vec()
+        };
         if self.keeps_inputs || self.is_prediction {
             script.extend(self.run.inputs.iter().map(|step| json!(step)));
         }
@@ -244,8 +277,13 @@ mod tests {
     }
 
     fn without_leader(session: &Session) -> Draft {
-        let goals = vec![goal_row("no leader and control.offices >= 1"), goal_row("exactly 1 leader")];
-        Draft { goals, may: vec!["crash".to_owned()], ..Draft::new(CapturedRun::from_session(session, String::new())) }
+        let goals =
+            vec![goal_row("no leader and control.offices >= 1"), goal_row("exactly 1 leader")];
+        Draft {
+            goals,
+            may: vec!["crash".to_owned()],
+            ..Draft::new(CapturedRun::from_session(session, String::new()))
+        }
     }
 
     #[test]
@@ -253,17 +291,27 @@ mod tests {
         let solvability = |draft: &Draft| draft.build(Lang::En).unwrap().1;
         let mut session = leader_crash(Time(3_000_000));
         let scripted = without_leader(&session);
-        assert_eq!(solvability(&scripted), Solvability::SolvedWithoutInput, "the script crashes the leader");
+        assert_eq!(
+            solvability(&scripted),
+            Solvability::SolvedWithoutInput,
+            "the script crashes the leader"
+        );
         assert_eq!(solvability(&Draft { drops_script: true, ..scripted }), Solvability::Untried);
         session.act(Input::Crash("n3".to_owned())).unwrap();
         let acted = Draft { drops_script: true, ..without_leader(&session) };
         assert_eq!(solvability(&acted), Solvability::Solved);
-        assert_eq!(solvability(&Draft { keeps_inputs: true, ..acted }), Solvability::SolvedWithoutInput);
+        assert_eq!(
+            solvability(&Draft { keeps_inputs: true, ..acted }),
+            Solvability::SolvedWithoutInput
+        );
     }
 
     #[test]
     fn form_link_and_file_hold_the_same_exercise() {
-        let draft = Draft { hints: "a: b\n\n第二".to_owned(), ..without_leader(&leader_crash(Time::ZERO)) };
+        let draft = Draft {
+            hints: "a: b\n\n第二".to_owned(),
+            ..without_leader(&leader_crash(Time::ZERO))
+        };
         assert_eq!(from_text::<Draft>(&serde_json::to_string(&draft).unwrap()).unwrap(), draft);
         let (assignment, _) = draft.build(Lang::En).unwrap();
         let yaml = to_yaml(assignment.file());
@@ -279,7 +327,8 @@ mod tests {
     #[test]
     fn prediction_answer_depends_on_capture_time() {
         let answer = |seconds: u64| {
-            let run = CapturedRun::from_session(&leader_crash(Time(seconds * 1_000_000)), String::new());
+            let run =
+                CapturedRun::from_session(&leader_crash(Time(seconds * 1_000_000)), String::new());
             let choices = vec![goal_row("n2 is down"), goal_row("n3 is down")];
             Draft { is_prediction: true, choices, ..Draft::new(run) }
                 .build(Lang::En)
@@ -296,13 +345,18 @@ mod tests {
         let role = switchyard::script::Role::Queue;
         let build = |key: &str, max: f64| {
             let script = Script::new(&format!("fn key(task, now) {{ {key} }}"));
-            let session =
-                Session::new(switchyard_picture::script::sample_scenario(role).0.scripted(role, script)).unwrap();
+            let session = Session::new(
+                switchyard_picture::script::sample_scenario(role).0.scripted(role, script),
+            )
+            .unwrap();
             let mut code = CodeExercise::new(role);
             code.bounds[0].max = max;
-            Draft { code: Some(code), ..Draft::new(CapturedRun::from_session(&session, String::new())) }
-                .build(Lang::En)
-                .unwrap()
+            Draft {
+                code: Some(code),
+                ..Draft::new(CapturedRun::from_session(&session, String::new()))
+            }
+            .build(Lang::En)
+            .unwrap()
         };
         let (assignment, solvability) = build("task.work", 1.0);
         assert_eq!(
@@ -319,20 +373,27 @@ mod tests {
     fn trivial_passing_script_is_reported() {
         switchyard_script::install();
         let role = switchyard::script::Role::Queue;
-        let mut code = CodeExercise { start: "fn key(task, now) { -task.work }".to_owned(), ..CodeExercise::new(role) };
+        let mut code = CodeExercise {
+            start: "fn key(task, now) { -task.work }".to_owned(),
+            ..CodeExercise::new(role)
+        };
         code.bounds[0].rival = Some(0);
         code.bounds[0].max = 1.0;
         let run = CapturedRun::from_session(
             &Session::new(switchyard_picture::script::sample_scenario(role).0).unwrap(),
             String::new(),
         );
-        let (_, solvability) = Draft { code: Some(code), ..Draft::new(run) }.build(Lang::En).unwrap();
+        let (_, solvability) =
+            Draft { code: Some(code), ..Draft::new(run) }.build(Lang::En).unwrap();
         assert_eq!(solvability, Solvability::Trivial("fn key(task, now) { 0 }".to_owned()));
     }
 
     #[test]
     fn invalid_condition_is_reported() {
-        let draft = Draft { goals: vec![goal_row("n9 leads")], ..without_leader(&leader_crash(Time::ZERO)) };
+        let draft = Draft {
+            goals: vec![goal_row("n9 leads")],
+            ..without_leader(&leader_crash(Time::ZERO))
+        };
         assert!(draft.build(Lang::En).unwrap_err().contains("there is no node \"n9\""));
     }
 }

@@ -39,7 +39,9 @@ pub fn text_callback(
     edit_callback(cx, edit).reform(|event: Event| {
         let input_value = event.target_dyn_into::<HtmlInputElement>().map(|field| field.value());
         input_value
-            .or_else(|| event.target_dyn_into::<HtmlTextAreaElement>().map(|textarea| textarea.value()))
+            .or_else(|| {
+                event.target_dyn_into::<HtmlTextAreaElement>().map(|textarea| textarea.value())
+            })
             .unwrap_or_default()
     })
 }
@@ -61,9 +63,12 @@ impl ExerciseMaker {
         let mode = |is_prediction: bool, role: Option<Role>, text: Text, id: &'static str| {
             let onclick = edit_callback(cx, move |draft, _| {
                 draft.is_prediction = is_prediction;
-                draft.code = role.map(|role| draft.code.take().unwrap_or_else(|| CodeExercise::new(role)));
+                draft.code =
+                    role.map(|role| draft.code.take().unwrap_or_else(|| CodeExercise::new(role)));
             });
-            let pressed = (draft.is_prediction == is_prediction && draft.code.is_some() == role.is_some()).to_string();
+            let pressed = (draft.is_prediction == is_prediction
+                && draft.code.is_some() == role.is_some())
+            .to_string();
             html! { <button class="plain boxed" data-testid={id} aria-pressed={pressed} {onclick}>{ scene.translate(text) }</button> }
         };
         let textarea = |text: Text, id: &'static str, value: &str, onchange: Callback<Event>| {
@@ -94,10 +99,13 @@ impl ExerciseMaker {
         let scene = cx.props();
         let draft = &self.draft;
         let run = &draft.run;
-        let prediction_title =
-            draft.is_prediction.then(|| scene.fill(Text::MakeAskedAt, &[&run.title, &format_time(run.now)]));
+        let prediction_title = draft
+            .is_prediction
+            .then(|| scene.fill(Text::MakeAskedAt, &[&run.title, &format_time(run.now)]));
         let until = text_callback(cx, |draft, text| {
-            if let Some(seconds) = text.parse::<f64>().ok().filter(|seconds| (0.001..=1e6).contains(seconds)) {
+            if let Some(seconds) =
+                text.parse::<f64>().ok().filter(|seconds| (0.001..=1e6).contains(seconds))
+            {
                 draft.run.until = Time((seconds * 1e6).round() as u64);
             }
         });
@@ -131,10 +139,17 @@ impl ExerciseMaker {
                 draft.may.retain(|entry| entry != name);
                 draft.may.extend(is_allowed.then(|| name.to_owned()));
             });
-            Some(checkbox(scene, label(name)?, format!("may-{name}"), draft.may.iter().any(|entry| entry == name), set))
+            Some(checkbox(
+                scene,
+                label(name)?,
+                format!("may-{name}"),
+                draft.may.iter().any(|entry| entry == name),
+                set,
+            ))
         };
-        let on_inputs_max =
-            text_callback(cx, |draft, text| draft.inputs_max = text.parse().unwrap_or(draft.inputs_max).max(1));
+        let on_inputs_max = text_callback(cx, |draft, text| {
+            draft.inputs_max = text.parse().unwrap_or(draft.inputs_max).max(1)
+        });
         html! {
             <fieldset data-testid="make-may">
                 <legend>{ scene.translate(Text::MakeMay) }</legend>
@@ -151,7 +166,8 @@ impl ExerciseMaker {
         let add_button = |row: &GoalRow, label: &str| {
             let id = format!("offer-{}", row.goal.when.replace(' ', "-"));
             let row = row.clone();
-            let onclick = edit_callback(cx, move |draft, _| draft.goal_rows_mut().push(row.clone()));
+            let onclick =
+                edit_callback(cx, move |draft, _| draft.goal_rows_mut().push(row.clone()));
             html! { <button class="plain boxed" data-testid={id} {onclick}>{ label }</button> }
         };
         html! {
@@ -171,9 +187,13 @@ impl ExerciseMaker {
         let scene = cx.props();
         let kinds = KINDS.map(|(_, key, text)| (key.to_owned(), scene.translate(text).to_owned()));
         let kind = KINDS.iter().find(|(kind, ..)| *kind == row.kind).map_or("", |(_, key, _)| key);
-        let choose = edit_callback(cx, edit_row(index, |row, chosen: usize| row.kind = KINDS[chosen].0));
+        let choose =
+            edit_callback(cx, edit_row(index, |row, chosen: usize| row.kind = KINDS[chosen].0));
         let on_condition = text_callback(cx, edit_row(index, |row, text| row.goal.when = text));
-        let on_description = text_callback(cx, edit_row(index, |row, text: String| row.goal.say = text.trim().into()));
+        let on_description = text_callback(
+            cx,
+            edit_row(index, |row, text: String| row.goal.say = text.trim().into()),
+        );
         let remove = edit_callback(cx, move |draft, _| {
             if index < draft.goal_rows().len() {
                 draft.goal_rows_mut().remove(index);

@@ -38,7 +38,12 @@ pub fn conditions(names: &Names<'_>) -> Vec<GoalRow> {
     }
     if let Some(name) = names.workers.first() {
         rows.extend([
-            row(GoalKind::Reach, &format!("queue of {} >= 10", quoted(name)), Text::OfferQueue, name),
+            row(
+                GoalKind::Reach,
+                &format!("queue of {} >= 10", quoted(name)),
+                Text::OfferQueue,
+                name,
+            ),
             row(GoalKind::Reach, &format!("{} is idle", quoted(name)), Text::OfferIdle, name),
             row(GoalKind::Reach, "tally.requeued >= 1", Text::OfferRequeued, ""),
             row(GoalKind::Reach, "tally.fenced >= 1", Text::OfferFenced, ""),
@@ -67,7 +72,8 @@ mod tests {
             let scenario = builtin::scenario(key).unwrap();
             let names = scenario.names();
             for GoalRow { goal, .. } in conditions(&names) {
-                let checked = Predicate::parse(&goal.when).and_then(|predicate| predicate.check(&names));
+                let checked =
+                    Predicate::parse(&goal.when).and_then(|predicate| predicate.check(&names));
                 assert_eq!(checked, Ok(()), "{key}: {}", goal.when);
             }
         }

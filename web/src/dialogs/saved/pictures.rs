@@ -38,8 +38,11 @@ pub struct Pictures {
 impl Pictures {
     /// Queues those of `entries` that have no thumbnail yet.
     pub fn enqueue(&mut self, entries: &[SavedRun], callback: &Callback<PictureMsg>) {
-        let missing =
-            entries.iter().take(PICTURES_MAX).map(|entry| &entry.id).filter(|id| !self.cache.contains_key(*id));
+        let missing = entries
+            .iter()
+            .take(PICTURES_MAX)
+            .map(|entry| &entry.id)
+            .filter(|id| !self.cache.contains_key(*id));
         self.waiting = missing.cloned().collect();
         if self.current.is_none() {
             self.next(callback);
@@ -51,15 +54,24 @@ impl Pictures {
         self.current = self.waiting.pop_front();
         if let Some(id) = self.current.clone() {
             let callback = callback.clone();
-            spawn_local(async move { callback.emit(PictureMsg::Link(store::link(&id).await.ok())) });
+            spawn_local(
+                async move { callback.emit(PictureMsg::Link(store::link(&id).await.ok())) },
+            );
         }
     }
 
     /// Handles the result of a drawing step. Returns whether the dialog must be rendered again.
-    pub fn on_drawn(&mut self, message: PictureMsg, scene: &Scene, callback: &Callback<PictureMsg>) -> bool {
+    pub fn on_drawn(
+        &mut self,
+        message: PictureMsg,
+        scene: &Scene,
+        callback: &Callback<PictureMsg>,
+    ) -> bool {
         let picture = match message {
             PictureMsg::Link(Some(run)) if self.request(&run, scene, callback) => return false,
-            PictureMsg::FromWorker(WorkerMessage::Written(svg)) => Some(save::data_url(&svg).into()),
+            PictureMsg::FromWorker(WorkerMessage::Written(svg)) => {
+                Some(save::data_url(&svg).into())
+            }
             PictureMsg::FromWorker(WorkerMessage::Failed(_)) => {
                 // A failed worker may have terminated, so let the next run start a new one.
                 self.background = None;
@@ -90,7 +102,12 @@ impl Pictures {
             caption: false,
             link: None,
         });
-        BackgroundWorker::start_or_send(&mut self.background, &job, &callback.reform(PictureMsg::FromWorker)).is_ok()
+        BackgroundWorker::start_or_send(
+            &mut self.background,
+            &job,
+            &callback.reform(PictureMsg::FromWorker),
+        )
+        .is_ok()
     }
 
     /// Renders the thumbnail of the run `id`, or an empty placeholder.

@@ -50,14 +50,22 @@ impl Form<'_> {
     }
 
     /// Renders a text field for the scenario value at `path`. Clearing the field sets the value to `default`.
-    pub(super) fn path_input(self, path: &str, value: String, (default, hint): (&'static str, &str)) -> Html {
+    pub(super) fn path_input(
+        self,
+        path: &str,
+        value: String,
+        (default, hint): (&'static str, &str),
+    ) -> Html {
         let target = path.to_owned();
-        let edit = move |text: &str| Some(Edit::typed(&target, if text.trim().is_empty() { default } else { text }));
+        let edit = move |text: &str| {
+            Some(Edit::typed(&target, if text.trim().is_empty() { default } else { text }))
+        };
         self.input(path, value, hint, Box::new(edit))
     }
 
     pub(super) fn field(self, label: Text, path: &str, default: &'static str) -> Html {
-        let hint = if default.is_empty() { self.scene.translate(Text::BuildNoLimit) } else { default };
+        let hint =
+            if default.is_empty() { self.scene.translate(Text::BuildNoLimit) } else { default };
         self.row(label, self.path_input(path, self.system.text(path), (default, hint)))
     }
 
@@ -78,8 +86,9 @@ impl Form<'_> {
         };
         let decrement = button(-1.0, Text::BuildLess, "−", "less");
         let increment = button(1.0, Text::BuildPlus, "+", "more");
-        let parse =
-            Box::new(move |text: &str| text.trim().parse().ok().filter(|number: &f64| number.is_finite()).map(&edit));
+        let parse = Box::new(move |text: &str| {
+            text.trim().parse().ok().filter(|number: &f64| number.is_finite()).map(&edit)
+        });
         html! {
             <div class="builder-row">
                 <span aria-hidden="true">{ label }</span>
@@ -92,7 +101,8 @@ impl Form<'_> {
 
     /// Renders a `<select>` that applies the edit of the chosen option.
     pub(super) fn select(self, id: &str, choices: &[Choice]) -> Html {
-        let edits: Vec<_> = choices.iter().map(|(value, _, edit)| ((*value).to_owned(), edit.clone())).collect();
+        let edits: Vec<_> =
+            choices.iter().map(|(value, _, edit)| ((*value).to_owned(), edit.clone())).collect();
         let onchange = filter_callback(&self.emit(), move |event: Event| {
             let chosen = browser::selected_value(&event)?;
             edits.iter().find(|(value, _)| *value == chosen)?.1.clone()
@@ -123,7 +133,9 @@ impl Form<'_> {
     /// Renders the selector for a probability distribution, and its parameters.
     pub(super) fn shape(self, label: Text, id: &str, shape: Option<Shape>) -> Html {
         let (Some(shape), lang) = (shape, self.scene.ui.lang) else { return html! {} };
-        let param = |(label, path, text): (&str, String, String)| row(label, self.path_input(&path, text, ("", "")));
+        let param = |(label, path, text): (&str, String, String)| {
+            row(label, self.path_input(&path, text, ("", "")))
+        };
         html! { <>{ self.row(label, self.select(id, &shape.choices(lang))) }<>{ for shape.params(lang).into_iter().map(param) }</></> }
     }
 }
@@ -148,7 +160,9 @@ pub(super) fn policy_rows<F: Family>(
     };
     let param = |(param, (_, value)): (&'static Param, &(&str, Value))| {
         let current = view.clone();
-        let emit = filter_callback(&form.emit(), move |value| with_param(&current, param.key, value).map(set));
+        let emit = filter_callback(&form.emit(), move |value| {
+            with_param(&current, param.key, value).map(set)
+        });
         row(&param_name(lang, view.key, param), control(id, param, value.clone(), &emit))
     };
     let mut params: Vec<_> = table.params.iter().zip(&view.params).map(param).collect();

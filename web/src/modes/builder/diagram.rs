@@ -6,7 +6,9 @@ use crate::state::builder::{BuildRequest, BuilderState, Part};
 use crate::state::{Command, Scene};
 use switchyard::consensus::Consensus;
 use switchyard::view::{Health, WorkerView};
-use switchyard_picture::builder::{Column, Edit, Shape, Slot, TierLoad, Wire, columns, format_load};
+use switchyard_picture::builder::{
+    Column, Edit, Shape, Slot, TierLoad, Wire, columns, format_load,
+};
 use switchyard_picture::numbers::{format_decimal, format_duration, format_percent};
 use switchyard_picture::text::{Text, policy_name};
 use yew::{Callback, Html, MouseEvent, classes, html};
@@ -28,7 +30,8 @@ struct Diagram<'a> {
 }
 
 pub(super) fn diagram(scene: &Scene, state: &BuilderState, load: &TierLoad) -> Html {
-    let diagram = Diagram { form: Form { scene, system: &state.system }, selected: state.selected, load };
+    let diagram =
+        Diagram { form: Form { scene, system: &state.system }, selected: state.selected, load };
     let columns = columns(&state.system);
     html! {
         <div class="builder-diagram" data-testid="build-tiers">
@@ -72,7 +75,8 @@ impl Diagram<'_> {
 
     fn control_plane(self) -> Html {
         let Form { scene, system } = self.form;
-        let policy = system.scenario().control.as_ref().filter(|_| system.scenario().is_replicated());
+        let policy =
+            system.scenario().control.as_ref().filter(|_| system.scenario().is_replicated());
         html! {
             <div class="builder-card builder-control">
                 { self.title(Part::Control, "build-control".to_owned(), scene.translate(Text::ControlPlane)) }
@@ -85,15 +89,16 @@ impl Diagram<'_> {
     }
 
     fn column(self, column: &Column, is_wide: bool) -> Html {
-        let is_expanded =
-            matches!(column.slots[..], [Slot::Tier(index)] if is_wide || self.selected == Part::Tier(index));
+        let is_expanded = matches!(column.slots[..], [Slot::Tier(index)] if is_wide || self.selected == Part::Tier(index));
         let path = |wire: &Wire| {
             let [from, to] = wire.ends.map(|end| format_decimal(end * 100.0, 1));
             html! { <path d={format!("M0 {from}C35 {from} 25 {to} 60 {to}H100")} ~style={wire_width(wire.weight)} /> }
         };
         let slot = |slot: &Slot| match *slot {
             Slot::Tier(index) => self.tier(index, is_expanded),
-            Slot::Passing(weight) => html! { <div class="builder-passing" ~style={wire_width(weight)}></div> },
+            Slot::Passing(weight) => {
+                html! { <div class="builder-passing" ~style={wire_width(weight)}></div> }
+            }
         };
         // Label only the first wire into each card, because the labels would overlap.
         let is_first = |(index, wire): &(usize, &Wire)| {
@@ -118,7 +123,8 @@ impl Diagram<'_> {
             html! { <small>{ share.or(rate.map(format_load)) }</small> }
         });
         let entry = wire.entry.filter(|source| system.arrival_rate(*source).is_some());
-        let add = entry.map(|source| self.add_button(Text::BuildAddInFront, source, Edit::AddInFront(source)));
+        let add = entry
+            .map(|source| self.add_button(Text::BuildAddInFront, source, Edit::AddInFront(source)));
         html! { <div ~style={format!("--at:{}%", format_decimal(wire.ends[1] * 100.0, 1))}>{ for label }{ for add }</div> }
     }
 
@@ -148,7 +154,8 @@ impl Diagram<'_> {
         let central = if tier.uses_all_workers { view.central.length } else { 0 };
         let waiting = central + replicas.iter().map(|worker| worker.queue.length).sum::<usize>();
         let is_off = |worker: &WorkerView| {
-            tier.autoscaler.is_some() && view.containers.iter().all(|container| container.node != Some(worker.id))
+            tier.autoscaler.is_some()
+                && view.containers.iter().all(|container| container.node != Some(worker.id))
         };
         html! {
             <div class={classes!("builder-slot", first_source.is_some_and(|source| !system.graph.stages[source].is_empty()).then_some("calling"))}>

@@ -11,8 +11,8 @@ use switchyard_picture::numbers::{format_decimal, format_time};
 use switchyard_picture::text::Text;
 use web_sys::Element;
 use yew::{
-    Callback, Html, KeyboardEvent, PointerEvent, TargetCast, component, html, use_effect_with, use_node_ref, use_state,
-    use_state_eq,
+    Callback, Html, KeyboardEvent, PointerEvent, TargetCast, component, html, use_effect_with,
+    use_node_ref, use_state, use_state_eq,
 };
 
 /// The font used to estimate the width of a bar's label, with a margin for wide typefaces.
@@ -31,7 +31,13 @@ fn snap_step(end: Time) -> u64 {
 fn new_fault(form: Form, kind: FaultKind, node: String) -> Edit {
     let end = form.scene.frame.timeline_end;
     let step = snap_step(form.scene.frame.timeline_end);
-    let last = form.system.faults.iter().filter_map(|fault| fault.to).max().filter(|last| last.0 < end.0 / 4 * 3);
+    let last = form
+        .system
+        .faults
+        .iter()
+        .filter_map(|fault| fault.to)
+        .max()
+        .filter(|last| last.0 < end.0 / 4 * 3);
     let from = last.map_or(end.0 / 4, |last| last.0 + end.0 / 6) / step * step;
     let (from, to) = match kind {
         FaultKind::Slow(_) => (Time::ZERO, None),
@@ -47,7 +53,10 @@ pub(super) fn tier_fault(form: Form, tier: usize, kind: FaultKind) -> Option<Edi
 /// Returns the edit that crashes the control node that leads at the end of the run, and therefore after the last fault.
 pub(super) fn leader_crash(form: Form) -> Option<Edit> {
     let frame = form.scene.frame.final_frame.as_ref().unwrap_or(&form.scene.frame);
-    let leader = frame.leader().or(frame.view.control.first()).filter(|_| form.system.scenario().is_replicated())?;
+    let leader = frame
+        .leader()
+        .or(frame.view.control.first())
+        .filter(|_| form.system.scenario().is_replicated())?;
     Some(new_fault(form, FaultKind::Crash, frame.replica_name(leader.id)))
 }
 
@@ -57,7 +66,8 @@ pub fn fault_menu(scene: &Scene, state: &BuilderState) -> Html {
     let tier = if let Part::Tier(index) = state.selected { index } else { 0 };
     let title = format!("+ {}", scene.translate(Text::BuildFault));
     let mut choices: Vec<Choice> = vec![("", &title, None)];
-    let kinds = FaultKind::ALL.map(|kind| (kind.key(), scene.translate(kind.label()), tier_fault(form, tier, kind)));
+    let kinds = FaultKind::ALL
+        .map(|kind| (kind.key(), scene.translate(kind.label()), tier_fault(form, tier, kind)));
     let leader = ("leader", scene.translate(Text::BuildCrashControl), leader_crash(form));
     choices.extend(kinds.into_iter().chain([leader]).filter(|(.., edit)| edit.is_some()));
     html! { <label class="builder-add-fault"><span class="unseen">{ &title }</span>{ form.select("add-fault", &choices) }</label> }
@@ -66,13 +76,17 @@ pub fn fault_menu(scene: &Scene, state: &BuilderState) -> Html {
 pub(super) fn controls(form: Form, index: usize) -> Html {
     let Form { scene, system } = form;
     let fault = &system.faults[index];
-    let field = |label: Text, id: &str, value: String, change: fn(&mut Fault, &str) -> Option<()>| {
+    let field = |label: Text,
+                 id: &str,
+                 value: String,
+                 change: fn(&mut Fault, &str) -> Option<()>| {
         let old = fault.clone();
         let edit = move |text: &str| {
             let mut new = old.clone();
             change(&mut new, text.trim()).map(|()| Edit::Fault(Some(index), Some(new)))
         };
-        let hint = if label == Text::BuildDuration { scene.translate(Text::BuildToTheEnd) } else { "" };
+        let hint =
+            if label == Text::BuildDuration { scene.translate(Text::BuildToTheEnd) } else { "" };
         form.row(label, form.input(id, value, hint, Box::new(edit)))
     };
     let start = |fault: &mut Fault, text: &str| {
@@ -82,7 +96,8 @@ pub(super) fn controls(form: Form, index: usize) -> Html {
         Some(())
     };
     let length = |fault: &mut Fault, text: &str| {
-        fault.to = if text.is_empty() { None } else { Some(fault.from + text.parse::<Duration>().ok()?) };
+        fault.to =
+            if text.is_empty() { None } else { Some(fault.from + text.parse::<Duration>().ok()?) };
         Some(())
     };
     let speed = |fault: &mut Fault, text: &str| {
@@ -90,13 +105,20 @@ pub(super) fn controls(form: Form, index: usize) -> Html {
         Some(())
     };
     let view = &scene.frame.view;
-    let controls = view.control.iter().filter(|_| system.scenario().is_replicated() && fault.kind.key() != "slow");
+    let controls = view
+        .control
+        .iter()
+        .filter(|_| system.scenario().is_replicated() && fault.kind.key() != "slow");
     let mut names = system.scenario().node_names();
     names.extend(controls.map(|node| scene.frame.replica_name(node.id)));
     names.extend((!names.contains(&fault.node)).then(|| fault.node.clone()));
-    let moved_to = |node: &String| Edit::Fault(Some(index), Some(Fault { node: node.clone(), ..fault.clone() }));
-    let nodes: Vec<Choice> =
-        names.iter().map(|name| (&**name, &**name, (*name != fault.node).then(|| moved_to(name)))).collect();
+    let moved_to = |node: &String| {
+        Edit::Fault(Some(index), Some(Fault { node: node.clone(), ..fault.clone() }))
+    };
+    let nodes: Vec<Choice> = names
+        .iter()
+        .map(|name| (&**name, &**name, (*name != fault.node).then(|| moved_to(name))))
+        .collect();
     html! {
         <>
             <h4>{ fault.describe(scene.ui.lang) }</h4>
@@ -131,8 +153,9 @@ pub fn FaultBars(scene: &Scene) -> Html {
     use_effect_with((node.clone(), width.setter()), |(node, width)| {
         let element = node.cast::<Element>();
         let width = width.clone();
-        let watch =
-            |element: Element| browser::ResizeWatcher::new(&element.clone(), move || width.set(element.client_width()));
+        let watch = |element: Element| {
+            browser::ResizeWatcher::new(&element.clone(), move || width.set(element.client_width()))
+        };
         let watcher = element.and_then(watch);
         move || drop(watcher)
     });
@@ -143,23 +166,29 @@ pub fn FaultBars(scene: &Scene) -> Html {
     let width = f64::from(*width).max(1.0);
     let step = snap_step(end) as i64;
     let dragged = move |fault: &Fault, active_drag: Drag| {
-        let offset = (f64::from(active_drag.to_px - active_drag.from_px) / width * end.0 as f64 / step as f64).round()
-            as i64
+        let offset = (f64::from(active_drag.to_px - active_drag.from_px) / width * end.0 as f64
+            / step as f64)
+            .round() as i64
             * step;
         fault.moved(if active_drag.is_stretching { [0, offset] } else { [offset, offset] }, end)
     };
     let px = |at: Time| (at.0 as f64 / end.0.max(1) as f64).min(1.0) * width;
     let bar = |(index, stored): (usize, &Fault)| {
         let active_drag = drag.filter(|active_drag| active_drag.index == index);
-        let fault = active_drag.map_or_else(|| stored.clone(), |active_drag| dragged(stored, active_drag));
+        let fault =
+            active_drag.map_or_else(|| stored.clone(), |active_drag| dragged(stored, active_drag));
         let left = px(fault.from);
         let right = px(fault.to.unwrap_or(end));
         let name = fault.describe(scene.ui.lang);
-        let next = faults.iter().map(|other| px(other.from)).filter(|x| *x > px(stored.from)).fold(width, f64::min);
-        let earlier_label_ends = faults
+        let next = faults
             .iter()
-            .filter(|other| other.from < stored.from)
-            .map(|other| px(other.to.unwrap_or(end)) + FONT.width(&other.describe(scene.ui.lang)) + 36.0);
+            .map(|other| px(other.from))
+            .filter(|x| *x > px(stored.from))
+            .fold(width, f64::min);
+        let earlier_label_ends =
+            faults.iter().filter(|other| other.from < stored.from).map(|other| {
+                px(other.to.unwrap_or(end)) + FONT.width(&other.describe(scene.ui.lang)) + 36.0
+            });
         let label_slots = [
             (None, right.min(next) - left - 24.0),
             (Some("beside"), next - right.max(left + 24.0) - 12.0),
@@ -167,28 +196,43 @@ pub fn FaultBars(scene: &Scene) -> Html {
         ];
         // If the full description does not fit, try the node's name alone.
         let label = [&name, &fault.node].into_iter().find_map(|text| {
-            let (side, _) = label_slots.into_iter().find(|(_, max_width)| FONT.width(text) < *max_width)?;
+            let (side, _) =
+                label_slots.into_iter().find(|(_, max_width)| FONT.width(text) < *max_width)?;
             Some(html! { <span class={side}>{ text }</span> })
         });
         let drag_state = drag.clone();
         let original = stored.clone();
         let emit = scene.emit.clone();
         let onpointer = Callback::from(move |event: PointerEvent| {
-            let (x, Some(target)) = (event.client_x(), event.target_dyn_into::<Element>()) else { return };
-            match (event.type_().as_str(), active_drag.map(|active_drag| Drag { to_px: x, ..active_drag })) {
+            let (x, Some(target)) = (event.client_x(), event.target_dyn_into::<Element>()) else {
+                return;
+            };
+            match (
+                event.type_().as_str(),
+                active_drag.map(|active_drag| Drag { to_px: x, ..active_drag }),
+            ) {
                 ("pointerdown", _) if event.button() == 0 => {
                     // Without the capture a drag still works above the bar.
                     let _ = target.set_pointer_capture(event.pointer_id());
-                    drag_state.set(Some(Drag { index, is_stretching: target.tag_name() == "I", from_px: x, to_px: x }));
+                    drag_state.set(Some(Drag {
+                        index,
+                        is_stretching: target.tag_name() == "I",
+                        from_px: x,
+                        to_px: x,
+                    }));
                 }
                 ("pointermove", Some(active_drag)) => drag_state.set(Some(active_drag)),
                 ("pointerup", Some(active_drag)) => {
                     drag_state.set(None);
                     let new = Some(dragged(&original, active_drag)).filter(|new| *new != original);
-                    emit.emit(Command::Build(match new.filter(|_| (x - active_drag.from_px).abs() >= CLICK_PX) {
-                        Some(new) => BuildRequest::Edit(Box::new(Edit::Fault(Some(index), Some(new)))),
-                        None => BuildRequest::Select(Part::Fault(index)),
-                    }));
+                    emit.emit(Command::Build(
+                        match new.filter(|_| (x - active_drag.from_px).abs() >= CLICK_PX) {
+                            Some(new) => {
+                                BuildRequest::Edit(Box::new(Edit::Fault(Some(index), Some(new))))
+                            }
+                            None => BuildRequest::Select(Part::Fault(index)),
+                        },
+                    ));
                 }
                 ("pointercancel", _) => drag_state.set(None),
                 _ => {}
@@ -198,8 +242,12 @@ pub fn FaultBars(scene: &Scene) -> Html {
         let edit = form.emit();
         let select = scene.on(Command::Build(BuildRequest::Select(Part::Fault(index))));
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
-            let moved =
-                |offset: i64| Some(original.moved(if event.shift_key() { [0, offset] } else { [offset, offset] }, end));
+            let moved = |offset: i64| {
+                Some(
+                    original
+                        .moved(if event.shift_key() { [0, offset] } else { [offset, offset] }, end),
+                )
+            };
             match event.key().as_str() {
                 "ArrowLeft" => edit.emit(Edit::Fault(Some(index), moved(-step))),
                 "ArrowRight" => edit.emit(Edit::Fault(Some(index), moved(step))),

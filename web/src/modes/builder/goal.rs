@@ -32,7 +32,11 @@ pub(super) fn goal(scene: &Scene, state: &BuilderState) -> Html {
 fn goal_inputs(form: Form) -> Html {
     let Form { scene, system } = form;
     let statistic = system.goal.as_ref().map_or("p99", Goal::statistic).to_owned();
-    let max = system.goal.as_ref().and_then(|goal| Duration::from_secs_f64(goal.max)).map(|max| max.to_string());
+    let max = system
+        .goal
+        .as_ref()
+        .and_then(|goal| Duration::from_secs_f64(goal.max))
+        .map(|max| max.to_string());
     let choice = |&(key, _): &(&'static str, &str)| -> Choice {
         let edit = Edit::Goal(key.to_owned(), max.clone().unwrap_or_else(|| "1s".to_owned()));
         (key, Goal::name(scene.ui.lang, key), (key != statistic).then_some(edit))
@@ -51,19 +55,24 @@ fn verdict(scene: &Scene, state: &BuilderState) -> Html {
     let lang = scene.ui.lang;
     let outcome = state.outcome.as_deref();
     let (class, message) = match (outcome.map(|outcome| outcome.latency), &state.system.goal) {
-        (None, _) if scene.frame.is_looking_ahead => ("soft", scene.translate(Text::BuildComputing).to_owned()),
+        (None, _) if scene.frame.is_looking_ahead => {
+            ("soft", scene.translate(Text::BuildComputing).to_owned())
+        }
         (None, _) => ("soft", scene.translate(Text::BuildTooLong).to_owned()),
         (Some(None), _) => ("soft", scene.translate(Text::BuildNotMeasured).to_owned()),
         (Some(Some(value)), None) => ("", format!("p99: {}", format_latency(lang, value))),
         (Some(Some(value)), Some(goal)) if value <= goal.max => {
             ("met", scene.fill(Text::BuildMet, &[&format_seconds(value)]))
         }
-        (Some(Some(value)), Some(_)) => ("missed", scene.fill(Text::BuildNotMet, &[&format_latency(lang, value)])),
+        (Some(Some(value)), Some(_)) => {
+            ("missed", scene.fill(Text::BuildNotMet, &[&format_latency(lang, value)]))
+        }
     };
     let details = outcome.and_then(|outcome| {
         let median = format_latency(lang, outcome.median?);
         Some(match outcome.failed {
-            Some(failed) => scene.fill(Text::BuildWholeRunFailed, &[&median, &format_trimmed(failed * 100.0, 2)]),
+            Some(failed) => scene
+                .fill(Text::BuildWholeRunFailed, &[&median, &format_trimmed(failed * 100.0, 2)]),
             None => scene.fill(Text::BuildWholeRun, &[&median]),
         })
     });
@@ -72,15 +81,19 @@ fn verdict(scene: &Scene, state: &BuilderState) -> Html {
 
 /// Renders the button that starts or cancels the search, and the selector for the parameter to vary.
 fn search_controls(scene: &Scene, state: &BuilderState, chosen: &Variable) -> Html {
-    let vary = |event: Event| Some(Command::Build(BuildRequest::Vary(browser::selected_value(&event)?)));
+    let vary =
+        |event: Event| Some(Command::Build(BuildRequest::Vary(browser::selected_value(&event)?)));
     let option = |variable: &Variable| {
         let label = variable.label(scene.ui.lang);
         let selected = variable.path == chosen.path;
         html! { <option key={format!("{}{selected}", variable.path)} value={variable.path.clone()} {selected}>{ label }</option> }
     };
     let is_running = state.search.as_ref().is_some_and(|search| search.progress.is_some());
-    let (text, request) =
-        if is_running { (Text::Cancel, BuildRequest::Cancel) } else { (Text::BuildFind, BuildRequest::Find) };
+    let (text, request) = if is_running {
+        (Text::Cancel, BuildRequest::Cancel)
+    } else {
+        (Text::BuildFind, BuildRequest::Find)
+    };
     html! {
         <div class="builder-line">
             <button class="plain boxed" data-testid="build-find" disabled={state.system.goal.is_none()} onclick={scene.on(Command::Build(request))}>{ scene.translate(text) }</button>
@@ -101,7 +114,9 @@ fn curve(scene: &Scene, search: &Search, goal: &Goal, variable: &Variable) -> Ht
         format!("{}: {}", variable.amount(lang, *value), format_latency(lang, mean))
     });
     let label = [variable.label(lang)].into_iter().chain(points).collect::<Vec<_>>().join("; ");
-    drawing(Some(label), None, move |svg, area| draw_curve(svg, area, lang, (&goal, &variable), &findings))
+    drawing(Some(label), None, move |svg, area| {
+        draw_curve(svg, area, lang, (&goal, &variable), &findings)
+    })
 }
 
 fn answer(scene: &Scene, search: &Search, goal: &Goal, variable: &Variable) -> Html {
@@ -110,10 +125,15 @@ fn answer(scene: &Scene, search: &Search, goal: &Goal, variable: &Variable) -> H
     let progress = search.progress.map(|share| {
         html! { <progress max="1" value={share.to_string()} data-testid="build-progress" aria-label={scene.translate(Text::BuildSearching)}></progress> }
     });
-    let Some((fewest, trials)) = findings.trials.iter().find(|(value, _)| Some(*value) == findings.fewest) else {
-        let largest_tried = variable.amount(lang, findings.trials.last().map_or(0, |(value, _)| *value));
+    let Some((fewest, trials)) =
+        findings.trials.iter().find(|(value, _)| Some(*value) == findings.fewest)
+    else {
+        let largest_tried =
+            variable.amount(lang, findings.trials.last().map_or(0, |(value, _)| *value));
         return match progress {
-            Some(progress) => html! { <><b>{ scene.translate(Text::BuildSearching) }</b>{ progress }</> },
+            Some(progress) => {
+                html! { <><b>{ scene.translate(Text::BuildSearching) }</b>{ progress }</> }
+            }
             None => {
                 html! { <><b>{ scene.translate(Text::BuildNoneMeets) }</b><span>{ scene.fill(Text::BuildNoneMeetsWhy, &[&largest_tried]) }</span></> }
             }
@@ -121,16 +141,24 @@ fn answer(scene: &Scene, search: &Search, goal: &Goal, variable: &Variable) -> H
     };
     let amount = variable.amount(lang, *fewest);
     let seeds = trials.values.len().to_string();
-    let interval = trials.estimate().and_then(|estimate| {
-        let [low, high] = estimate.interval?;
-        let [mean, low, high] =
-            [estimate.mean, low.max(0.0), high].map(|seconds| format_seconds(seconds).replace(' ', "\u{a0}"));
-        Some(scene.fill(Text::BuildInterval, &[Goal::name(lang, goal.statistic()), &mean, &low, &high]))
-    });
+    let interval =
+        trials.estimate().and_then(|estimate| {
+            let [low, high] = estimate.interval?;
+            let [mean, low, high] = [estimate.mean, low.max(0.0), high]
+                .map(|seconds| format_seconds(seconds).replace(' ', "\u{a0}"));
+            Some(scene.fill(
+                Text::BuildInterval,
+                &[Goal::name(lang, goal.statistic()), &mean, &low, &high],
+            ))
+        });
     let borderline_note = findings.doubtful().next().map(|(value, trials)| {
         scene.fill(
             Text::BuildDoubtful,
-            &[&variable.amount(lang, *value), &trials.met.to_string(), &trials.values.len().to_string()],
+            &[
+                &variable.amount(lang, *value),
+                &trials.met.to_string(),
+                &trials.values.len().to_string(),
+            ],
         )
     });
     html! {

@@ -21,13 +21,20 @@ pub(super) fn panel(scene: &Scene, state: &BuilderState) -> Html {
     let (title, body) = match state.selected {
         Part::Clients => (scene.translate(Text::BuildClients).to_owned(), clients(form)),
         Part::Control => (scene.translate(Text::ControlPlane).to_owned(), control_plane(form)),
-        Part::Tier(index) => {
-            (scene.fill(Text::BuildTier, &[&state.system.tiers[index].name]), tier::controls(form, index))
+        Part::Tier(index) => (
+            scene.fill(Text::BuildTier, &[&state.system.tiers[index].name]),
+            tier::controls(form, index),
+        ),
+        Part::Fault(index) => {
+            (scene.translate(Text::BuildFault).to_owned(), faults::controls(form, index))
         }
-        Part::Fault(index) => (scene.translate(Text::BuildFault).to_owned(), faults::controls(form, index)),
     };
     // All faults share one key, so that the fields are not recreated when an edit changes a fault's index.
-    let key = if let Part::Fault(_) = state.selected { "fault".to_owned() } else { format!("{:?}", state.selected) };
+    let key = if let Part::Fault(_) = state.selected {
+        "fault".to_owned()
+    } else {
+        format!("{:?}", state.selected)
+    };
     let preserved_paths = &state.system.uneditable_paths;
     html! {
         <section class="builder-side" id="builder-side" tabindex="-1" data-testid="build-panel" aria-label={title.clone()}>
@@ -46,7 +53,8 @@ pub(super) fn panel(scene: &Scene, state: &BuilderState) -> Html {
 
 fn clients(form: Form) -> Html {
     let Form { scene, system } = form;
-    let entries: Vec<_> = system.entries().filter(|source| system.arrival_rate(*source).is_some()).collect();
+    let entries: Vec<_> =
+        system.entries().filter(|source| system.arrival_rate(*source).is_some()).collect();
     let source = |source: &usize| {
         html! {
             <>
@@ -55,8 +63,11 @@ fn clients(form: Form) -> Html {
             </>
         }
     };
-    let resilience_form =
-        ResilienceForm { lang: scene.ui.lang, prefix: "build-", emit: form.emit().reform(Edit::Policy) };
+    let resilience_form = ResilienceForm {
+        lang: scene.ui.lang,
+        prefix: "build-",
+        emit: form.emit().reform(Edit::Policy),
+    };
     let title = |text: &str| Some(Edit::Set("title".to_owned(), serde_json::to_string(text).ok()?));
     html! {
         <>
@@ -79,7 +90,9 @@ fn control_plane(form: Form) -> Html {
         Edit::Set("control".to_owned(), text)
     };
     let default_policy = Policy::new(Consensus::TABLE[0].key);
-    let Some(policy) = form.system.scenario().control.as_ref().or(default_policy.as_ref()) else { return html! {} };
+    let Some(policy) = form.system.scenario().control.as_ref().or(default_policy.as_ref()) else {
+        return html! {};
+    };
     html! {
         <>
             { policy_rows(form, (Text::BuildProtocol, "control"), policy, 1, set) }

@@ -14,8 +14,9 @@ pub(super) fn controls(form: Form, index: usize) -> Html {
     let tier = &system.tiers[index];
     let policies = &system.scenario().policies;
     let sole_source = if let [source] = tier.sources[..] { Some(source) } else { None };
-    let fault =
-        |kind: FaultKind, id| faults::tier_fault(form, index, kind).map(|edit| form.button(kind.label(), id, edit));
+    let fault = |kind: FaultKind, id| {
+        faults::tier_fault(form, index, kind).map(|edit| form.button(kind.label(), id, edit))
+    };
     let service = |source: &usize| {
         html! {
             <>
@@ -107,7 +108,8 @@ fn calls(form: Form, source: usize) -> Html {
         let current_calls = calls.clone();
         let parse_probability = move |text: &str| {
             let mut changed = current_calls.clone();
-            changed[index].probability = text.trim().trim_end_matches('%').trim().parse::<f64>().ok()? / 100.0;
+            changed[index].probability =
+                text.trim().trim_end_matches('%').trim().parse::<f64>().ok()? / 100.0;
             Some(Edit::Calls(source, changed))
         };
         let value = format!("{} %", format_trimmed(call.probability * 100.0, 3));
@@ -122,14 +124,21 @@ fn calls(form: Form, source: usize) -> Html {
         }
     };
     let others = system.scenario().workload.iter().enumerate().filter(|(index, other)| {
-        *index != source && other.service.is_some() && calls.iter().all(|call| call.class != other.class)
+        *index != source
+            && other.service.is_some()
+            && calls.iter().all(|call| call.class != other.class)
     });
     let mut choices: Vec<Choice> = vec![("", scene.translate(Text::BuildCallAlso), None)];
     choices.extend(others.map(|(_, callee)| {
-        (&*callee.class, &*callee.class, Some(edit_calls(&|edited| edited.push(Call::to(&callee.class)))))
+        (
+            &*callee.class,
+            &*callee.class,
+            Some(edit_calls(&|edited| edited.push(Call::to(&callee.class)))),
+        )
     }));
     let holds_worker = system.holds_worker(source);
-    let toggle_hold = Edit::Set(format!("workload.{source}.holds_worker"), (!holds_worker).to_string());
+    let toggle_hold =
+        Edit::Set(format!("workload.{source}.holds_worker"), (!holds_worker).to_string());
     html! {
         <>
             if !calls.is_empty() { <h4>{ scene.translate(Text::BuildCalls) }</h4> }

@@ -11,10 +11,13 @@ use yew::{Html, InputEvent, TargetCast, html};
 
 pub fn controls(cx: &ViewContext) -> Html {
     let workload = &cx.choices.fit_workload;
-    let options =
-        [option("", cx.translate(Text::ClusterOwnPod), workload)].into_iter().chain(cx.workloads(workload)).collect();
-    let mut controls =
-        vec![cx.chooser("cluster-like", Text::ClusterPod, options, |workload| Some(Choice::FitWorkload(workload)))];
+    let options = [option("", cx.translate(Text::ClusterOwnPod), workload)]
+        .into_iter()
+        .chain(cx.workloads(workload))
+        .collect();
+    let mut controls = vec![cx.chooser("cluster-like", Text::ClusterPod, options, |workload| {
+        Some(Choice::FitWorkload(workload))
+    })];
     if workload.is_empty() {
         let oninput = filter_callback(cx.choose, |event: InputEvent| {
             Some(Choice::Manifest(event.target_dyn_into::<HtmlTextAreaElement>()?.value()))
@@ -29,11 +32,12 @@ pub fn controls(cx: &ViewContext) -> Html {
 
 pub fn fits(cx: &ViewContext, fits: &Fits) -> Html {
     let max_count = fits.nodes.first().map_or(0, |node| node.count);
-    let node = |node: &Group| meter(&node.name, node.count as f64, max_count as f64, node.count.to_string());
-    let stranded = fits
-        .stranded
-        .iter()
-        .map(|group| cx.card("", cx.translated(&group.summary), String::new(), listed(&group.nodes)));
+    let node = |node: &Group| {
+        meter(&node.name, node.count as f64, max_count as f64, node.count.to_string())
+    };
+    let stranded = fits.stranded.iter().map(|group| {
+        cx.card("", cx.translated(&group.summary), String::new(), listed(&group.nodes))
+    });
     html! {
         <div class="kube-columns">
             <div class="kube-stack">
@@ -61,14 +65,19 @@ pub fn fits(cx: &ViewContext, fits: &Fits) -> Html {
 pub fn repack(cx: &ViewContext, repack: &Repack) -> Html {
     let mut nodes_by_cause: BTreeMap<String, Vec<String>> = BTreeMap::new();
     for retained in &repack.kept {
-        let name = retained
-            .pod
-            .as_ref()
-            .map_or_else(|| retained.node.clone(), |pod| format!("{} ({})", host(&retained.node), short_name(pod)));
+        let name = retained.pod.as_ref().map_or_else(
+            || retained.node.clone(),
+            |pod| format!("{} ({})", host(&retained.node), short_name(pod)),
+        );
         nodes_by_cause.entry(cx.translated(&retained.cause)).or_default().push(name);
     }
     let card = |(cause, nodes): (&String, &Vec<String>)| {
-        cx.card("", cx.count(nodes.len(), Text::NodeCountOne, Text::NodeCount), cause.clone(), listed(nodes))
+        cx.card(
+            "",
+            cx.count(nodes.len(), Text::NodeCountOne, Text::NodeCount),
+            cause.clone(),
+            listed(nodes),
+        )
     };
     let rows = cx.choices.rows;
     html! {
@@ -97,8 +106,11 @@ pub fn repack(cx: &ViewContext, repack: &Repack) -> Html {
 
 fn usage(cx: &ViewContext) -> Html {
     let usage_meter = |usage: &Usage| {
-        let label =
-            format!("{} / {}", amount(&usage.resource, usage.requested), amount(&usage.resource, usage.allocatable));
+        let label = format!(
+            "{} / {}",
+            amount(&usage.resource, usage.requested),
+            amount(&usage.resource, usage.allocatable)
+        );
         meter(&usage.resource, usage.requested as f64, usage.allocatable as f64, label)
     };
     let usage = &cx.overview.usage;

@@ -17,7 +17,8 @@ const TOPOLOGIES: [(Phrase, usize); 8] = [
 /// Translates `sentence` to Chinese. The standard Kubernetes topologies have Chinese names, and a custom label is surrounded by spaces.
 pub fn translated(sentence: &Sentence) -> String {
     let mut values = sentence.values.clone();
-    let index = TOPOLOGIES.iter().find(|(phrase, _)| *phrase == sentence.phrase).map(|(_, index)| *index);
+    let index =
+        TOPOLOGIES.iter().find(|(phrase, _)| *phrase == sentence.phrase).map(|(_, index)| *index);
     if let Some(topology) = index.and_then(|index| values.get_mut(index)) {
         *topology = match topology.as_str() {
             "node" => "节点".to_owned(),
@@ -53,11 +54,15 @@ fn template(phrase: Phrase) -> &'static str {
         Phrase::Bound => "它已经在 {0} 上，没有在等待。",
         Phrase::BoundNotStarted => "它已调度到 {0}，正在那里等待镜像、存储卷或初始化容器。",
         Phrase::WouldRun => "下一个 Pod 会调度到 {0}。",
-        Phrase::FitsNow => "有 {0} 个节点放得下它。它要么即将被调度，要么受阻于这些文件看不出的原因。",
+        Phrase::FitsNow => {
+            "有 {0} 个节点放得下它。它要么即将被调度，要么受阻于这些文件看不出的原因。"
+        }
         Phrase::Gated => "调度门控 {0} 尚未解除，调度器还不会处理它。",
         Phrase::OtherScheduler => "它由调度器 {0} 负责，规则可能与这里不同。",
         Phrase::ClaimUnbound => "PVC {0} 还没有绑定存储卷，绑定之后才能调度。",
-        Phrase::QuotaExceeded => "它无法创建：配额 {0} 规定 {1} 不超过 {2}，已用 {3}，而它还要 {4}。",
+        Phrase::QuotaExceeded => {
+            "它无法创建：配额 {0} 规定 {1} 不超过 {2}，已用 {3}，而它还要 {4}。"
+        }
         Phrase::QuotaNeedsAmount => "它无法创建：配额 {0} 要求每个 Pod 都声明 {1}。",
         Phrase::AllCordoned => "所有节点都已封锁。",
         Phrase::AllTainted => "未封锁的节点都带有它不容忍的污点：{0}。",
@@ -65,7 +70,9 @@ fn template(phrase: Phrase) -> &'static str {
         Phrase::MatchesCordoned => "标签符合要求的节点只有 {0} 个，且已封锁。",
         Phrase::MatchesTainted => "标签符合要求的节点只有 {0} 个，而它不容忍那里的污点 {1}。",
         Phrase::VolumeUnreachable => "没有节点能挂载它的存储卷。",
-        Phrase::VolumeConfines => "它的存储卷只能挂到 {0} 个节点上，而那里因封锁、污点或标签不能用。",
+        Phrase::VolumeConfines => {
+            "它的存储卷只能挂到 {0} 个节点上，而那里因封锁、污点或标签不能用。"
+        }
         Phrase::PortTaken => "它可以去的 {0} 个节点上，主机端口 {1} 已被占用。",
         Phrase::NodesFull => "它可以去的 {0} 个节点，Pod 数已到上限。",
         Phrase::LargerThanNodes => "它请求 {0}，可它能用的节点中最大的总共也只有 {1}。",
@@ -73,7 +80,9 @@ fn template(phrase: Phrase) -> &'static str {
         Phrase::NoRoomTogether => "它请求 {0}，可通过前几项过滤的 {1} 个节点最多只剩 {2}（{3}）。",
         Phrase::NoTopology => "有 {0} 个节点放得下它，但都缺少约束所需的标签 {1}。",
         Phrase::WrongDomain => "有 {0} 个节点放得下它，但都在{1} {2}，而下一个副本必须去{1} {3}。",
-        Phrase::Skewed => "有 {0} 个节点放得下它，但再放一个副本就会违反按{1}的分布约束（maxSkew {2}）。",
+        Phrase::Skewed => {
+            "有 {0} 个节点放得下它，但再放一个副本就会违反按{1}的分布约束（maxSkew {2}）。"
+        }
         Phrase::NoCompanion => "有 {0} 个节点放得下它，但同一{1}里没有亲和性要求的 Pod。",
         Phrase::AvoidsOthers => "有 {0} 个节点放得下它，但同一{1}里已有它的反亲和性要避开的 Pod。",
         Phrase::AvoidedByOthers => "有 {0} 个节点放得下它，但同一{1}里其他 Pod 的反亲和性排斥它。",
@@ -138,8 +147,12 @@ fn template(phrase: Phrase) -> &'static str {
         Phrase::FitByQuota => "配额内还能放 {0} 个；节点本身放得下 {1} 个。",
         Phrase::Stranded => "{1} 个节点因 {2} 不足而闲置 {0}",
         Phrase::StrandedByPods => "{1} 个节点因 Pod 数已满而闲置 {0}",
-        Phrase::Frees => "迁移 {4} 次，可从 {1} 个节点中腾出 {0} 个，共 {2}、{3}。逐个迁移需要 {5}。",
-        Phrase::EmptyAlready => "{1} 个节点中有 {0} 个只跑着守护进程，共 {2}、{3}。迁移腾不出更多节点。",
+        Phrase::Frees => {
+            "迁移 {4} 次，可从 {1} 个节点中腾出 {0} 个，共 {2}、{3}。逐个迁移需要 {5}。"
+        }
+        Phrase::EmptyAlready => {
+            "{1} 个节点中有 {0} 个只跑着守护进程，共 {2}、{3}。迁移腾不出更多节点。"
+        }
         Phrase::FreesNothing => "没有找到能腾空的节点。",
         Phrase::ControlPlane => "节点上运行着控制平面。",
         Phrase::Annotated => "注解要求自动扩缩容不要动它。",
@@ -152,11 +165,15 @@ fn detail(detail: Detail) -> &'static str {
     match detail {
         Detail::ClusterSays => "集群的说法是“{1}”。从这些文件看不出原因。",
         Detail::Unchecked => "未检查：{1}。除此之外：{0}",
-        Detail::AttachLimits => "未读取存储卷挂载数上限（CSINode）和存储容量（CSIStorageCapacity）。",
+        Detail::AttachLimits => {
+            "未读取存储卷挂载数上限（CSINode）和存储容量（CSIStorageCapacity）。"
+        }
         Detail::NoSuchClass => "它无法创建：{1} {2} 不存在。",
         Detail::BelowMinimum => "它无法创建：LimitRange {1} 要求 {2} 至少请求 {3}。",
         Detail::AboveMaximum => "它无法创建：LimitRange {1} 要求 {2} 声明不超过 {3} 的上限。",
-        Detail::AboveRatio => "它无法创建：按 LimitRange {1}，{2} 的 {3} 上限缺失，或比请求高出太多。",
+        Detail::AboveRatio => {
+            "它无法创建：按 LimitRange {1}，{2} 的 {3} 上限缺失，或比请求高出太多。"
+        }
         Detail::AboveLimit => "它无法创建：{1} 请求 {2}，而上限只有 {3}。",
         Detail::Unstated => "{0}容器 {1} 没有声明。",
         Detail::AwaitsOrdinal => "它的 StatefulSet 按序创建（OrderedReady），要等 {1} 就绪。",
@@ -170,7 +187,9 @@ fn detail(detail: Detail) -> &'static str {
         Detail::Tainted => "{0}{1} 带有污点 {2}。",
         Detail::Unlabelled => "{0}{1} 不符合 {2}。",
         Detail::OutOfReach => "{0}PVC {2} 的存储卷 {3} 要求 {4}，{1} 不符合。",
-        Detail::NoVolume => "{0}在 {1} 上，PVC {2} 得不到 {3} 类的存储卷：既没有空闲的，也无法新建。",
+        Detail::NoVolume => {
+            "{0}在 {1} 上，PVC {2} 得不到 {3} 类的存储卷：既没有空闲的，也无法新建。"
+        }
         Detail::NodeSelected => "{0}PVC {1} 正在为 {2} 制备存储卷。",
         Detail::ClaimInUse => "PVC {1} 是 ReadWriteOncePod，正被 {2} 使用。",
         Detail::PortHeld => "{0}在 {1} 上，端口 {2} 被 {3} 占用。",
@@ -193,7 +212,9 @@ fn detail(detail: Detail) -> &'static str {
         Detail::RolloutPreempts => "{0}，共抢占 {1} 个 Pod",
         Detail::Shares => "{0}；各容器分别请求 {1}",
         Detail::BesidesOverhead => "{0}；另有 {1} 的开销",
-        Detail::NoRule => "干扰预算 {1} 既没有 minAvailable 也没有 maxUnavailable，因此不允许任何驱逐。",
+        Detail::NoRule => {
+            "干扰预算 {1} 既没有 minAvailable 也没有 maxUnavailable，因此不允许任何驱逐。"
+        }
         Detail::NoScale => {
             "干扰预算 {1} 不允许任何驱逐：它按副本数计算，而 {2} 没有副本数。这里只能用整数的 minAvailable。"
         }

@@ -89,7 +89,12 @@ impl Choices {
     /// Returns the default selections: the first pending pod, the node with the most pods, and the workload with the most replicas.
     pub fn initial(overview: &Overview) -> Self {
         let [nodes, workload] = [&overview.nodes, &overview.workloads].map(|groups| {
-            groups.iter().rev().max_by_key(|group| group.count).map(|group| group.name.clone()).unwrap_or_default()
+            groups
+                .iter()
+                .rev()
+                .max_by_key(|group| group.count)
+                .map(|group| group.name.clone())
+                .unwrap_or_default()
         });
         Self {
             tab: if overview.pending.is_empty() { Tab::WhatIf } else { Tab::Why },

@@ -12,8 +12,7 @@ use switchyard_picture::text::Text;
 use yew::{Event, Html, KeyboardEvent, classes, html};
 
 /// The command that dumps all the resources that the analysis reads.
-const KUBECTL: &str =
-    "kubectl get nodes,ns,pods,deploy,sts,pdb,pc,quota,limits,pvc,pv,sc,runtimeclass -A -o yaml > dump.yaml";
+const KUBECTL: &str = "kubectl get nodes,ns,pods,deploy,sts,pdb,pc,quota,limits,pvc,pv,sc,runtimeclass -A -o yaml > dump.yaml";
 
 pub fn tabs(cx: &ViewContext) -> Html {
     let tab = |index: usize| {

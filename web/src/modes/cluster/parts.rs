@@ -37,7 +37,10 @@ pub fn short_name(name: &str) -> &str {
 
 /// Returns a node's name without its domain. An IP address is returned unchanged.
 pub fn host(name: &str) -> &str {
-    name.split('.').next().filter(|host| !host.bytes().all(|byte| byte.is_ascii_digit())).unwrap_or(name)
+    name.split('.')
+        .next()
+        .filter(|host| !host.bytes().all(|byte| byte.is_ascii_digit()))
+        .unwrap_or(name)
 }
 
 /// Formats `part / total` as a CSS percentage.
@@ -65,7 +68,11 @@ impl ViewContext<'_> {
 
     pub fn paragraph(&self, sentences: &[Sentence]) -> String {
         let separator = if self.scene.ui.lang == Lang::Zh { "" } else { " " };
-        sentences.iter().map(|sentence| self.translated(sentence)).collect::<Vec<_>>().join(separator)
+        sentences
+            .iter()
+            .map(|sentence| self.translated(sentence))
+            .collect::<Vec<_>>()
+            .join(separator)
     }
 
     pub fn count(&self, count: usize, singular: Text, plural: Text) -> String {
@@ -73,13 +80,25 @@ impl ViewContext<'_> {
     }
 
     /// Renders a labelled `<select>`. Its key prevents reuse of another selector's element, whose selection the browser would keep.
-    pub fn chooser(&self, id: &'static str, label: Text, options: Html, choice: fn(String) -> Option<Choice>) -> Html {
-        let onchange = filter_callback(self.choose, move |event: Event| choice(browser::selected_value(&event)?));
+    pub fn chooser(
+        &self,
+        id: &'static str,
+        label: Text,
+        options: Html,
+        choice: fn(String) -> Option<Choice>,
+    ) -> Html {
+        let onchange = filter_callback(self.choose, move |event: Event| {
+            choice(browser::selected_value(&event)?)
+        });
         html! { <label key={id}><span>{ self.translate(label) }</span><select data-testid={id} {onchange}>{ options }</select></label> }
     }
 
     pub fn workloads(&self, chosen: &str) -> Vec<Html> {
-        self.overview.workloads.iter().map(|workload| option(&workload.name, &workload.name, chosen)).collect()
+        self.overview
+            .workloads
+            .iter()
+            .map(|workload| option(&workload.name, &workload.name, chosen))
+            .collect()
     }
 
     /// Renders the row count and the "show more" button below a list of `total` rows, unless all are shown.
@@ -91,7 +110,8 @@ impl ViewContext<'_> {
         if total <= shown {
             return html! {};
         }
-        let summary = self.scene.fill(Text::ClusterShown, &[&shown.to_string(), &total.to_string()]);
+        let summary =
+            self.scene.fill(Text::ClusterShown, &[&shown.to_string(), &total.to_string()]);
         html! {
             <p class="kube-more">{ summary }
                 if self.choices.rows < ROWS_MAX {
@@ -106,7 +126,8 @@ impl ViewContext<'_> {
         let shown = &moves[..moves.len().min(self.choices.rows)];
         let Some(end) = shown.iter().map(|pod_move| pod_move.ready).max() else { return html! {} };
         let bar_style = |from: u64, to: u64| {
-            let [left, width] = [from, to.saturating_sub(from)].map(|seconds| percent(seconds as f64, end as f64));
+            let [left, width] =
+                [from, to.saturating_sub(from)].map(|seconds| percent(seconds as f64, end as f64));
             format!("left:{left};width:{width}")
         };
         let row = |pod_move: &&Move| {
@@ -125,7 +146,8 @@ impl ViewContext<'_> {
                 </tr>
             }
         };
-        let headings = [Text::ClusterPod, Text::ClusterFrom, Text::ClusterTo, Text::ClusterReadyAfter];
+        let headings =
+            [Text::ClusterPod, Text::ClusterFrom, Text::ClusterTo, Text::ClusterReadyAfter];
         html! {
             <section>
                 <h3>{ self.translate(Text::ClusterMoves) }

@@ -39,7 +39,8 @@ pub fn controls(cx: &ViewContext) -> Html {
 }
 
 pub fn body(cx: &ViewContext, explanation: &Explanation) -> Html {
-    let remedies = explanation.remedies.iter().enumerate().map(|(index, entry)| remedy(cx, index, entry));
+    let remedies =
+        explanation.remedies.iter().enumerate().map(|(index, entry)| remedy(cx, index, entry));
     html! {
         <>
             <div class="kube-columns">
@@ -84,17 +85,21 @@ fn funnel(cx: &ViewContext, explanation: &Explanation) -> Html {
 }
 
 fn row(cx: &ViewContext, explanation: &Explanation, index: usize, row: &Row) -> Html {
-    let bars = explanation.zones.iter().flat_map(|zone| zone.bars.iter().map(move |bar| (zone, bar)));
+    let bars =
+        explanation.zones.iter().flat_map(|zone| zone.bars.iter().map(move |bar| (zone, bar)));
     let ruled_out = bars.filter(|(_, bar)| bar.passed == index).map(|(zone, bar)| {
         let nodes = match &bar.nodes[..] {
             [node] => host(node).to_owned(),
-            nodes if zone.name.is_empty() => cx.count(nodes.len(), Text::NodeCountOne, Text::NodeCount),
+            nodes if zone.name.is_empty() => {
+                cx.count(nodes.len(), Text::NodeCountOne, Text::NodeCount)
+            }
             nodes => cx.scene.fill(Text::ClusterInZone, &[&nodes.len().to_string(), &zone.name]),
         };
         if bar.found.is_empty() { nodes } else { format!("{nodes}\u{a0}({})", bar.found) }
     });
     let ruled_out = ruled_out.collect::<Vec<_>>().join(cx.translate(Text::ListComma));
-    let before = index.checked_sub(1).map_or(explanation.nodes, |above| explanation.rows[above].left);
+    let before =
+        index.checked_sub(1).map_or(explanation.nodes, |above| explanation.rows[above].left);
     let width = |nodes: usize| format!("width:{}", percent(nodes as f64, explanation.nodes as f64));
     html! {
         <li>
@@ -113,7 +118,8 @@ fn weight(explanation: &Explanation, bar: &Bar) -> f64 {
 
 fn zone(cx: &ViewContext, explanation: &Explanation, zone: &Zone) -> Html {
     let replicas: usize = zone.bars.iter().map(|bar| bar.replicas).sum();
-    let has_replicas = explanation.zones.iter().flat_map(|zone| &zone.bars).any(|bar| bar.replicas > 0);
+    let has_replicas =
+        explanation.zones.iter().flat_map(|zone| &zone.bars).any(|bar| bar.replicas > 0);
     html! {
         <div class="kube-zone" ~style={format!("flex:{:.2}", zone.bars.iter().map(|bar| weight(explanation, bar)).sum::<f64>())}>
             <p>
@@ -128,16 +134,25 @@ fn zone(cx: &ViewContext, explanation: &Explanation, zone: &Zone) -> Html {
 fn bar(cx: &ViewContext, explanation: &Explanation, bar: &Bar) -> Html {
     let rows = explanation.rows.len();
     let fits = bar.passed >= explanation.rows.len();
-    let is_farthest = explanation.zones.iter().flat_map(|zone| &zone.bars).all(|other| other.passed <= bar.passed);
-    let marked = explanation.remedies.get(cx.choices.remedy).map_or(&explanation.node, |remedy| &remedy.node);
+    let is_farthest = explanation
+        .zones
+        .iter()
+        .flat_map(|zone| &zone.bars)
+        .all(|other| other.passed <= bar.passed);
+    let marked = explanation
+        .remedies
+        .get(cx.choices.remedy)
+        .map_or(&explanation.node, |remedy| &remedy.node);
     let is_marked = marked.as_ref().is_some_and(|node| bar.nodes.contains(node));
     let name = match &bar.nodes[..] {
         [node] => abbreviate(host(node)),
         nodes => format!("×{}", nodes.len()),
     };
     // The bar ends in the upper half of the row whose filter rejects its nodes.
-    let height = percent(if fits { rows as f64 - 0.3 } else { bar.passed as f64 + 0.36 }, rows as f64);
-    let class = classes!("kube-bar", is_farthest.then_some("kube-far"), is_marked.then_some("kube-marked"));
+    let height =
+        percent(if fits { rows as f64 - 0.3 } else { bar.passed as f64 + 0.36 }, rows as f64);
+    let class =
+        classes!("kube-bar", is_farthest.then_some("kube-far"), is_marked.then_some("kube-marked"));
     html! {
         <div {class} ~style={format!("flex:{:.2}", weight(explanation, bar))} title={listed(&bar.nodes)}>
             <b>{ name }</b>
@@ -162,7 +177,11 @@ mod tests {
 
     #[test]
     fn abbreviation_keeps_the_distinguishing_suffix() {
-        let names = ["a1", "node-3", "ip-10-0-3-17.ec2.internal", "gke-main-pool-1f2e-x7kq", "10.0.3.17"];
-        assert_eq!(names.map(|name| abbreviate(host(name))), ["a1", "node-3", "…17", "…x7kq", "…17"]);
+        let names =
+            ["a1", "node-3", "ip-10-0-3-17.ec2.internal", "gke-main-pool-1f2e-x7kq", "10.0.3.17"];
+        assert_eq!(
+            names.map(|name| abbreviate(host(name))),
+            ["a1", "node-3", "…17", "…x7kq", "…17"]
+        );
     }
 }

@@ -17,7 +17,12 @@ pub enum Request {
 }
 
 /// Renders the dialog. `answer` is the worker's reply to the query for a link, and `status` is the outcome of the last request.
-pub fn dialog(cx: &ViewContext, answer: Option<&Answer>, status: &str, request: &Callback<Request>) -> Html {
+pub fn dialog(
+    cx: &ViewContext,
+    answer: Option<&Answer>,
+    status: &str,
+    request: &Callback<Request>,
+) -> Html {
     let is_anonymous = cx.choices.names == Names::Anonymous;
     let toggled_names = if is_anonymous { Names::Kept } else { Names::Anonymous };
     let (link, link_status) = match answer {

@@ -69,8 +69,14 @@ impl Component for View {
     fn create(cx: &Context<Self>) -> Self {
         let state = State::Reading;
         let answers = VecDeque::new();
-        let mut view =
-            Self { state, worker: None, pending_question: None, answers, wants_file: false, status: String::new() };
+        let mut view = Self {
+            state,
+            worker: None,
+            pending_question: None,
+            answers,
+            wants_file: false,
+            status: String::new(),
+        };
         match &*cx.props().dump.0 {
             Source::Example => view.ask(cx, Question::ReadExample, &[]),
             Source::Link(link) => view.ask(cx, Question::ReadLink(link.clone()), &[]),
@@ -107,10 +113,12 @@ impl Component for View {
                 cx.link().send_future(async { Msg::Copied(is_copied.await) });
             }
             (Msg::Copied(is_copied), _) => {
-                self.status =
-                    scene.translate(if is_copied { Text::Copied } else { Text::EmbedDialogNotCopied }).to_owned();
+                self.status = scene
+                    .translate(if is_copied { Text::Copied } else { Text::EmbedDialogNotCopied })
+                    .to_owned();
             }
-            (Msg::FromWorker(WorkerMessage::Written(text)), _) => match serde_json::from_str(&text) {
+            (Msg::FromWorker(WorkerMessage::Written(text)), _) => match serde_json::from_str(&text)
+            {
                 Ok(answer) => self.on_answer(cx, answer),
                 Err(error) => self.state = State::Failed(error.to_string()),
             },
@@ -127,13 +135,17 @@ impl Component for View {
         let Props { scene, dump } = cx.props();
         let choose = cx.link().callback(Msg::Choose);
         let view_cx = match &self.state {
-            State::Read(cluster) => {
-                Some(ViewContext { scene, overview: &cluster.overview, choices: &cluster.choices, choose: &choose })
-            }
+            State::Read(cluster) => Some(ViewContext {
+                scene,
+                overview: &cluster.overview,
+                choices: &cluster.choices,
+                choose: &choose,
+            }),
             _ => None,
         };
-        let notes =
-            view_cx.iter().flat_map(|view_cx| view_cx.overview.notes.iter().map(|note| view_cx.translated(note)));
+        let notes = view_cx
+            .iter()
+            .flat_map(|view_cx| view_cx.overview.notes.iter().map(|note| view_cx.translated(note)));
         let failed = |detail: String| {
             html! { <div class="kube-lead" role="alert" data-testid="cluster-error"><h2>{ scene.translate(Text::ClusterUnread) }</h2><p class="bad">{ detail }</p></div> }
         };
@@ -178,7 +190,9 @@ impl View {
         let is_sharing = cx.props().scene.ui.dialog == Dialog::Cluster;
         let list = std::mem::take(&mut self.wants_file).then_some(Question::List(choices.names));
         let mut needed =
-            [list, is_sharing.then_some(Question::Link(choices.names)), choices.question()].into_iter().flatten();
+            [list, is_sharing.then_some(Question::Link(choices.names)), choices.question()]
+                .into_iter()
+                .flatten();
         if let Some(question) = needed.find(|question| self.answer(question).is_none()) {
             self.ask(cx, question, &[]);
         }
@@ -191,7 +205,9 @@ impl View {
     fn on_answer(&mut self, cx: &Context<Self>, answer: Answer) {
         let Props { scene, dump } = cx.props();
         let Some(question) = self.pending_question.take() else { return };
-        if let Some(file) = dump.only_file().filter(|_| question == Question::ReadFiles && is_manifest(&answer)) {
+        if let Some(file) =
+            dump.only_file().filter(|_| question == Question::ReadFiles && is_manifest(&answer))
+        {
             scene.send(Command::Cluster(None));
             return files::read(file.clone(), scene.emit.clone());
         }
@@ -200,7 +216,9 @@ impl View {
                 let choices = Choices::initial(&overview);
                 self.state = State::Read(Box::new(LoadedCluster { overview, choices }));
             }
-            Answer::Refused(refusal) if matches!(self.state, State::Reading) => self.state = State::Refused(refusal),
+            Answer::Refused(refusal) if matches!(self.state, State::Reading) => {
+                self.state = State::Refused(refusal)
+            }
             Answer::List(text) => {
                 self.status = match save::text(&text, FILE_NAME) {
                     Ok(()) => scene.fill(Text::FileSaved, &[FILE_NAME]),
@@ -246,11 +264,12 @@ impl View {
                 capacity::repack(view_cx, repack),
             ),
             Some(Answer::Refused(refusal)) => {
-                let problem =
-                    html! { <p class="bad" role="alert">{ format_refusal(view_cx.scene.ui.lang, refusal) }</p> };
+                let problem = html! { <p class="bad" role="alert">{ format_refusal(view_cx.scene.ui.lang, refusal) }</p> };
                 (html! {}, view_cx.translate(Text::ClusterNoAnswer).into(), problem)
             }
-            _ if question.is_none() => (html! {}, view_cx.translate(Text::ClusterNonePending).into(), html! {}),
+            _ if question.is_none() => {
+                (html! {}, view_cx.translate(Text::ClusterNonePending).into(), html! {})
+            }
             _ => (html! {}, view_cx.translate(Text::ClusterWorking).into(), html! {}),
         };
         let id = TABS.iter().find(|(candidate, ..)| *candidate == tab).map(|(_, id, _)| *id);
@@ -276,13 +295,18 @@ fn pod_summary(pod: &str, status: String) -> Html {
 
 /// Renders `sentences` so that lines break between them rather than within them.
 fn lines(view_cx: &ViewContext, sentences: &[Sentence]) -> Html {
-    sentences.iter().map(|sentence| html! { <><span>{ view_cx.translated(sentence) }</span>{ " " }</> }).collect()
+    sentences
+        .iter()
+        .map(|sentence| html! { <><span>{ view_cx.translated(sentence) }</span>{ " " }</> })
+        .collect()
 }
 
 /// Returns whether `answer` describes a file without nodes, or with workloads that have no pods yet. Such a file is simulated instead of analysed.
 fn is_manifest(answer: &Answer) -> bool {
     match answer {
-        Answer::Read(overview) => overview.pods == 0 && overview.pending.is_empty() && !overview.workloads.is_empty(),
+        Answer::Read(overview) => {
+            overview.pods == 0 && overview.pending.is_empty() && !overview.workloads.is_empty()
+        }
         Answer::Refused(Refusal::Question(sentence)) => sentence.phrase == Phrase::NoNodes,
         _ => false,
     }

@@ -14,21 +14,35 @@ const POINTS_MAX: usize = 2_000;
 pub fn controls(cx: &ViewContext) -> Html {
     let choices = cx.choices;
     let overview = cx.overview;
-    let chosen = CHANGE_KINDS.iter().find(|(kind, ..)| *kind == choices.change_kind).map_or("", |(_, key, _)| key);
-    let possible =
-        CHANGE_KINDS.iter().filter(|(kind, ..)| *kind != ChangeKind::Scale || !overview.workloads.is_empty());
-    let kind_options = possible.map(|(_, key, label)| option(key, cx.translate(*label), chosen)).collect();
-    let mut controls = vec![cx.chooser("cluster-change", Text::ClusterChange, kind_options, |chosen| {
-        CHANGE_KINDS.iter().find(|(_, key, _)| *key == chosen).map(|(kind, ..)| Choice::ChangeKind(*kind))
-    })];
+    let chosen = CHANGE_KINDS
+        .iter()
+        .find(|(kind, ..)| *kind == choices.change_kind)
+        .map_or("", |(_, key, _)| key);
+    let possible = CHANGE_KINDS
+        .iter()
+        .filter(|(kind, ..)| *kind != ChangeKind::Scale || !overview.workloads.is_empty());
+    let kind_options =
+        possible.map(|(_, key, label)| option(key, cx.translate(*label), chosen)).collect();
+    let mut controls =
+        vec![cx.chooser("cluster-change", Text::ClusterChange, kind_options, |chosen| {
+            CHANGE_KINDS
+                .iter()
+                .find(|(_, key, _)| *key == chosen)
+                .map(|(kind, ..)| Choice::ChangeKind(*kind))
+        })];
     if choices.change_kind == ChangeKind::Scale {
         let workloads = cx.workloads(&choices.workload).into_iter().collect();
-        controls.push(cx.chooser("cluster-workload", Text::ClusterWorkload, workloads, |workload| {
-            Some(Choice::Workload(workload))
-        }));
+        controls.push(cx.chooser(
+            "cluster-workload",
+            Text::ClusterWorkload,
+            workloads,
+            |workload| Some(Choice::Workload(workload)),
+        ));
         controls.push(replicas(cx));
     } else {
-        controls.push(cx.chooser("cluster-nodes", Text::ClusterWhich, targets(cx), |nodes| Some(Choice::Nodes(nodes))));
+        controls.push(cx.chooser("cluster-nodes", Text::ClusterWhich, targets(cx), |nodes| {
+            Some(Choice::Nodes(nodes))
+        }));
     }
     controls.into_iter().collect()
 }
@@ -37,7 +51,11 @@ fn targets(cx: &ViewContext) -> Html {
     let options = |prefix: &str, groups: &[Group], (singular, plural)| {
         let line = |group: &Group| {
             let value = format!("{prefix}{}", group.name);
-            option(&value, &format!("{value} · {}", cx.count(group.count, singular, plural)), &cx.choices.nodes)
+            option(
+                &value,
+                &format!("{value} · {}", cx.count(group.count, singular, plural)),
+                &cx.choices.nodes,
+            )
         };
         groups.iter().map(line).collect()
     };
@@ -74,9 +92,17 @@ fn replicas(cx: &ViewContext) -> Html {
 pub fn body(cx: &ViewContext, result: &WhatIf) -> Html {
     // Limit each kind separately, or hundreds of blocked evictions would hide the pending pods that block them.
     let limit_per_kind = cx.choices.rows / 5;
-    let of_kind = |kind| result.setbacks.iter().filter(move |setback| setback.kind == kind).take(limit_per_kind);
-    let setbacks = [SetbackKind::Blocked, SetbackKind::Pending, SetbackKind::Lost].into_iter().flat_map(of_kind);
-    let outages = result.outages.iter().take(limit_per_kind).map(|outage| html! { <li>{ cx.translated(outage) }</li> });
+    let of_kind = |kind| {
+        result.setbacks.iter().filter(move |setback| setback.kind == kind).take(limit_per_kind)
+    };
+    let setbacks = [SetbackKind::Blocked, SetbackKind::Pending, SetbackKind::Lost]
+        .into_iter()
+        .flat_map(of_kind);
+    let outages = result
+        .outages
+        .iter()
+        .take(limit_per_kind)
+        .map(|outage| html! { <li>{ cx.translated(outage) }</li> });
     let cards: Vec<Html> = setbacks.map(|entry| setback(cx, entry)).chain(outages).collect();
     let show_more = cx.show_more_after(cards.len(), result.setbacks.len() + result.outages.len());
     html! {
@@ -99,21 +125,35 @@ fn setback(cx: &ViewContext, setback: &Setback) -> Html {
         SetbackKind::Pending => Text::ClusterStaysPending,
         SetbackKind::Lost => Text::ClusterLost,
     };
-    cx.card("kube-setback", cx.translate(title).to_owned(), cx.translated(&setback.cause), listed(&setback.pods))
+    cx.card(
+        "kube-setback",
+        cx.translate(title).to_owned(),
+        cx.translated(&setback.cause),
+        listed(&setback.pods),
+    )
 }
 
 /// Renders the number of ready pods as a step chart between its minimum and maximum, with a dashed line at the initial value.
 fn curve(cx: &ViewContext, result: &WhatIf) -> Html {
     let [(_, first), .., (settled, last)] = result.ready[..] else { return html! {} };
-    let (min, max) =
-        result.ready.iter().fold((first, first), |(low, high), (_, ready)| (low.min(*ready), high.max(*ready)));
+    let (min, max) = result
+        .ready
+        .iter()
+        .fold((first, first), |(low, high), (_, ready)| (low.min(*ready), high.max(*ready)));
     let end = result.seconds.max(settled).max(1);
     let y = |ready: usize| 100.0 * (max - ready) as f64 / (max - min).max(1) as f64;
-    let points = result.ready.iter().step_by(result.ready.len().div_ceil(POINTS_MAX)).chain(result.ready.last());
-    let steps: String =
-        points.map(|(at, ready)| format!("H{:.1}V{:.1}", 1_000.0 * *at as f64 / end as f64, y(*ready))).collect();
+    let points = result
+        .ready
+        .iter()
+        .step_by(result.ready.len().div_ceil(POINTS_MAX))
+        .chain(result.ready.last());
+    let steps: String = points
+        .map(|(at, ready)| format!("H{:.1}V{:.1}", 1_000.0 * *at as f64 / end as f64, y(*ready)))
+        .collect();
     let line = format!("M-20 {:.1}{steps}H1020", y(first));
-    let summary = cx.scene.fill(Text::ClusterReadyTold, &[&first.to_string(), &min.to_string(), &last.to_string()]);
+    let summary = cx
+        .scene
+        .fill(Text::ClusterReadyTold, &[&first.to_string(), &min.to_string(), &last.to_string()]);
     html! {
         <section>
             <h3>{ cx.translate(Text::ClusterReady) }<small>{ summary }</small></h3>

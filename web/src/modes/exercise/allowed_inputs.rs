@@ -94,7 +94,8 @@ fn nodes(scene: &Scene) -> Html {
     let view = &scene.frame.view;
     let selected = selected(scene);
     let replicas = view.control.iter().map(|node| (Selected::Replica(node.id), node.name.clone()));
-    let workers = view.workers.iter().map(|worker| (Selected::Worker(worker.id), worker.name.clone()));
+    let workers =
+        view.workers.iter().map(|worker| (Selected::Worker(worker.id), worker.name.clone()));
     let candidates: Vec<_> = replicas.chain(workers).take(NODES_MAX).collect();
     // An option that the user picked ignores its `selected` attribute, so the key forces it to be recreated.
     let options: Html = candidates
@@ -120,8 +121,8 @@ fn request(scene: &Scene, name: &str, node: Option<&String>) -> Result<Command, 
         (Some(_), None) => return Err(scene.translate(Text::TaskSelect).to_owned()),
         _ if name == "heal" => Input::Heal(All::All),
         _ => {
-            let halves =
-                actions::action("halves").map(|action| ActionContext::new(&scene.frame, &scene.ui).command(action));
+            let halves = actions::action("halves")
+                .map(|action| ActionContext::new(&scene.frame, &scene.ui).command(action));
             return halves.unwrap_or_else(|| Err(String::new()));
         }
     };
@@ -180,7 +181,8 @@ impl Component for PolicyForm {
             .filter(|(view, _)| *starts_over || view != active_policy)
             .map(|(_, input)| input.clone());
         let disabled = pending_input.is_none();
-        let onclick = pending_input.map_or_else(Callback::noop, |input| scene.on(Command::TryPolicy(input)));
+        let onclick =
+            pending_input.map_or_else(Callback::noop, |input| scene.on(Command::TryPolicy(input)));
         html! {
             <div class="rule">
                 <Chooser family={*family} {policy} lang={scene.ui.lang} prefix="task-" uses_pickers=true pinned={self.pinned.clone()} emit={cx.link().callback(|input| input)} />
@@ -198,8 +200,9 @@ mod tests {
     #[test]
     fn every_allowed_input_has_a_control_and_a_label() {
         for name in INPUTS {
-            let has_control =
-                node_input(name).is_some() || family(name).is_some() || ["heal", "partition"].contains(&name);
+            let has_control = node_input(name).is_some()
+                || family(name).is_some()
+                || ["heal", "partition"].contains(&name);
             assert!(has_control, "{name}");
             assert!(label(name).is_some(), "{name}");
         }

@@ -21,7 +21,8 @@ impl Component for Prediction {
     type Properties = Scene;
 
     fn create(cx: &Context<Self>) -> Self {
-        let answer = cx.props().ui.exercise.as_ref().and_then(|exercise| exercise.assignment.answer());
+        let answer =
+            cx.props().ui.exercise.as_ref().and_then(|exercise| exercise.assignment.answer());
         Self { answer, guess: None, is_revealed: false }
     }
 
@@ -39,7 +40,8 @@ impl Component for Prediction {
         if scene.frame.run_id != old.frame.run_id {
             *self = Self::create(cx);
         }
-        if let Some((_, at)) = self.answer.filter(|(_, at)| !self.is_revealed && *at <= scene.frame.view.now)
+        if let Some((_, at)) =
+            self.answer.filter(|(_, at)| !self.is_revealed && *at <= scene.frame.view.now)
             && scene.frame.session().inputs().is_empty()
         {
             self.is_revealed = true;
@@ -53,7 +55,9 @@ impl Component for Prediction {
 
     fn view(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
-        let (Some(exercise), Some((correct, at))) = (&scene.ui.exercise, self.answer) else { return html! {} };
+        let (Some(exercise), Some((correct, at))) = (&scene.ui.exercise, self.answer) else {
+            return html! {};
+        };
         let file = exercise.assignment.file();
         let tag = scene.ui.lang.tag();
         let choices = file.choices.iter().enumerate().map(|(index, choice)| {
@@ -64,12 +68,12 @@ impl Component for Prediction {
                     aria-pressed={is_chosen.to_string()} aria-disabled={is_closed.to_string()} onclick={cx.link().callback(move |_| index)}>{ choice.description(tag) }</button>
             }
         });
-        let verdict =
-            self.guess.map(|guess| scene.translate(if guess == correct { Text::GuessRight } else { Text::GuessWrong }));
-        let answer = file
-            .choices
-            .get(correct)
-            .map(|choice| scene.fill(Text::GuessAnswer, &[&format_time(at), choice.description(tag)]));
+        let verdict = self.guess.map(|guess| {
+            scene.translate(if guess == correct { Text::GuessRight } else { Text::GuessWrong })
+        });
+        let answer = file.choices.get(correct).map(|choice| {
+            scene.fill(Text::GuessAnswer, &[&format_time(at), choice.description(tag)])
+        });
         html! {
             <section class="task" data-testid="prediction" aria-label={scene.translate(Text::GuessTitle)}>
                 <header>

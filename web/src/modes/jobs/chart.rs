@@ -31,7 +31,11 @@ impl Axis {
     }
 
     fn ticks(self, area: Area) -> Vec<(Time, String)> {
-        switchyard_picture::ticks::time_ticks(Time::ZERO, self.end, (area.width / 40.0).clamp(2.0, 8.0) as u64)
+        switchyard_picture::ticks::time_ticks(
+            Time::ZERO,
+            self.end,
+            (area.width / 40.0).clamp(2.0, 8.0) as u64,
+        )
     }
 
     /// Renders the tick labels above the charts.
@@ -139,27 +143,47 @@ fn sum(schedule: &Schedule) -> String {
 }
 
 /// Draws the arrival and the waiting, running and I/O intervals of the job at `index`.
-fn bars(scene: &Scene, set: &JobSet, row_indices: &[usize], solution: &Solution, axis: &Axis, index: usize) -> Html {
+fn bars(
+    scene: &Scene,
+    set: &JobSet,
+    row_indices: &[usize],
+    solution: &Solution,
+    axis: &Axis,
+    index: usize,
+) -> Html {
     let arrival = set.jobs[index].arrival;
     let colour = Colour::class(row_indices[index] as u16);
     let axis = *axis;
     let lang = scene.ui.lang;
-    let all_bars =
-        solution.schedule.bars.iter().map(|bar| (bar, false)).chain(solution.io.iter().map(|bar| (bar, true)));
-    let mut runs: Vec<_> =
-        all_bars.filter(|(bar, _)| bar.job == index).map(|(bar, is_io)| (bar.start, bar.end, is_io)).collect();
+    let all_bars = solution
+        .schedule
+        .bars
+        .iter()
+        .map(|bar| (bar, false))
+        .chain(solution.io.iter().map(|bar| (bar, true)));
+    let mut runs: Vec<_> = all_bars
+        .filter(|(bar, _)| bar.job == index)
+        .map(|(bar, is_io)| (bar.start, bar.end, is_io))
+        .collect();
     switchyard::order::sort_by_key(&mut runs, |(start, ..)| (start.0, 0));
     drawing(None, Some(40.0), move |svg, area| {
         let scale = axis.scale(area);
         let mut bars = Bars::default();
         let mut idle_from = arrival;
-        axis.ticks(area).into_iter().for_each(|(at, _)| scale.draw_rule(svg, at, Style::line(Colour::Line, 1.0)));
+        axis.ticks(area)
+            .into_iter()
+            .for_each(|(at, _)| scale.draw_rule(svg, at, Style::line(Colour::Line, 1.0)));
         for &(start, end, is_io) in &runs {
             let wait = bar_area(scale, Area { y: 17.0, height: 7.0, ..area }, (idle_from, start));
             if wait.width > 0.0 {
                 let text = lang.fill(Text::JobsWaits, &[&number(start.since(idle_from).0)]);
                 svg.rect(wait, 0.0, Style::fill(colour).fill_opacity(0.28));
-                centred_label(svg, Area { y: 2.0, height: 14.0, ..wait }, TextStyle::new(11.0, Colour::Text), &[&text]);
+                centred_label(
+                    svg,
+                    Area { y: 2.0, height: 14.0, ..wait },
+                    TextStyle::new(11.0, Colour::Text),
+                    &[&text],
+                );
             }
             let run = bar_area(scale, area.inset(0.0, 6.0), (start, end));
             let length = number(end.since(start).0);
@@ -179,8 +203,13 @@ fn bars(scene: &Scene, set: &JobSet, row_indices: &[usize], solution: &Solution,
 
 /// Draws all jobs in one strip, labelled with the times at which bars begin and end.
 pub(super) fn strip(set: &JobSet, row_indices: &[usize], schedule: &Schedule, axis: &Axis) -> Html {
-    let run =
-        |bar: &Bar| ((bar.start, bar.end), Colour::class(row_indices[bar.job] as u16), set.jobs[bar.job].name.clone());
+    let run = |bar: &Bar| {
+        (
+            (bar.start, bar.end),
+            Colour::class(row_indices[bar.job] as u16),
+            set.jobs[bar.job].name.clone(),
+        )
+    };
     let runs = schedule.bars.iter().map(run).collect::<Vec<_>>();
     let axis = *axis;
     drawing(None, Some(46.0), move |svg, area| {

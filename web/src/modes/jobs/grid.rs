@@ -31,10 +31,13 @@ pub(super) fn grid(scene: &Scene, jobs: &JobTable) -> Html {
     let rows = jobs.rows.len() + usize::from(jobs.rows.len() < JOBS_MAX);
     let empty = Row::default();
     let cell = |row_index: usize, column: Column, text: &str| {
-        let error =
-            faults.iter().find(|(row, other, _)| (*row, *other) == (row_index, column)).map(|(.., fault)| *fault);
+        let error = faults
+            .iter()
+            .find(|(row, other, _)| (*row, *other) == (row_index, column))
+            .map(|(.., fault)| *fault);
         let error_message = error.map(|error| fault(scene.ui.lang, error));
-        let name = scene.fill(Text::JobsCell, &[scene.translate(label(column)), &(row_index + 1).to_string()]);
+        let name = scene
+            .fill(Text::JobsCell, &[scene.translate(label(column)), &(row_index + 1).to_string()]);
         let placeholder = (column == Column::Name).then(|| format!("P{}", row_index + 1));
         let oninput = filter_callback(&scene.emit, move |event: InputEvent| {
             let text = event.target_dyn_into::<HtmlInputElement>()?.value();
@@ -65,7 +68,8 @@ pub(super) fn grid(scene: &Scene, jobs: &JobTable) -> Html {
         }
     };
     let first_error = faults.first().map(|(row_index, column, error)| {
-        let cell_name = scene.fill(Text::JobsCell, &[scene.translate(label(*column)), &(row_index + 1).to_string()]);
+        let cell_name = scene
+            .fill(Text::JobsCell, &[scene.translate(label(*column)), &(row_index + 1).to_string()]);
         format!("{cell_name}: {}", fault(scene.ui.lang, *error))
     });
     html! {
@@ -95,7 +99,10 @@ fn paste(scene: &Scene, row_index: usize) -> Callback<Event> {
         let is_list = !text.contains(['\n', '\t'])
             && text.trim_start().starts_with(|first: char| first.is_ascii_digit() || first == '(')
             && text.contains(')');
-        if !is_list && text.trim().contains(['\n', '\t', ' ', ';', '|']) && !table::pasted(&text).is_empty() {
+        if !is_list
+            && text.trim().contains(['\n', '\t', ' ', ';', '|'])
+            && !table::pasted(&text).is_empty()
+        {
             event.prevent_default();
             emit.emit(Command::Jobs(JobsRequest::Paste(row_index, text)));
         }

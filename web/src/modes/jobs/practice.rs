@@ -69,7 +69,13 @@ fn table(scene: &Scene, jobs: &JobTable, seed: u32) -> Html {
     }
 }
 
-fn answer_form(scene: &Scene, set: &JobSet, jobs: &JobTable, practice: &Practice, slots: &Slots) -> Html {
+fn answer_form(
+    scene: &Scene,
+    set: &JobSet,
+    jobs: &JobTable,
+    practice: &Practice,
+    slots: &Slots,
+) -> Html {
     let method = jobs.method;
     let last = slots.jobs.len() - 1;
     let cursor = practice.cursor;
@@ -87,14 +93,19 @@ fn answer_form(scene: &Scene, set: &JobSet, jobs: &JobTable, practice: &Practice
             "Backspace" | "Delete" => erase,
             "Enter" => check,
             key => fill(
-                key.parse().ok().filter(|number| *number <= JOB_COUNT).map(|number: usize| number.checked_sub(1))?,
+                key.parse()
+                    .ok()
+                    .filter(|number| *number <= JOB_COUNT)
+                    .map(|number: usize| number.checked_sub(1))?,
             ),
         };
         event.prevent_default();
         event.stop_propagation();
         Some(command(request))
     });
-    let name = |job: Option<usize>| job.map_or(scene.translate(Text::PracticeIdle), |job| set.jobs[job].name.as_str());
+    let name = |job: Option<usize>| {
+        job.map_or(scene.translate(Text::PracticeIdle), |job| set.jobs[job].name.as_str())
+    };
     let colour = |job: Option<usize>| job.map_or("idle".to_owned(), |job| format!("c-{job}"));
     let cell = |slot: usize| {
         let is_wrong = practice.is_checked && first_mistake == Some(slot);
@@ -152,14 +163,17 @@ fn explanation(
     correct: Option<usize>,
     answered: Option<usize>,
 ) -> Html {
-    let Some(QueueSnapshot { running, ready, in_io }) = QueueSnapshot::new(set, method, at) else { return html! {} };
+    let Some(QueueSnapshot { running, ready, in_io }) = QueueSnapshot::new(set, method, at) else {
+        return html! {};
+    };
     let name = |job: usize| set.jobs[job].name.as_str();
     let time = number(at.0);
     let [measure, rule] = rule_texts(set, method);
     let ranked = |(job, value): &RankedJob| match value {
-        Some(value) => {
-            scene.fill(Text::PracticeRanked, &[name(*job), scene.translate(measure), &format_trimmed(*value, 2)])
-        }
+        Some(value) => scene.fill(
+            Text::PracticeRanked,
+            &[name(*job), scene.translate(measure), &format_trimmed(*value, 2)],
+        ),
         None => name(*job).to_owned(),
     };
     let correct_text = match (correct, &running) {
@@ -167,8 +181,9 @@ fn explanation(
         (None, Some((job, _))) => scene.fill(Text::PracticeSwitches, &[&time, name(*job)]),
         (_, None) => scene.fill(Text::PracticeNoneRuns, &[&time]),
     };
-    let not_ready_text =
-        answered.filter(|job| !running.iter().chain(&ready).any(|(other, _)| other == job)).map(|job| {
+    let not_ready_text = answered
+        .filter(|job| !running.iter().chain(&ready).any(|(other, _)| other == job))
+        .map(|job| {
             let reason = if set.jobs[job].arrival > at {
                 Text::PracticeNotArrived
             } else if in_io.contains(&job) {
@@ -195,7 +210,11 @@ fn explanation(
 /// Returns the name of the value by which `method` ranks jobs, followed by the description of its rule.
 fn rule_texts(set: &JobSet, method: Method) -> [Text; 2] {
     let by_burst = |whole_job_label| {
-        if set.settings.next_burst && set.has_io() { Text::PracticeNextBurst } else { whole_job_label }
+        if set.settings.next_burst && set.has_io() {
+            Text::PracticeNextBurst
+        } else {
+            whole_job_label
+        }
     };
     match method.discipline() {
         _ if method == Method::Hrrn => [Text::MeasureResponseRatio, Text::PracticeRuleHrrn],
@@ -206,7 +225,9 @@ fn rule_texts(set: &JobSet, method: Method) -> [Text; 2] {
         Discipline::Fcfs => [Text::QueueKeyArrived, Text::PracticeRuleFcfs],
         Discipline::Sjf => [by_burst(Text::QueueKeyLength), Text::PracticeRuleSjf],
         Discipline::Srtf => [by_burst(Text::QueueKeyRemaining), Text::PracticeRuleSrtf],
-        Discipline::RoundRobin if set.settings.rules.arrival_first => [Text::QueueKeyJoined, Text::PracticeRuleRr],
+        Discipline::RoundRobin if set.settings.rules.arrival_first => {
+            [Text::QueueKeyJoined, Text::PracticeRuleRr]
+        }
         Discipline::RoundRobin => [Text::QueueKeyJoined, Text::PracticeRuleRrAfter],
         Discipline::Priority => [Text::MeasurePriority, Text::PracticeRulePriority],
         Discipline::PreemptivePriority => [Text::MeasurePriority, Text::PracticeRulePreemptive],

@@ -10,7 +10,8 @@ use yew::{Event, Html, InputEvent, TargetCast, html};
 
 /// Renders the settings that affect the jobs in `set` under any of `methods`.
 pub(super) fn settings(scene: &Scene, jobs: &JobTable, set: &JobSet, methods: &[Method]) -> Html {
-    let has = |discipline| methods.contains(&Method::Basic(discipline)) && discipline.suits(&set.jobs);
+    let has =
+        |discipline| methods.contains(&Method::Basic(discipline)) && discipline.suits(&set.jobs);
     let settings = &jobs.settings;
     let has_feedback = methods.contains(&Method::Feedback);
     html! {
@@ -46,7 +47,10 @@ fn field(scene: &Scene, jobs: &JobTable, field: Field) -> Html {
         Field::ContextSwitch => ("jobs-switch", Text::JobsSwitch, Text::JobsNoNumber),
     };
     let oninput = filter_callback(&scene.emit, move |event: InputEvent| {
-        Some(Command::Jobs(JobsRequest::Set(field, event.target_dyn_into::<HtmlInputElement>()?.value())))
+        Some(Command::Jobs(JobsRequest::Set(
+            field,
+            event.target_dyn_into::<HtmlInputElement>()?.value(),
+        )))
     });
     let text = &jobs.setting_texts[field as usize];
     let is_invalid = field.parse_into(text, &mut jobs.settings.clone()).is_none();

@@ -30,8 +30,12 @@ impl Component for Chooser {
     fn create(cx: &Context<Self>) -> Self {
         let session = cx.props().frame.session();
         let mut chosen: Vec<ControlPolicy> = Vec::new();
-        for control in session.scenario().control.clone().into_iter().chain(session.scenario().compared()) {
-            if profile(control.key()).is_some() && chosen.iter().all(|existing| existing.key() != control.key()) {
+        for control in
+            session.scenario().control.clone().into_iter().chain(session.scenario().compared())
+        {
+            if profile(control.key()).is_some()
+                && chosen.iter().all(|existing| existing.key() != control.key())
+            {
                 chosen.push(control);
             }
         }
@@ -40,16 +44,17 @@ impl Component for Chooser {
 
     fn update(&mut self, _cx: &Context<Self>, toggle: Toggle) -> bool {
         let (Toggle::Protocol(key) | Toggle::Mistake(key, _)) = toggle;
-        let with_mistake = |control: ControlPolicy, rule| control.with(MISTAKE, Value::Choice(rule));
+        let with_mistake =
+            |control: ControlPolicy, rule| control.with(MISTAKE, Value::Choice(rule));
         match (toggle, self.chosen.iter().position(|control| control.key() == key)) {
             (Toggle::Protocol(_), Some(index)) => drop(self.chosen.remove(index)),
             (Toggle::Protocol(_), None) => self.chosen.extend(ControlPolicy::new(key)),
             (Toggle::Mistake(_, rule), Some(index)) => {
                 self.chosen[index] = with_mistake(self.chosen[index].clone(), rule)
             }
-            (Toggle::Mistake(_, rule), None) => {
-                self.chosen.extend(ControlPolicy::new(key).map(|control| with_mistake(control, rule)))
-            }
+            (Toggle::Mistake(_, rule), None) => self
+                .chosen
+                .extend(ControlPolicy::new(key).map(|control| with_mistake(control, rule))),
         }
         true
     }
@@ -89,7 +94,8 @@ impl Chooser {
         let mistake = selected.and_then(ControlPolicy::mistake);
         let rule = |(number, rule): (usize, &'static BrokenRule)| {
             let checked = mistake == Some(rule.key);
-            let onchange = cx.link().callback(move |_| Toggle::Mistake(key, if checked { 0 } else { number }));
+            let onchange =
+                cx.link().callback(move |_| Toggle::Mistake(key, if checked { 0 } else { number }));
             html! {
                 <li>
                     <label><input type="checkbox" data-testid={format!("break-{}", rule.key)} {checked} {onchange} />{ phrase(lang, rule.question) }</label>
@@ -117,6 +123,9 @@ impl Chooser {
 
 fn title(chosen: &[ControlPolicy], lang: Lang) -> String {
     lang.list(
-        &chosen.iter().map(|control| policy_name::<Consensus>(lang, control.entry()).to_owned()).collect::<Vec<_>>(),
+        &chosen
+            .iter()
+            .map(|control| policy_name::<Consensus>(lang, control.entry()).to_owned())
+            .collect::<Vec<_>>(),
     )
 }

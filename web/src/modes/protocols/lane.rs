@@ -57,7 +57,10 @@ fn failover(scene: &Scene, lane: &Frame) -> Html {
     let intervals = protocols::failover(lane, scene.ui.lang);
     let scale = protocols::failover_axis_length(&scene.frame.protocol_frames);
     let bar = |interval: &Interval| {
-        let style = format!("width:{}%", format_decimal(interval.length.0 as f64 / scale.0 as f64 * 100.0, 2));
+        let style = format!(
+            "width:{}%",
+            format_decimal(interval.length.0 as f64 / scale.0 as f64 * 100.0, 2)
+        );
         html! { <i class={format!("phase-{}", interval.phase)} ~style={style}></i> }
     };
     let legend_item = |interval: &Interval| {

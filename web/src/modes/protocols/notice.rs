@@ -9,7 +9,9 @@ use yew::{Html, html};
 
 /// Renders the notice, or nothing if no rule is broken.
 pub fn notice(scene: &Scene) -> Html {
-    mistake_question(&scene.frame.view, scene.ui.lang).map(|question| line(scene, question)).unwrap_or_default()
+    mistake_question(&scene.frame.view, scene.ui.lang)
+        .map(|question| line(scene, question))
+        .unwrap_or_default()
 }
 
 fn line(scene: &Scene, question: &str) -> Html {

@@ -20,12 +20,19 @@ const QUEUE_CHART_HEIGHT: f64 = 28.0;
 
 /// Returns the spans in `window` during which tasks run. I/O spans are only shown in the chart of a single run.
 pub(super) fn running(lane: &LaneState, window: Window) -> Vec<Span> {
-    lane.session().spans().iter().filter(|span| span.stretch == TaskPhase::Run && window.shows(span)).copied().collect()
+    lane.session()
+        .spans()
+        .iter()
+        .filter(|span| span.stretch == TaskPhase::Run && window.shows(span))
+        .copied()
+        .collect()
 }
 
 pub(super) fn chart(lane: &LaneState, axes: &SharedAxes) -> Html {
-    let height =
-        f64::from((lane_count(&axes.rows) * ROW_HEIGHT).min(TOTAL_HEIGHT_MAX[axes.lanes.saturating_sub(2).min(4)]));
+    let height = f64::from(
+        (lane_count(&axes.rows) * ROW_HEIGHT)
+            .min(TOTAL_HEIGHT_MAX[axes.lanes.saturating_sub(2).min(4)]),
+    );
     let SharedAxes { window, now, queue_max, .. } = *axes;
     let spans = running(lane, window);
     let rows = axes.rows.clone();
@@ -42,7 +49,14 @@ pub(super) fn chart(lane: &LaneState, axes: &SharedAxes) -> Html {
             svg.line([0.0, y, area.width, y], Style::line(Colour::Line, 1.0));
         }
         let scale = Scale::new(upper, (window.from, window.to));
-        let chart = Gantt { scale, rows: &rows, now, known_until: now, caption: &|_| String::new(), group: None };
+        let chart = Gantt {
+            scale,
+            rows: &rows,
+            now,
+            known_until: now,
+            caption: &|_| String::new(),
+            group: None,
+        };
         chart.draw_bars(svg, &spans.iter().collect::<Vec<_>>());
         queue.draw(svg, Scale { area: lower, range: (0.0, queue_max.max(1.0)), ..scale });
     })

@@ -29,8 +29,10 @@ fn shortfall_note(scene: &Scene, curves: &Curves, lane: usize) -> Option<Html> {
     let loads = curves.shortfalls(lane);
     let (first, _) = loads.first()?;
     let max = loads.iter().map(|(_, work)| work.share_undone()).fold(0.0, f64::max);
-    let message = scene
-        .fill(Text::SweepUndone, &[&lane_letter(lane).to_string(), &format_percent(max), &format_trimmed(*first, 4)]);
+    let message = scene.fill(
+        Text::SweepUndone,
+        &[&lane_letter(lane).to_string(), &format_percent(max), &format_trimmed(*first, 4)],
+    );
     Some(html! { <p class="bad" data-testid={format!("sweep-undone-{lane}")}>{ message }</p> })
 }
 
@@ -46,28 +48,47 @@ fn chart(scene: &Scene, curves: &Curves, measure: Measure, load_max: f64) -> Htm
     let sentences = describe_curves(scene, curves, measure, &crossings);
     let curves = curves.clone();
     let [title, x_name] = [title(measure), Text::LoadAxis].map(|text| scene.translate(text));
-    let drawing = drawing(Some(format!("{title}: {}", sentences.join(" "))), None, move |svg, area| {
-        let names: Vec<_> = (0..curves.lanes.len()).map(|lane| lane_letter(lane).to_string()).collect();
-        let series: Vec<_> = names.iter().enumerate().map(|(lane, name)| line(&curves, measure, lane, name)).collect();
-        let top = axis_max(series.iter().flat_map(|series| &series.points).map(|(_, mean)| *mean).fold(0.0, f64::max));
-        // Span the whole planned range of loads, so that the axis stays fixed while results arrive.
-        let span = (0.0, curves.points.last().map_or(load_max, |last| last.rho.max(load_max)));
-        let scale = LineChart { x_name, ..LineChart::new(title, &series, span, top, format_seconds) }.draw(svg, area);
-        (0..names.len()).for_each(|lane| band(svg, scale, &curves, measure, lane));
-        for crossing in &crossings {
-            let style = if crossing.clear {
-                Style::line(Colour::Text, 1.6)
-            } else {
-                Style::line(Colour::Soft, 1.2).dash("3 3")
-            };
-            scale.draw_rule(svg, crossing.rho, style);
-            if crossing.clear {
-                let at = (scale.x(crossing.rho) - 5.0, scale.area.y + 14.0);
-                let text = format!("ρ {}", format_trimmed(crossing.rho, 2));
-                svg.haloed_text(at, TextStyle::new(12.0, Colour::Text).bold().end(), Colour::Ground, &text);
+    let drawing =
+        drawing(Some(format!("{title}: {}", sentences.join(" "))), None, move |svg, area| {
+            let names: Vec<_> =
+                (0..curves.lanes.len()).map(|lane| lane_letter(lane).to_string()).collect();
+            let series: Vec<_> = names
+                .iter()
+                .enumerate()
+                .map(|(lane, name)| line(&curves, measure, lane, name))
+                .collect();
+            let top = axis_max(
+                series
+                    .iter()
+                    .flat_map(|series| &series.points)
+                    .map(|(_, mean)| *mean)
+                    .fold(0.0, f64::max),
+            );
+            // Span the whole planned range of loads, so that the axis stays fixed while results arrive.
+            let span = (0.0, curves.points.last().map_or(load_max, |last| last.rho.max(load_max)));
+            let scale =
+                LineChart { x_name, ..LineChart::new(title, &series, span, top, format_seconds) }
+                    .draw(svg, area);
+            (0..names.len()).for_each(|lane| band(svg, scale, &curves, measure, lane));
+            for crossing in &crossings {
+                let style = if crossing.clear {
+                    Style::line(Colour::Text, 1.6)
+                } else {
+                    Style::line(Colour::Soft, 1.2).dash("3 3")
+                };
+                scale.draw_rule(svg, crossing.rho, style);
+                if crossing.clear {
+                    let at = (scale.x(crossing.rho) - 5.0, scale.area.y + 14.0);
+                    let text = format!("ρ {}", format_trimmed(crossing.rho, 2));
+                    svg.haloed_text(
+                        at,
+                        TextStyle::new(12.0, Colour::Text).bold().end(),
+                        Colour::Ground,
+                        &text,
+                    );
+                }
             }
-        }
-    });
+        });
     html! {
         <figure class="curve" data-testid={format!("sweep-{}", measure.key())}>
             { drawing }
@@ -88,11 +109,18 @@ fn line<'a>(curves: &Curves, measure: Measure, lane: usize, name: &'a str) -> Se
 fn band(svg: &mut SvgBuilder, scale: Scale<f64>, curves: &Curves, measure: Measure, lane: usize) {
     let edge = |side: usize| {
         move |point: &Point| {
-            Some((scale.x(point.rho), scale.y(point.lanes.get(lane)?.estimate(measure)?.interval?[side])))
+            Some((
+                scale.x(point.rho),
+                scale.y(point.lanes.get(lane)?.estimate(measure)?.interval?[side]),
+            ))
         }
     };
-    let outline: Vec<_> =
-        curves.points.iter().filter_map(edge(1)).chain(curves.points.iter().rev().filter_map(edge(0))).collect();
+    let outline: Vec<_> = curves
+        .points
+        .iter()
+        .filter_map(edge(1))
+        .chain(curves.points.iter().rev().filter_map(edge(0)))
+        .collect();
     svg.polyline(&outline, Style::fill(Colour::term(lane as u64 + 1)).fill_opacity(0.1));
 }
 
@@ -100,13 +128,20 @@ fn band(svg: &mut SvgBuilder, scale: Scale<f64>, curves: &Curves, measure: Measu
 fn axis_max(max: f64) -> f64 {
     let unit = ticks::axis_max(max) / 10.0;
     let factors = [1.0, 1.2, 1.6, 2.0, 2.4, 3.0, 4.0, 5.0, 6.0, 8.0];
-    let candidates =
-        factors.into_iter().map(|factor| factor * unit / 10.0).chain(factors.into_iter().map(|factor| factor * unit));
+    let candidates = factors
+        .into_iter()
+        .map(|factor| factor * unit / 10.0)
+        .chain(factors.into_iter().map(|factor| factor * unit));
     candidates.into_iter().find(|top| *top >= max && *top > 0.0).unwrap_or(unit * 10.0)
 }
 
 /// Returns sentences that describe which lane is best at which loads.
-fn describe_curves(scene: &Scene, curves: &Curves, measure: Measure, crossings: &[Crossing]) -> Vec<String> {
+fn describe_curves(
+    scene: &Scene,
+    curves: &Curves,
+    measure: Measure,
+    crossings: &[Crossing],
+) -> Vec<String> {
     let name = |lane: usize| lane_letter(lane).to_string();
     if crossings.is_empty() {
         let winner = curves.clear_winners(measure).into_iter().flatten().next();
@@ -119,7 +154,10 @@ fn describe_curves(scene: &Scene, curves: &Curves, measure: Measure, crossings: 
     }
     let sentence = |crossing: &Crossing| {
         let text = if crossing.clear { Text::SweepCrossing } else { Text::SweepCrossingUnsure };
-        scene.fill(text, &[&format_trimmed(crossing.rho, 3), &name(crossing.to), &name(crossing.from)])
+        scene.fill(
+            text,
+            &[&format_trimmed(crossing.rho, 3), &name(crossing.to), &name(crossing.from)],
+        )
     };
     crossings.iter().map(sentence).collect()
 }

@@ -20,14 +20,23 @@ fn range(values: impl Iterator<Item = f64> + Clone) -> [f64; 2] {
 }
 
 /// Renders the verdict and the chart. Returns `None` for a race without node pools.
-pub(super) fn chart(scene: &Scene, lanes: &[LaneState], shortfalls: &[Option<Work>]) -> Option<Html> {
+pub(super) fn chart(
+    scene: &Scene,
+    lanes: &[LaneState],
+    shortfalls: &[Option<Work>],
+) -> Option<Html> {
     lanes.iter().find_map(|lane| lane.view.metrics.elastic.as_ref()?.pools)?;
-    let points: Vec<_> = lanes.iter().map(|lane| Some([lane.view.metrics.cost, lane.view.metrics.p99()?])).collect();
+    let points: Vec<_> =
+        lanes.iter().map(|lane| Some([lane.view.metrics.cost, lane.view.metrics.p99()?])).collect();
     let is_on_frontier = frontier_without(shortfalls, &points);
-    let [cost_range, p99_range] = [0, 1].map(|axis| range(points.iter().flatten().map(|point| point[axis])));
+    let [cost_range, p99_range] =
+        [0, 1].map(|axis| range(points.iter().flatten().map(|point| point[axis])));
     let share = |value: f64, [low, high]: [f64; 2]| (value - low) / (high - low) * 100.0;
     let position = |[cost, p99]: [f64; 2]| {
-        [format_decimal(share(cost, cost_range), 2), format_decimal(100.0 - share(p99, p99_range), 2)]
+        [
+            format_decimal(share(cost, cost_range), 2),
+            format_decimal(100.0 - share(p99, p99_range), 2),
+        ]
     };
     let winners = || (0..lanes.len()).filter(|index| is_on_frontier[*index]);
     // Sort by cost. Insertion sort is enough for at most six lanes.
@@ -39,12 +48,19 @@ pub(super) fn chart(scene: &Scene, lanes: &[LaneState], shortfalls: &[Option<Wor
         let [x, y] = position(point);
         if index == 0 { format!("M{x} 0V{y}") } else { format!("H{x}V{y}") }
     };
-    let line: String =
-        steps.iter().copied().enumerate().map(step).chain(steps.first().map(|_| "H100".to_owned())).collect();
+    let line: String = steps
+        .iter()
+        .copied()
+        .enumerate()
+        .map(step)
+        .chain(steps.first().map(|_| "H100".to_owned()))
+        .collect();
     let dot = |(index, point): (usize, &Option<[f64; 2]>)| {
         let [x, y] = position((*point)?);
         let class = classes!(letter_class(index), (!is_on_frontier[index]).then_some("beaten"));
-        Some(html! { <span {class} ~style={format!("left:{x}%;top:{y}%")}>{ lane_letter(index) }</span> })
+        Some(
+            html! { <span {class} ~style={format!("left:{x}%;top:{y}%")}>{ lane_letter(index) }</span> },
+        )
     };
     let verdict = if !steps.is_empty() {
         Text::VerdictFrontier

@@ -23,14 +23,22 @@ use web_sys::Element;
 use yew::{Callback, Event, Html, MouseEvent, TargetCast, html};
 
 /// Renders the lane's letter and its policy selectors.
-pub(super) fn head(scene: &Scene, index: usize, choices: &[LaneChoice], is_removable: bool) -> Html {
+pub(super) fn head(
+    scene: &Scene,
+    index: usize,
+    choices: &[LaneChoice],
+    is_removable: bool,
+) -> Html {
     let lang = scene.ui.lang;
     let emit: Callback<Input> =
         scene.emit.reform(move |input| Command::Lanes(LaneRequest::Set(index, Box::new(input))));
     let prefix = format!("lane-{index}-");
     let binding = filter_callback(&scene.emit, move |event: Event| {
         let late = browser::selected_value(&event)? == "late";
-        Some(Command::Lanes(LaneRequest::Bind(index, if late { Binding::Late } else { Binding::Early })))
+        Some(Command::Lanes(LaneRequest::Bind(
+            index,
+            if late { Binding::Late } else { Binding::Early },
+        )))
     });
     let policies = &choices[index].policies;
     let resilience = scene.frame.view.metrics.resilience.as_ref();
@@ -42,7 +50,8 @@ pub(super) fn head(scene: &Scene, index: usize, choices: &[LaneChoice], is_remov
     let remove = scene.fill(Text::RemoveLane, &[&lane_letter(index).to_string()]);
     // A selector only lists the user's script while it is selected, so offer a button that restores it.
     let role = scripted_role(scene.frame.session().scenario());
-    let lacks_script = role.is_some_and(|role| choices.iter().all(|choice| choice.policies.script(role).is_none()));
+    let lacks_script = role
+        .is_some_and(|role| choices.iter().all(|choice| choice.policies.script(role).is_none()));
     let scheduling = html! {
         <>
             { chooser(PolicyFamily::Queue, PolicyView::from_policy(&policies.queue)) }
@@ -91,18 +100,24 @@ pub(super) fn letter_class(index: usize) -> String {
 /// Renders the lane's schedule and queue length. Clicking seeks to the time under the pointer.
 pub(super) fn chart(scene: &Scene, index: usize, lane: &LaneState, axes: &SharedAxes) -> Html {
     let tally = &lane.view.tally;
-    let counts = [tally.completed, tally.running, tally.waiting + tally.submitting].map(|count| count.to_string());
-    let label = scene.fill(Text::LaneChart, &[&lane_letter(index).to_string(), &counts[0], &counts[1], &counts[2]]);
+    let counts = [tally.completed, tally.running, tally.waiting + tally.submitting]
+        .map(|count| count.to_string());
+    let label = scene.fill(
+        Text::LaneChart,
+        &[&lane_letter(index).to_string(), &counts[0], &counts[1], &counts[2]],
+    );
     let at = |at: Time| left_style(axes.window.percent(at));
     let onclick = {
         let emit = scene.emit.clone();
         let window = axes.window;
         Callback::from(move |event: MouseEvent| {
-            let chart =
-                event.target_dyn_into::<Element>().and_then(|target| target.closest(".racer-chart").ok().flatten());
+            let chart = event
+                .target_dyn_into::<Element>()
+                .and_then(|target| target.closest(".racer-chart").ok().flatten());
             let Some(chart) = chart else { return };
             let rect = chart.get_bounding_client_rect();
-            let share = ((f64::from(event.client_x()) - rect.x()) / rect.width().max(1.0)).clamp(0.0, 1.0);
+            let share =
+                ((f64::from(event.client_x()) - rect.x()) / rect.width().max(1.0)).clamp(0.0, 1.0);
             let length = window.to.since(window.from).0 as f64;
             emit.emit(Command::Seek(Time(window.from.0 + (share * length) as u64)));
         })
@@ -120,7 +135,11 @@ pub(super) fn chart(scene: &Scene, index: usize, lane: &LaneState, axes: &Shared
 
 /// Renders a note on how much of the offered work the lane left unfinished.
 pub(super) fn shortfall_note(scene: &Scene, index: usize, lane: &LaneState, work: Work) -> Html {
-    let text = if lane.view.metrics.clients().is_some() { Text::LaneUndoneRequests } else { Text::LaneUndoneTasks };
+    let text = if lane.view.metrics.clients().is_some() {
+        Text::LaneUndoneRequests
+    } else {
+        Text::LaneUndoneTasks
+    };
     let [undone, offered] = [work.undone, work.offered].map(|count| format_decimal(count, 0));
     html! { <p class="racer-undone bad" data-testid={format!("undone-{index}")}>{ scene.fill(text, &[&undone, &offered]) }</p> }
 }
@@ -128,7 +147,9 @@ pub(super) fn shortfall_note(scene: &Scene, index: usize, lane: &LaneState, work
 /// Renders the script error that halted the lane, if any.
 pub(super) fn halt_notice(scene: &Scene, index: usize, lane: &LaneState) -> Option<Html> {
     let message = halt_sentence(scene.ui.lang, &lane.session())?;
-    Some(html! { <p class="racer-undone bad" role="alert" data-testid={format!("halt-{index}")}>{ message }</p> })
+    Some(
+        html! { <p class="racer-undone bad" role="alert" data-testid={format!("halt-{index}")}>{ message }</p> },
+    )
 }
 
 /// Describes the lane's first difference from lane A, with a link that seeks to it.
@@ -145,14 +166,21 @@ pub(super) fn divergence(scene: &Scene, index: usize, lanes: &[LaneState]) -> Ht
             WorkerAction::Starts => Text::MoveStarts,
             WorkerAction::Stops => Text::MoveStops,
         };
-        scene.fill(text, &[&lane.session().task_name(step.task), &lane.session().node_name(step.node)])
+        scene.fill(
+            text,
+            &[&lane.session().task_name(step.task), &lane.session().node_name(step.node)],
+        )
     };
     let in_this_lane = difference.there.map(|step| describe(lane, step));
     let in_first_lane = difference.here.map(|step| describe(first, step));
     let message = match (&in_this_lane, &in_first_lane) {
-        (Some(in_this_lane), Some(in_first_lane)) => scene.fill(Text::DivergedBoth, &[in_this_lane, in_first_lane]),
+        (Some(in_this_lane), Some(in_first_lane)) => {
+            scene.fill(Text::DivergedBoth, &[in_this_lane, in_first_lane])
+        }
         (Some(in_this_lane), None) => scene.fill(Text::DivergedInThisLane, &[in_this_lane]),
-        (None, in_first_lane) => scene.fill(Text::DivergedInFirstLane, &[in_first_lane.as_deref().unwrap_or_default()]),
+        (None, in_first_lane) => {
+            scene.fill(Text::DivergedInFirstLane, &[in_first_lane.as_deref().unwrap_or_default()])
+        }
     };
     html! {
         <p class="parted" data-testid={format!("parted-{index}")}>
@@ -166,15 +194,22 @@ pub(super) fn divergence(scene: &Scene, index: usize, lanes: &[LaneState]) -> Ht
 /// Returns a label that lists the lane's overrides and the policies in which it differs from the first lane. For the first lane, lists the policies in which all other lanes differ from it.
 fn differing_policies(scene: &Scene, index: usize, choices: &[LaneChoice]) -> String {
     let others = if index == 0 { &choices[1..] } else { &choices[..1] };
-    let differing =
-        choices[index].policies.inputs().filter(|input| others.iter().all(|other| other.policies.is_changed_by(input)));
-    let format_override =
-        |(path, value): &(String, String)| format!("{}: {value}", path.rsplit('.').next().unwrap_or(path));
+    let differing = choices[index]
+        .policies
+        .inputs()
+        .filter(|input| others.iter().all(|other| other.policies.is_changed_by(input)));
+    let format_override = |(path, value): &(String, String)| {
+        format!("{}: {value}", path.rsplit('.').next().unwrap_or(path))
+    };
     let mut names: Vec<_> = differing
         .map(|input| name_of(scene.ui.lang, &input))
         .chain(choices[index].overrides.iter().map(format_override))
         .collect();
     let has_autoscaler_script = choices[index].policies.script(Role::Autoscaler).is_some();
     names.extend(has_autoscaler_script.then(|| scene.translate(Text::ScriptYours).to_owned()));
-    if names.is_empty() { scene.translate(Text::AsItIs).to_owned() } else { scene.ui.lang.list(&names) }
+    if names.is_empty() {
+        scene.translate(Text::AsItIs).to_owned()
+    } else {
+        scene.ui.lang.list(&names)
+    }
 }

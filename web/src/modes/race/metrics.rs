@@ -43,7 +43,11 @@ pub(super) struct MetricRow {
 }
 
 /// Computes the metrics that suit the scenario, for all lanes.
-pub(super) fn table(scene: &Scene, lanes: &[LaneState], shortfalls: &[Option<Work>]) -> Vec<MetricRow> {
+pub(super) fn table(
+    scene: &Scene,
+    lanes: &[LaneState],
+    shortfalls: &[Option<Work>],
+) -> Vec<MetricRow> {
     let uses_deadlines = has_deadlines(scene);
     let reserves = scene.frame.session().scenario().reserves_cpu();
     let build_row = |(key, label): (&'static str, Text)| {
@@ -53,25 +57,35 @@ pub(super) fn table(scene: &Scene, lanes: &[LaneState], shortfalls: &[Option<Wor
             None => Some((lane.view.tally.waiting + lane.view.tally.submitting) as f64),
         };
         let values: Vec<_> = lanes.iter().map(value).collect();
-        let (unit, better) =
-            definition.map_or((Unit::Count, Better::Less), |definition| (definition.unit, definition.better));
-        let estimates: Vec<_> = values.iter().map(|value| Estimate::from_values(value.as_slice())).collect();
-        let best = definition
-            .map_or_else(|| race::best(better, &values), |definition| definition.best(&estimates, shortfalls));
+        let (unit, better) = definition
+            .map_or((Unit::Count, Better::Less), |definition| (definition.unit, definition.better));
+        let estimates: Vec<_> =
+            values.iter().map(|value| Estimate::from_values(value.as_slice())).collect();
+        let best = definition.map_or_else(
+            || race::best(better, &values),
+            |definition| definition.best(&estimates, shortfalls),
+        );
         let disqualified = shortfalls
             .iter()
-            .map(|shortfall| definition.is_some_and(|definition| definition.disqualifies(*shortfall)))
+            .map(|shortfall| {
+                definition.is_some_and(|definition| definition.disqualifies(*shortfall))
+            })
             .collect();
         let label = if reserves && key == "utilisation" { Text::ReservedShort } else { label };
         MetricRow { key, label, unit, better, values, best, disqualified }
     };
     // A scenario without deadlines has no misses, so show utilisation instead.
     let replace_missed = |entry: (&'static str, Text)| {
-        if entry.0 == "missed" && !uses_deadlines { ("utilisation", Text::BusyShort) } else { entry }
+        if entry.0 == "missed" && !uses_deadlines {
+            ("utilisation", Text::BusyShort)
+        } else {
+            entry
+        }
     };
     let available_rows = |metrics: &[(&'static str, Text)]| -> Vec<MetricRow> {
         // Keep these rows even before they have values, so that the layout does not shift.
-        let is_always_shown = |row: &MetricRow| ["turnaround_p99", "batch_turnaround"].contains(&row.key);
+        let is_always_shown =
+            |row: &MetricRow| ["turnaround_p99", "batch_turnaround"].contains(&row.key);
         metrics
             .iter()
             .copied()
@@ -97,13 +111,16 @@ pub(super) fn table(scene: &Scene, lanes: &[LaneState], shortfalls: &[Option<Wor
 fn has_deadlines(scene: &Scene) -> bool {
     let session = scene.frame.session();
     let mut sources = session.scenario().workload.iter();
-    sources.any(|source| source.deadline.is_some() || source.tasks.iter().any(|task| task.deadline.is_some()))
+    sources.any(|source| {
+        source.deadline.is_some() || source.tasks.iter().any(|task| task.deadline.is_some())
+    })
 }
 
 /// Renders the metrics of the lane at `index`.
 pub(super) fn lane_metrics(scene: &Scene, index: usize, table: &[MetricRow]) -> Html {
-    let has_long_labels =
-        table.iter().any(|row| ["batch_", "elastic_", "disks_"].iter().any(|prefix| row.key.starts_with(prefix)));
+    let has_long_labels = table.iter().any(|row| {
+        ["batch_", "elastic_", "disks_"].iter().any(|prefix| row.key.starts_with(prefix))
+    });
     html! {
         <dl class={classes!("racer-figures", has_long_labels.then_some("wordy"))}>
             { for table.iter().map(|row| {
@@ -129,15 +146,15 @@ pub(super) fn lane_metrics(scene: &Scene, index: usize, table: &[MetricRow]) -> 
 impl MetricRow {
     /// Returns the index and value of each lane that is not disqualified.
     fn eligible_values(&self) -> impl Iterator<Item = (usize, f64)> {
-        self.values
-            .iter()
-            .enumerate()
-            .filter_map(|(index, value)| Some((index, value.filter(|_| !self.disqualified[index])?)))
+        self.values.iter().enumerate().filter_map(|(index, value)| {
+            Some((index, value.filter(|_| !self.disqualified[index])?))
+        })
     }
 
     /// Returns the winning value and all values that are no better. A disqualified lane's better value is excluded.
     fn ranked(&self) -> impl Iterator<Item = f64> {
-        let best = self.eligible_values().find(|(index, _)| self.best[*index]).map(|(_, value)| value);
+        let best =
+            self.eligible_values().find(|(index, _)| self.best[*index]).map(|(_, value)| value);
         self.values
             .iter()
             .flatten()
@@ -152,12 +169,17 @@ impl MetricRow {
 }
 
 fn lane_badges(indices: impl Iterator<Item = usize>) -> Html {
-    indices.map(|index| html! { <span class={letter_class(index)}>{ lane_letter(index) }</span> }).collect()
+    indices
+        .map(|index| html! { <span class={letter_class(index)}>{ lane_letter(index) }</span> })
+        .collect()
 }
 
 /// Returns the fallback verdict that the lanes that finish their work are ahead, or `None` if all lanes finish it.
 fn shortfall_verdict(scene: &Scene, shortfalls: &[Option<Work>]) -> Option<Html> {
-    let shares = shortfalls.iter().enumerate().filter_map(|(index, work)| Some((index, work.as_ref()?.share_undone())));
+    let shares = shortfalls
+        .iter()
+        .enumerate()
+        .filter_map(|(index, work)| Some((index, work.as_ref()?.share_undone())));
     let (worst_lane, share) = shares.max_by(|a, b| a.1.total_cmp(&b.1))?;
     let winners = || (0..shortfalls.len()).filter(|index| shortfalls[*index].is_none());
     let text = match winners().count() {
@@ -175,9 +197,11 @@ fn first_verdict(scene: &Scene, table: &[MetricRow], shortfalls: &[Option<Work>]
     // A lane that leaves work unfinished may have the best value of a metric, but does not win with it.
     let has_sound_winner = |row: &MetricRow| (0..row.best.len()).any(|index| is_ahead(row, index));
     let decides = |row: &MetricRow| row.is_decided() && has_sound_winner(row);
-    let decided = |(key, text)| Some((table.iter().find(|row| row.key == key && decides(row))?, text));
+    let decided =
+        |(key, text)| Some((table.iter().find(|row| row.key == key && decides(row))?, text));
     let (row, text) = VERDICTS.into_iter().find_map(decided)?;
-    let [min, max] = [f64::min, f64::max].map(|pick| format_value(row.unit, row.ranked().reduce(pick).unwrap_or(0.0)));
+    let [min, max] = [f64::min, f64::max]
+        .map(|pick| format_value(row.unit, row.ranked().reduce(pick).unwrap_or(0.0)));
     let winners = (0..row.best.len()).filter(|index| is_ahead(row, *index));
     Some(html! { <>{ lane_badges(winners) }{ scene.fill(text, &[&min, &max]) }</> })
 }
@@ -204,14 +228,18 @@ pub(super) fn verdict(scene: &Scene, table: &[MetricRow], shortfalls: &[Option<W
         Some(mean) if mean.values.iter().all(Option::is_none) => (None, Text::VerdictNone),
         Some(mean) => (mean_verdict(scene, mean), Text::VerdictEven),
     };
-    verdict.or_else(|| shortfall_verdict(scene, shortfalls)).unwrap_or_else(|| html! { scene.translate(otherwise) })
+    verdict
+        .or_else(|| shortfall_verdict(scene, shortfalls))
+        .unwrap_or_else(|| html! { scene.translate(otherwise) })
 }
 
 fn mean_verdict(scene: &Scene, mean: &MetricRow) -> Option<Html> {
     let winners = || mean.eligible_values().filter(|(index, _)| mean.best[*index]);
     let (_, best_mean) = winners().next()?;
-    let (worst_lane, worst_mean) =
-        mean.eligible_values().filter(|(index, _)| !mean.best[*index]).max_by(|a, b| a.1.total_cmp(&b.1))?;
+    let (worst_lane, worst_mean) = mean
+        .eligible_values()
+        .filter(|(index, _)| !mean.best[*index])
+        .max_by(|a, b| a.1.total_cmp(&b.1))?;
     let reduction = format_percent(1.0 - best_mean / worst_mean);
     let text = if winners().count() == 1 { Text::Verdict } else { Text::VerdictTie };
     Some(html! {

@@ -39,10 +39,15 @@ pub(super) fn sweep(scene: &Scene, race: &Race) -> Html {
 fn plan(scene: &Scene, race: &Race, blocked: bool) -> Html {
     let plan = &race.sweep_plan;
     let running = matches!(race.sweep, SweepStatus::Running(..));
-    let number = |id: &'static str, label: Text, value: String, step: &'static str, set: fn(&mut SweepPlan, f64)| {
+    let number = |id: &'static str,
+                  label: Text,
+                  value: String,
+                  step: &'static str,
+                  set: fn(&mut SweepPlan, f64)| {
         let plan = plan.clone();
         let onchange = filter_callback(&scene.emit, move |event: Event| {
-            let number = event.target_dyn_into::<HtmlInputElement>()?.value().trim().parse::<f64>().ok();
+            let number =
+                event.target_dyn_into::<HtmlInputElement>()?.value().trim().parse::<f64>().ok();
             let mut plan = plan.clone();
             set(&mut plan, number.filter(|number| number.is_finite())?);
             Some(Command::Sweep(SweepRequest::Plan(plan)))

@@ -89,7 +89,8 @@ impl Component for CodeField {
         }
         self.text = area.value().into();
         let link = cx.link().clone();
-        self.pause = matches!(msg, Msg::Input).then(|| Timeout::new(PAUSE_MS, move || link.send_message(Msg::Pause)));
+        self.pause = matches!(msg, Msg::Input)
+            .then(|| Timeout::new(PAUSE_MS, move || link.send_message(Msg::Pause)));
         if self.pause.is_none() && self.text != cx.props().source {
             cx.props().ontry.emit(Rc::clone(&self.text));
         }
@@ -100,12 +101,17 @@ impl Component for CodeField {
         let new = cx.props();
         // The source was replaced by an example, a file or an undo, and is not just the typed text coming back as a property.
         if new.source != old.source && new.source != self.text {
-            self.replaced = self.replaced.take().or(Some(Rc::clone(&self.text))).filter(|text| *text != new.source);
+            self.replaced = self
+                .replaced
+                .take()
+                .or(Some(Rc::clone(&self.text)))
+                .filter(|text| *text != new.source);
             self.text = Rc::clone(&new.source);
             self.has_stale_area = true;
             self.pause = None;
         }
-        (&new.source, &new.fault, new.stopped, new.lang) != (&old.source, &old.fault, old.stopped, old.lang)
+        (&new.source, &new.fault, new.stopped, new.lang)
+            != (&old.source, &old.fault, old.stopped, old.lang)
     }
 
     fn view(&self, cx: &Context<Self>) -> Html {
@@ -138,7 +144,10 @@ impl Component for CodeField {
 
     fn rendered(&mut self, _: &Context<Self>, _: bool) {
         // A `value` would be written at every render, which ends a composition and the undo history.
-        if let Some(area) = self.area.cast::<HtmlTextAreaElement>().filter(|_| std::mem::take(&mut self.has_stale_area))
+        if let Some(area) = self
+            .area
+            .cast::<HtmlTextAreaElement>()
+            .filter(|_| std::mem::take(&mut self.has_stale_area))
         {
             area.set_value(&self.text);
         }
@@ -157,7 +166,11 @@ impl CodeField {
             }
             let key = key_name(&event.key(), event.shift_key());
             let area = area.cast::<HtmlTextAreaElement>()?;
-            if event.is_composing() || event.ctrl_key() || event.meta_key() || event.key() == "Shift" {
+            if event.is_composing()
+                || event.ctrl_key()
+                || event.meta_key()
+                || event.key() == "Shift"
+            {
                 return None;
             }
             if key == "Escape" && tab_indents.replace(false) {
@@ -168,8 +181,8 @@ impl CodeField {
             }
             tab_indents.set(true);
             let text = area.value();
-            let [from, to] =
-                [area.selection_start(), area.selection_end()].map(|position| position.ok().flatten().unwrap_or(0));
+            let [from, to] = [area.selection_start(), area.selection_end()]
+                .map(|position| position.ok().flatten().unwrap_or(0));
             let edit = edit::edit_for_key(&key, &text, to_bytes(&text, from)..to_bytes(&text, to))?;
             event.prevent_default();
             apply(&area, &edit);
@@ -180,11 +193,13 @@ impl CodeField {
     fn lines(&self, props: &Props) -> Html {
         // Once the text has been edited, the error's position is no longer valid.
         let fault = props.fault.as_ref().filter(|_| self.text == props.source);
-        let error_range = fault.and_then(|fault| edit::fault_range(&self.text, fault)).unwrap_or_default();
+        let error_range =
+            fault.and_then(|fault| edit::fault_range(&self.text, fault)).unwrap_or_default();
         let mut offset = 0;
         let line = |(index, tokens): (usize, Vec<Token>)| {
             let has_error = fault.is_some_and(|fault| fault.line as usize == index + 1);
-            let spans: Html = tokens.iter().map(|token| span(token, &mut offset, &error_range)).collect();
+            let spans: Html =
+                tokens.iter().map(|token| span(token, &mut offset, &error_range)).collect();
             offset += 1;
             html! { <div class={classes!(has_error.then_some("wrong"))} data-line={(index + 1).to_string()}>{ spans }</div> }
         };
@@ -194,8 +209,10 @@ impl CodeField {
     fn fault(&self, cx: &Context<Self>, fault: &Fault) -> Html {
         let Props { lang, stopped, .. } = cx.props();
         let message = fault_sentence(*lang, fault);
-        let message =
-            stopped.map_or_else(|| message.clone(), |at| lang.fill(Text::ScriptHalted, &[&format_time(at), &message]));
+        let message = stopped.map_or_else(
+            || message.clone(),
+            |at| lang.fill(Text::ScriptHalted, &[&format_time(at), &message]),
+        );
         html! {
             <div class="code-fault">
                 <p data-testid="script-fault">{ message }</p>

@@ -64,8 +64,9 @@ impl Component for Tests {
             return self.timer.take().is_some();
         };
         self.timer = Some(Timeout::new(0, move || link.send_message(Msg::Judge)));
-        let (judge, judging) =
-            self.running.get_or_insert_with(|| (Judge::new(coding, &[]), Judging::new(script.clone())));
+        let (judge, judging) = self
+            .running
+            .get_or_insert_with(|| (Judge::new(coding, &[]), Judging::new(script.clone())));
         let Some(judged) = judge.advance(judging, STEPS) else { return false };
         *self = Self { results: judged, ..Self::default() };
         if self.is_solved() {
@@ -115,8 +116,9 @@ impl Tests {
 
     fn result(&self, scene: &Scene, script: &Script) -> Html {
         if !self.is_solved() {
-            let [passed, total] = [self.results.iter().filter(|result| result.passed).count(), self.results.len()]
-                .map(|count| count.to_string());
+            let [passed, total] =
+                [self.results.iter().filter(|result| result.passed).count(), self.results.len()]
+                    .map(|count| count.to_string());
             return html! { if !self.results.is_empty() { <p>{ scene.fill(Text::CodePassed, &[&passed, &total]) }</p> } };
         }
         let emit = scene.emit.clone();
@@ -166,7 +168,8 @@ fn test_row(scene: &Scene, test: &Test, judged: Option<&Judged>) -> Html {
 
 /// Renders the button that restores the exercise's starter code.
 pub fn start_over_button(scene: &Scene) -> Html {
-    let Some(coding) = scene.ui.exercise.as_ref().and_then(|exercise| exercise.assignment.coding()) else {
+    let Some(coding) = scene.ui.exercise.as_ref().and_then(|exercise| exercise.assignment.coding())
+    else {
         return html! {};
     };
     let onclick = scene.on(Command::Script(ScriptRequest::Try(coding.start().source().into())));

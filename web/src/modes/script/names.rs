@@ -27,9 +27,13 @@ pub fn sliders(scene: &Scene, sliders: &[Slider]) -> Html {
             Some(Command::Script(ScriptRequest::SetParam(name.clone(), value)))
         });
         // A power of 10 keeps round values, such as the default, among the positions.
-        let step =
-            if slider.is_whole { 1.0 } else { 10_f64.powf(((slider.max - slider.min) / POSITIONS).log10().floor()) };
-        let [min, max, step, value] = [slider.min, slider.max, step, slider.value].map(|number| number.to_string());
+        let step = if slider.is_whole {
+            1.0
+        } else {
+            10_f64.powf(((slider.max - slider.min) / POSITIONS).log10().floor())
+        };
+        let [min, max, step, value] =
+            [slider.min, slider.max, step, slider.value].map(|number| number.to_string());
         html! {
             <label key={slider.name.clone()} class="desk-slider">
                 <code>{ &slider.name }</code>
@@ -48,14 +52,22 @@ pub fn names(scene: &Scene, role: Role, sliders: &[Slider]) -> Html {
         html! { <tr><th scope="row"><code>{ name }</code></th><td>{ help }</td><td>{ value }</td></tr> }
     };
     // List the `node.` variables first, because a balancer depends on them and the list may scroll.
-    let (node_variables, others): (Vec<_>, Vec<_>) = role.names().partition(|name| name.name.starts_with("node."));
+    let (node_variables, others): (Vec<_>, Vec<_>) =
+        role.names().partition(|name| name.name.starts_with("node."));
     let variables = node_variables.into_iter().chain(others).map(|name| {
-        let value = values.iter().find(|(candidate, _)| *candidate == name.name).map(|(_, value)| value.clone());
+        let value = values
+            .iter()
+            .find(|(candidate, _)| *candidate == name.name)
+            .map(|(_, value)| value.clone());
         row(name.name, name_help(scene.ui.lang, &name), value)
     });
-    let declared = sliders
-        .iter()
-        .map(|slider| row(&slider.name, scene.translate(Text::ScriptSlider), Some(format_trimmed(slider.value, 4))));
+    let declared = sliders.iter().map(|slider| {
+        row(
+            &slider.name,
+            scene.translate(Text::ScriptSlider),
+            Some(format_trimmed(slider.value, 4)),
+        )
+    });
     let optional = role.functions().iter().filter_map(|(name, arguments)| {
         let help = OPTIONAL.iter().find(|(candidate, _)| candidate == name)?.1;
         Some(row(&format!("fn {name}({})", arguments.join(", ")), scene.translate(help), None))

@@ -7,7 +7,9 @@ use gloo_timers::callback::Timeout;
 use switchyard::clock::Time;
 use switchyard::script::Role;
 use switchyard_picture::numbers::{format_decimal, format_trimmed};
-use switchyard_picture::script::rivals::{Bar, Measure, Outcome, Rivals, Row, ScheduleAuthor, measures};
+use switchyard_picture::script::rivals::{
+    Bar, Measure, Outcome, Rivals, Row, ScheduleAuthor, measures,
+};
 use switchyard_picture::script::verdict::format_value;
 use switchyard_picture::text::Text;
 use yew::{Component, Context, Html, Properties, classes, html};
@@ -70,14 +72,21 @@ impl Comparison {
     fn begin(&mut self, cx: &Context<Self>) {
         let Props { scene, role } = cx.props();
         let config = scene.frame.session().to_config();
-        self.rivals = config.scenario.policies.script(*role).map(|_| Rivals::new(&config, *role, self.rivals.as_ref()));
+        self.rivals = config
+            .scenario
+            .policies
+            .script(*role)
+            .map(|_| Rivals::new(&config, *role, self.rivals.as_ref()));
         self.run_slice(cx);
     }
 
     fn run_slice(&mut self, cx: &Context<Self>) {
         let start_ms = browser::now_ms();
         let link = cx.link().clone();
-        let is_done = self.rivals.as_mut().is_none_or(|rivals| rivals.work(|| browser::now_ms() - start_ms > SLICE_MS));
+        let is_done = self
+            .rivals
+            .as_mut()
+            .is_none_or(|rivals| rivals.work(|| browser::now_ms() - start_ms > SLICE_MS));
         self.timer = (!is_done).then(|| Timeout::new(0, move || link.send_message(())));
     }
 }
@@ -91,7 +100,8 @@ fn table(scene: &Scene, rivals: &Rivals) -> Html {
     let line = |(index, row): (usize, &Row)| {
         let note = match rivals.shortfall(row) {
             Some(work) => Some(scene.fill(Text::RivalShort, &[&format_trimmed(work.undone, 0)])),
-            None => (row.author == ScheduleAuthor::Optimum).then(|| scene.translate(Text::RivalOptimumNote).to_owned()),
+            None => (row.author == ScheduleAuthor::Optimum)
+                .then(|| scene.translate(Text::RivalOptimumNote).to_owned()),
         };
         let cell = |(column, measure): (usize, &Measure)| {
             let is_best = rivals.is_best(row, column);
@@ -129,7 +139,11 @@ fn strip(bars: &[Bar], end: Time) -> Html {
     let mut sorted: Vec<_> = bars.iter().collect();
     switchyard::order::sort_by_key(&mut sorted, |bar| (bar.start.0, 0));
     let render_bar = |bar: &Bar| {
-        let style = format!("left:{}%;width:{}%", percent(bar.start.0), percent(bar.end.since(bar.start).0));
+        let style = format!(
+            "left:{}%;width:{}%",
+            percent(bar.start.0),
+            percent(bar.end.since(bar.start).0)
+        );
         html! { <span class={format!("c-{}", bar.task.0 % 8)} title={bar.name.clone()} ~style={style}><i>{ &bar.name }{ " " }</i></span> }
     };
     html! { <div class="rival-strip">{ for sorted.into_iter().map(render_bar) }</div> }

@@ -9,11 +9,13 @@ use switchyard_picture::text;
 use yew::{Html, KeyboardEvent, classes, html};
 
 /// Sizes for a horizontal layout of boxes with task and node names.
-const NAMED: Sizes = Sizes { cell: (152, 28), layer_gap: 34, gap: 5, lane: 10, rows: 4, is_vertical: false };
+const NAMED: Sizes =
+    Sizes { cell: (152, 28), layer_gap: 34, gap: 5, lane: 10, rows: 4, is_vertical: false };
 /// Sizes for a vertical layout, whose narrower boxes omit the node name.
 const NAMED_VERTICAL: Sizes = Sizes { cell: (112, 28), layer_gap: 30, is_vertical: true, ..NAMED };
 /// Sizes for small boxes without names.
-const UNNAMED: Sizes = Sizes { cell: (20, 20), layer_gap: 40, gap: 4, lane: 7, rows: 6, is_vertical: false };
+const UNNAMED: Sizes =
+    Sizes { cell: (20, 20), layer_gap: 40, gap: 4, lane: 7, rows: 6, is_vertical: false };
 /// Factor by which a layout with names may overflow more than one without names and still be preferred.
 const NAMED_GROWTH_MAX: f64 = 2.2;
 /// Maximum displayed length of a task name, in characters.
@@ -40,11 +42,16 @@ impl Boxes {
             let overflow = overflow.max(f64::from(layers.height) / f64::from(height)).max(1.0);
             (if named { overflow } else { overflow * NAMED_GROWTH_MAX }, layers, sizes.cell, named)
         };
-        let candidates =
-            [(NAMED, true), (NAMED_VERTICAL, true), (UNNAMED, false), (Sizes { is_vertical: true, ..UNNAMED }, false)];
+        let candidates = [
+            (NAMED, true),
+            (NAMED_VERTICAL, true),
+            (UNNAMED, false),
+            (Sizes { is_vertical: true, ..UNNAMED }, false),
+        ];
         let best = candidates.into_iter().map(layout).min_by(|a, b| a.0.total_cmp(&b.0));
         let (_, layers, cell, named) = best.expect("there are four ways");
-        let mut path: Vec<usize> = (0..vertices.len()).filter(|index| vertices[*index].critical).collect();
+        let mut path: Vec<usize> =
+            (0..vertices.len()).filter(|index| vertices[*index].critical).collect();
         path.order_by_key(|index| vertices[*index].level);
         let steps: Vec<(usize, usize)> = path.windows(2).map(|pair| (pair[0], pair[1])).collect();
         let critical = layers.lines().map(|line| steps.contains(&(line.from, line.to))).collect();
@@ -67,7 +74,8 @@ impl Boxes {
     fn edges(&self, props: &Props, (critical, is_satisfied): (bool, bool)) -> Html {
         let lines = self.layers.lines().zip(&self.critical);
         let matching = lines.filter(|(line, is_critical)| {
-            **is_critical == critical && (props.marks[line.from].state == State::Done) == is_satisfied
+            **is_critical == critical
+                && (props.marks[line.from].state == State::Done) == is_satisfied
         });
         let data: String = matching.map(|(line, _)| line.path.as_str()).collect();
         html! {
@@ -175,7 +183,11 @@ mod tests {
         let middle = |index: usize| format!("{{name: m{index}, work: 1s, after: [a]}}");
         let middle: Vec<_> = (0..count).map(middle).collect();
         let after: Vec<_> = (0..count).map(|index| format!("m{index}")).collect();
-        format!("{{name: a, work: 1s}}, {}, {{name: z, work: 1s, after: [{}]}}", middle.join(", "), after.join(", "))
+        format!(
+            "{{name: a, work: 1s}}, {}, {{name: z, work: 1s, after: [{}]}}",
+            middle.join(", "),
+            after.join(", ")
+        )
     }
 
     #[test]
@@ -196,9 +208,11 @@ mod tests {
             "{name: a, work: 1s}, {name: b, work: 2s, after: [a]}, {name: c, work: 1s, after: [a, b]}, {name: d, work: 1s, after: [a]}",
             false,
         );
-        let marked = boxes.layers.lines().zip(&boxes.critical).filter(|(_, is_critical)| **is_critical);
-        let marked: Vec<_> =
-            marked.map(|(line, _)| (vertices[line.from].name.as_str(), vertices[line.to].name.as_str())).collect();
+        let marked =
+            boxes.layers.lines().zip(&boxes.critical).filter(|(_, is_critical)| **is_critical);
+        let marked: Vec<_> = marked
+            .map(|(line, _)| (vertices[line.from].name.as_str(), vertices[line.to].name.as_str()))
+            .collect();
         assert_eq!(marked, [("a", "b"), ("b", "c")], "and not from a to c at once");
     }
 }

@@ -59,7 +59,10 @@ impl Squares {
         let mut x = GAP;
         let mut start = 0;
         while start < order.len() {
-            let band_len = order[start..].iter().take_while(|index| band(**index) == band(order[start])).count();
+            let band_len = order[start..]
+                .iter()
+                .take_while(|index| band(**index) == band(order[start]))
+                .count();
             let squares = band_len.div_ceil(tasks_per_square);
             for square in 0..squares {
                 let column = (square / rows) as u32;
@@ -83,9 +86,15 @@ impl Squares {
             let props = props.clone();
             move |event: MouseEvent| {
                 let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-                let Some(svg) = target.and_then(|target| target.closest("svg").ok().flatten()) else { return };
+                let Some(svg) = target.and_then(|target| target.closest("svg").ok().flatten())
+                else {
+                    return;
+                };
                 let bounds = svg.get_bounding_client_rect();
-                let at = (f64::from(event.client_x()) - bounds.left(), f64::from(event.client_y()) - bounds.top());
+                let at = (
+                    f64::from(event.client_x()) - bounds.left(),
+                    f64::from(event.client_y()) - bounds.top(),
+                );
                 if let super::GraphLayout::Squares(squares) = &props.model.picture
                     && let Some(index) = squares.hit(at, &props.marks)
                 {
@@ -118,7 +127,10 @@ impl Squares {
             let index = self.shown_task(cell, &props.marks);
             let style = (props.marks[index].state, props.model.vertices[index].class.0 % 8);
             let side = self.side;
-            paths.entry(style).or_default().push_str(&format!("M{} {}h{side}v{side}h-{side}z", cell.x, cell.y));
+            paths
+                .entry(style)
+                .or_default()
+                .push_str(&format!("M{} {}h{side}v{side}h-{side}z", cell.x, cell.y));
         }
         paths
     }
@@ -132,7 +144,8 @@ impl Squares {
 
     /// Returns the vertex displayed by the square at the given point.
     fn hit(&self, (x, y): (f64, f64), marks: &[VertexMark]) -> Option<usize> {
-        let within = |at: f64, from: u32| at >= f64::from(from) && at < f64::from(from + self.side + GAP);
+        let within =
+            |at: f64, from: u32| at >= f64::from(from) && at < f64::from(from + self.side + GAP);
         let cell = self.cells.iter().find(|cell| within(x, cell.x) && within(y, cell.y))?;
         Some(self.shown_task(cell, marks))
     }
@@ -145,14 +158,17 @@ impl Squares {
 
 /// Lists the running tasks as buttons, for keyboard and screen reader users.
 fn running(props: &Props) -> Html {
-    let running_tasks = || props.marks.iter().enumerate().filter(|(_, mark)| mark.state == State::Running);
+    let running_tasks =
+        || props.marks.iter().enumerate().filter(|(_, mark)| mark.state == State::Running);
     let omitted = running_tasks().count().saturating_sub(NAMED_MAX);
     let button = |(index, mark): (usize, &VertexMark)| {
         let task = mark.task?;
         let onclick = props.emit.reform(move |_| Command::Select(Selected::Task(task)));
         let node = props.node(mark).unwrap_or_default().to_owned();
         let name = props.model.vertices[index].name.clone();
-        Some(html! { <li key={index}><button {onclick} class="pod">{ name }<small>{ node }</small></button></li> })
+        Some(
+            html! { <li key={index}><button {onclick} class="pod">{ name }<small>{ node }</small></button></li> },
+        )
     };
     html! {
         <ul class="graph-running" aria-label={props.lang.translate(Text::GraphRuns)}>
@@ -189,7 +205,9 @@ mod tests {
         let squares = Squares::new(&vertices(&[1, 0, 1, 2]), false);
         assert_eq!(squares.order.as_slice(), &[1, 0, 2, 3][..]);
         assert_eq!(squares.cells.len(), 4);
-        let at = |cell: usize| (f64::from(squares.cells[cell].x) + 1.0, f64::from(squares.cells[cell].y) + 1.0);
+        let at = |cell: usize| {
+            (f64::from(squares.cells[cell].x) + 1.0, f64::from(squares.cells[cell].y) + 1.0)
+        };
         let marks = marks(&[State::Held; 4]);
         let found: Vec<_> = (0..4).map(|cell| squares.hit(at(cell), &marks)).collect();
         assert_eq!(found, [Some(1), Some(0), Some(2), Some(3)]);

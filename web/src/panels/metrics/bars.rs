@@ -18,8 +18,10 @@ pub fn bars(scene: &Scene, bars: &[(f64, u32)], stat: &Stat) -> Html {
     let bar = |(upper, tasks): &(f64, u32)| {
         let height = f64::from(*tasks) / f64::from(max_count) * 98.0;
         let x = (bucket(*upper) - from) as f64 * width;
-        let tooltip =
-            scene.fill(Text::BarLabel, &[&tasks.to_string(), &format_seconds(lower(*upper)), &format_seconds(*upper)]);
+        let tooltip = scene.fill(
+            Text::BarLabel,
+            &[&tasks.to_string(), &format_seconds(lower(*upper)), &format_seconds(*upper)],
+        );
         html! {
             <rect key={upper.to_bits()} x={format_decimal(x + width * 0.06, 1)} width={format_decimal(width * 0.88, 1)} y={format_decimal(100.0 - height, 1)} height={format_decimal(height, 1)}>
                 <title>{ tooltip }</title>
@@ -30,7 +32,9 @@ pub fn bars(scene: &Scene, bars: &[(f64, u32)], stat: &Stat) -> Html {
     let x_percent = |seconds: f64| {
         let bucket_index = bucket(seconds).clamp(from, to);
         let (low, high) = edges(bucket_index);
-        ((bucket_index - from) as f64 + ((seconds * 1e6 - low) / (high - low)).clamp(0.0, 1.0)) / count * 100.0
+        ((bucket_index - from) as f64 + ((seconds * 1e6 - low) / (high - low)).clamp(0.0, 1.0))
+            / count
+            * 100.0
     };
     let mark = |class: &'static str, seconds: f64| {
         html! { <span class={format!("quantile {class}")} ~style={left_style(x_percent(seconds))} aria-hidden="true"></span> }
@@ -100,7 +104,8 @@ mod tests {
     #[test]
     fn bars_of_a_run_fall_into_distinct_buckets() {
         let mut session =
-            switchyard::session::Session::new(switchyard::builtin::scenario("playground").unwrap()).unwrap();
+            switchyard::session::Session::new(switchyard::builtin::scenario("playground").unwrap())
+                .unwrap();
         session.seek(switchyard::clock::Time(60_000_000));
         let bars = session.view().metrics.series.latency.bars;
         let buckets: Vec<_> = bars.iter().map(|(upper, _)| bucket(*upper)).collect();

@@ -66,30 +66,42 @@ impl SpaceTime {
         let scene = cx.props();
         let (first, end) = self.marks.range;
         let session = scene.frame.session();
-        let last = session.trace().until(scene.frame.view.next.min(end)).next_back().map(|event| event.seq);
+        let last = session
+            .trace()
+            .until(scene.frame.view.next.min(end))
+            .next_back()
+            .map(|event| event.seq);
         scene.ui.selected_event.or(last).filter(|seq| (first..end).contains(seq))
     }
 
     /// Returns the next visible event in `direction` from the highlighted one.
-    pub(super) fn neighbour_event(&self, cx: &Context<Self>, direction: ArrowTarget) -> Option<Seq> {
+    pub(super) fn neighbour_event(
+        &self,
+        cx: &Context<Self>,
+        direction: ArrowTarget,
+    ) -> Option<Seq> {
         let session = cx.props().frame.session();
         let trace = session.trace();
         let current = trace.get(self.target.as_ref()?.seq)?;
         let (first, end) = self.marks.range;
         let row = self.rows.index_of(current.site)?;
         let shown = || trace.since(first).take((end.0 - first.0) as usize);
-        let in_row = |event: &&Event, target_row: usize| self.rows.index_of(event.site) == Some(target_row);
+        let in_row =
+            |event: &&Event, target_row: usize| self.rows.index_of(event.site) == Some(target_row);
         let nearest = |target_row: usize| {
             let others = shown().filter(|event| in_row(event, target_row));
-            others.min_by_key(|event| (event.at.0.abs_diff(current.at.0), Reverse(event.seq))).map(|event| event.seq)
+            others
+                .min_by_key(|event| (event.at.0.abs_diff(current.at.0), Reverse(event.seq)))
+                .map(|event| event.seq)
         };
         match direction {
-            ArrowTarget::Back => {
-                shown().rev().find(|event| event.seq < current.seq && in_row(event, row)).map(|event| event.seq)
-            }
-            ArrowTarget::Forward => {
-                shown().find(|event| event.seq > current.seq && in_row(event, row)).map(|event| event.seq)
-            }
+            ArrowTarget::Back => shown()
+                .rev()
+                .find(|event| event.seq < current.seq && in_row(event, row))
+                .map(|event| event.seq),
+            ArrowTarget::Forward => shown()
+                .find(|event| event.seq > current.seq && in_row(event, row))
+                .map(|event| event.seq),
             ArrowTarget::Up => (0..row).rev().find_map(nearest),
             ArrowTarget::Down => (row + 1..self.rows.owners.len()).find_map(nearest),
         }
@@ -100,7 +112,8 @@ impl SpaceTime {
 fn distance(point: (f64, f64), from: (f64, f64), to: (f64, f64)) -> (f64, f64) {
     let (dx, dy) = (to.0 - from.0, to.1 - from.1);
     let length_squared = (dx * dx + dy * dy).max(1e-9);
-    let fraction = (((point.0 - from.0) * dx + (point.1 - from.1) * dy) / length_squared).clamp(0.0, 1.0);
+    let fraction =
+        (((point.0 - from.0) * dx + (point.1 - from.1) * dy) / length_squared).clamp(0.0, 1.0);
     let nx = from.0 + dx * fraction - point.0;
     let ny = from.1 + dy * fraction - point.1;
     ((nx * nx + ny * ny).sqrt(), fraction)

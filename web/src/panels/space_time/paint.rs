@@ -59,7 +59,8 @@ impl Canvas {
     pub fn from_element(element: &HtmlCanvasElement) -> Option<Self> {
         let width = f64::from(element.client_width());
         let height = f64::from(element.client_height());
-        let pixel_ratio = web_sys::window().map_or(1.0, |window| window.device_pixel_ratio()).clamp(1.0, 3.0);
+        let pixel_ratio =
+            web_sys::window().map_or(1.0, |window| window.device_pixel_ratio()).clamp(1.0, 3.0);
         let pixel_width = (width * pixel_ratio) as u32;
         let pixel_height = (height * pixel_ratio) as u32;
         if (element.width(), element.height()) != (pixel_width, pixel_height) {
@@ -118,7 +119,11 @@ impl Canvas {
             self.fill(&colours.accent, 0.09);
             context.fill_rect(0.0, AXIS_HEIGHT + row as f64 * lane_height, self.width, lane_height);
         }
-        let labels = ticks::time_ticks(picture.window.from, picture.window.to(), (self.width / 110.0).max(2.0) as u64);
+        let labels = ticks::time_ticks(
+            picture.window.from,
+            picture.window.to(),
+            (self.width / 110.0).max(2.0) as u64,
+        );
         context.begin_path();
         for row in 0..picture.rows.owners.len() {
             let y = self.y(picture.rows, row).round() + 0.5;
@@ -146,7 +151,11 @@ impl Canvas {
         let context = &self.context;
         let left = self.x(&picture.window, interval.from).max(-4.0);
         // An open interval extends to the latest simulated time.
-        let to = if interval.to == Time::NEVER { picture.known_until.max(picture.now) } else { interval.to };
+        let to = if interval.to == Time::NEVER {
+            picture.known_until.max(picture.now)
+        } else {
+            interval.to
+        };
         let right = self.x(&picture.window, to).min(self.width + 4.0);
         if right <= left {
             return;
@@ -154,7 +163,12 @@ impl Canvas {
         let lane_height = self.lane_height(picture.rows);
         let y = self.y(picture.rows, interval.row);
         let bar = |fraction: f64| {
-            context.fill_rect(left, y - lane_height * fraction / 2.0, (right - left).max(1.0), lane_height * fraction)
+            context.fill_rect(
+                left,
+                y - lane_height * fraction / 2.0,
+                (right - left).max(1.0),
+                lane_height * fraction,
+            )
         };
         match interval.state {
             LaneState::Role(term, Role::Leader) => {
@@ -166,7 +180,12 @@ impl Canvas {
                 self.fill(colours.term(term.saturating_sub(1)), 0.5);
                 let mut x = left;
                 while x < right {
-                    context.fill_rect(x, y - lane_height * 0.39, 3.0_f64.min(right - x), lane_height * 0.78);
+                    context.fill_rect(
+                        x,
+                        y - lane_height * 0.39,
+                        3.0_f64.min(right - x),
+                        lane_height * 0.78,
+                    );
                     x += 6.0;
                 }
             }
@@ -191,10 +210,18 @@ impl Canvas {
         let mut past = BTreeMap::new();
         let mut future = BTreeMap::new();
         let at = |seq: &Seq| picture.trace.get(*seq).map(|event| event.at);
-        for (row, at) in cone.past.iter().filter_map(|(site, seq)| Some((picture.rows.index_of(*site)?, at(seq)?))) {
+        for (row, at) in cone
+            .past
+            .iter()
+            .filter_map(|(site, seq)| Some((picture.rows.index_of(*site)?, at(seq)?)))
+        {
             past.entry(row).and_modify(|last: &mut Time| *last = at.max(*last)).or_insert(at);
         }
-        for (row, at) in cone.future.iter().filter_map(|(site, seq)| Some((picture.rows.index_of(*site)?, at(seq)?))) {
+        for (row, at) in cone
+            .future
+            .iter()
+            .filter_map(|(site, seq)| Some((picture.rows.index_of(*site)?, at(seq)?)))
+        {
             future.entry(row).and_modify(|first: &mut Time| *first = at.min(*first)).or_insert(at);
         }
         self.fill(&colours.accent, 0.15);
@@ -205,7 +232,12 @@ impl Canvas {
         self.fill(colours.class(1), 0.17);
         for (row, at) in future {
             let x = self.x(&picture.window, at).min(self.width).max(0.0);
-            self.context.fill_rect(x, AXIS_HEIGHT + row as f64 * lane_height, self.width - x, lane_height);
+            self.context.fill_rect(
+                x,
+                AXIS_HEIGHT + row as f64 * lane_height,
+                self.width - x,
+                lane_height,
+            );
         }
     }
 
@@ -248,7 +280,8 @@ impl Canvas {
             let event = |seq: Seq| picture.trace.get(seq);
             let arrived = line.end.filter(|_| !line.lost);
             let in_past = arrived.and_then(event).is_some_and(|end| cone.has_past(end));
-            let in_future = event(line.sent).is_some_and(|sent| cone.has_future(sent, picture.trace));
+            let in_future =
+                event(line.sent).is_some_and(|sent| cone.has_future(sent, picture.trace));
             return match (in_past, in_future) {
                 (true, _) => (&colours.accent, 6, 90, false),
                 (_, true) => (colours.class(1), 6, 90, line.lost),
@@ -258,9 +291,10 @@ impl Canvas {
         let chosen = picture.task.is_some() && line.task == picture.task;
         let faded = picture.task.is_some() && !chosen;
         let (colour, width, opacity) = match line.kind {
-            MessageKind::Heartbeat | MessageKind::LeaderBeat | MessageKind::Ack | MessageKind::AppendReply => {
-                (colours.soft.as_str(), 3, 34)
-            }
+            MessageKind::Heartbeat
+            | MessageKind::LeaderBeat
+            | MessageKind::Ack
+            | MessageKind::AppendReply => (colours.soft.as_str(), 3, 34),
             _ => match line.task.and_then(|task| picture.classes.get(task.index())) {
                 Some(class) => (colours.class(class.0), 5, 85),
                 None => (
@@ -289,7 +323,8 @@ impl Canvas {
                 .get(dot.seq)
                 .is_none_or(|event| !cone.has_past(event) && !cone.has_future(event, picture.trace))
         });
-        let faded = outside || (picture.task.is_some() && dot.task != picture.task && dot.weight == Weight::Plain);
+        let faded = outside
+            || (picture.task.is_some() && dot.task != picture.task && dot.weight == Weight::Plain);
         let disc = |radius: f64| {
             context.begin_path();
             // `arc` cannot fail for a positive radius.
@@ -309,12 +344,23 @@ impl Canvas {
             Weight::Elected => {
                 self.fill(&colours.text, opacity);
                 context.begin_path();
-                for (index, (dx, dy)) in
-                    [(-6.0, 4.0), (-7.0, -4.0), (-3.0, 0.0), (0.0, -6.0), (3.0, 0.0), (7.0, -4.0), (6.0, 4.0)]
-                        .into_iter()
-                        .enumerate()
+                for (index, (dx, dy)) in [
+                    (-6.0, 4.0),
+                    (-7.0, -4.0),
+                    (-3.0, 0.0),
+                    (0.0, -6.0),
+                    (3.0, 0.0),
+                    (7.0, -4.0),
+                    (6.0, 4.0),
+                ]
+                .into_iter()
+                .enumerate()
                 {
-                    if index == 0 { context.move_to(x + dx, y + dy) } else { context.line_to(x + dx, y + dy) }
+                    if index == 0 {
+                        context.move_to(x + dx, y + dy)
+                    } else {
+                        context.line_to(x + dx, y + dy)
+                    }
                 }
                 context.close_path();
                 context.fill();
@@ -350,7 +396,10 @@ impl Canvas {
     fn cause_chain(&self, colours: &Colours, picture: &Picture) {
         let position = |seq: Seq| {
             let event = picture.trace.get(seq)?;
-            Some((self.x(&picture.window, event.at), self.y(picture.rows, picture.rows.index_of(event.site)?)))
+            Some((
+                self.x(&picture.window, event.at),
+                self.y(picture.rows, picture.rows.index_of(event.site)?),
+            ))
         };
         let points: Vec<_> = picture.chain.iter().filter_map(|seq| position(*seq)).collect();
         self.path(points.windows(2).map(|pair| (pair[0].0, pair[0].1, pair[1].0, pair[1].1)));

@@ -15,8 +15,11 @@ const ENTRIES_MAX: usize = 10 * FILES_MAX;
 /// Returns the dropped entries if they include a folder. The browser provides entries only during the drop event.
 pub fn entries(data: &DataTransfer) -> Option<Vec<JsValue>> {
     let items = get(data, "items").unchecked_into::<Array>();
-    let entries: Vec<JsValue> =
-        items.iter().filter_map(|item| call_method(&item, "webkitGetAsEntry")).filter(JsValue::is_object).collect();
+    let entries: Vec<JsValue> = items
+        .iter()
+        .filter_map(|item| call_method(&item, "webkitGetAsEntry"))
+        .filter(JsValue::is_object)
+        .collect();
     entries.iter().any(is_folder).then_some(entries)
 }
 
@@ -34,7 +37,9 @@ pub async fn files(entries: Vec<JsValue>) -> Option<Vec<File>> {
             if is_manifest_name(&name) {
                 found.extend(call_with_callbacks(&entry, "file").await.map(JsCast::unchecked_into));
             }
-        } else if let Some(reader) = call_method(&entry, "createReader").filter(|_| depth <= DEPTH_MAX) {
+        } else if let Some(reader) =
+            call_method(&entry, "createReader").filter(|_| depth <= DEPTH_MAX)
+        {
             // `readEntries` returns entries in batches and ends with an empty batch.
             while let Some(batch) = call_with_callbacks(&reader, "readEntries")
                 .await

@@ -11,13 +11,19 @@ use switchyard_picture::frame::Frame;
 use switchyard_picture::text::{Lang, Text, TranslateError as _};
 
 /// Returns the command that applies `input` to the selected worker, if the session allows it.
-pub(super) fn on_worker(context: &ActionContext, input: impl Fn(String) -> Input) -> Result<Command, String> {
+pub(super) fn on_worker(
+    context: &ActionContext,
+    input: impl Fn(String) -> Input,
+) -> Result<Command, String> {
     let worker = selected_worker(context)?;
     allowed_command(context, input(worker.name.clone()))
 }
 
 /// Returns the command that applies `input` to the selected worker or control node, if the session allows it.
-pub(super) fn on_node(context: &ActionContext, input: impl Fn(String) -> Input) -> Result<Command, String> {
+pub(super) fn on_node(
+    context: &ActionContext,
+    input: impl Fn(String) -> Input,
+) -> Result<Command, String> {
     match context.selected {
         Selected::Replica(_) => on_replica(context, input),
         _ => on_worker(context, input),
@@ -25,7 +31,10 @@ pub(super) fn on_node(context: &ActionContext, input: impl Fn(String) -> Input) 
 }
 
 /// Returns the command that applies `input` to the selected control node, if the session allows it.
-pub(super) fn on_replica(context: &ActionContext, input: impl Fn(String) -> Input) -> Result<Command, String> {
+pub(super) fn on_replica(
+    context: &ActionContext,
+    input: impl Fn(String) -> Input,
+) -> Result<Command, String> {
     allowed_command(context, input(selected_replica(context)?.name.clone()))
 }
 
@@ -42,8 +51,14 @@ pub(super) fn isolate(context: &ActionContext) -> Result<Command, String> {
         return allowed_command(context, Input::Isolate(selected_site(context)?));
     }
     let isolated = selected_replica(context)?;
-    let others =
-        context.frame.view.control.iter().filter(|node| node.id != isolated.id).map(|node| node.name.clone()).collect();
+    let others = context
+        .frame
+        .view
+        .control
+        .iter()
+        .filter(|node| node.id != isolated.id)
+        .map(|node| node.name.clone())
+        .collect();
     allowed_command(context, Input::Partition(vec![vec![isolated.name.clone()], others]))
 }
 
@@ -53,7 +68,13 @@ pub(super) fn impair(context: &ActionContext) -> Result<Command, String> {
     let to = ALL.to_owned();
     allowed_command(
         context,
-        Input::Impair(Impair { from, to, loss: 0.25, duplicate: 0.25, delay: Duration::from_millis(80) }),
+        Input::Impair(Impair {
+            from,
+            to,
+            loss: 0.25,
+            duplicate: 0.25,
+            delay: Duration::from_millis(80),
+        }),
     )
 }
 
@@ -68,7 +89,8 @@ pub(super) fn selected_site(context: &ActionContext) -> Result<String, String> {
 
 /// Partitions the control nodes into two halves, with the leader in the smaller one.
 pub(super) fn partition_halves(context: &ActionContext) -> Result<Command, String> {
-    let mut names: Vec<_> = context.frame.view.control.iter().map(|node| node.name.clone()).collect();
+    let mut names: Vec<_> =
+        context.frame.view.control.iter().map(|node| node.name.clone()).collect();
     if let Some(leader) = context.frame.leader() {
         names.rotate_left(leader.id.index());
     }
@@ -77,11 +99,16 @@ pub(super) fn partition_halves(context: &ActionContext) -> Result<Command, Strin
 }
 
 pub(super) fn crash_leader(context: &ActionContext) -> Result<Command, String> {
-    let leader = context.frame.leader().ok_or_else(|| context.lang.translate(Text::RingNobody).to_owned())?;
+    let leader = context
+        .frame
+        .leader()
+        .ok_or_else(|| context.lang.translate(Text::RingNobody).to_owned())?;
     // Protocols that run side by side each have their own leader, so use the `LEADER` alias.
     allowed_command(
         context,
-        Input::Crash(if context.frame.protocol_frames.is_empty() { &leader.name } else { LEADER }.to_owned()),
+        Input::Crash(
+            if context.frame.protocol_frames.is_empty() { &leader.name } else { LEADER }.to_owned(),
+        ),
     )
 }
 
@@ -96,7 +123,9 @@ pub(super) fn selected_replica<'a>(context: &ActionContext<'a>) -> Result<&'a Co
 /// Slows the selected node: a worker runs at half speed, and a control node gets a processing delay.
 pub(super) fn slow(context: &ActionContext) -> Result<Command, String> {
     let slow = match context.selected {
-        Selected::Replica(_) => Slow::control(selected_replica(context)?.name.clone(), Duration::from_millis(20)),
+        Selected::Replica(_) => {
+            Slow::control(selected_replica(context)?.name.clone(), Duration::from_millis(20))
+        }
         _ => Slow::worker(selected_worker(context)?.name.clone(), 0.5),
     };
     allowed_command(context, Input::Slow(slow))
@@ -138,7 +167,8 @@ pub fn input_command(frame: &Frame, lang: Lang, input: Input) -> Result<Command,
 
 /// Adds a worker modelled on the first one that has not been removed.
 pub(super) fn add_worker(context: &ActionContext) -> Result<Command, String> {
-    let template = context.frame.view.workers.iter().find(|worker| worker.health != Health::Removed);
+    let template =
+        context.frame.view.workers.iter().find(|worker| worker.health != Health::Removed);
     let [cpu, memory, disk] = template.map_or([1.0, 0.0, 0.0], |worker| worker.capacity);
     let spec = NodeSpec {
         cpu,
@@ -159,7 +189,10 @@ pub(super) fn joint_change(
     change: fn(ReplicaSet, &ControlView) -> ReplicaSet,
 ) -> Result<Command, String> {
     let node = selected_replica(context)?;
-    let leader = context.frame.leader().ok_or_else(|| context.lang.translate(Text::RingNobody).to_owned())?;
+    let leader = context
+        .frame
+        .leader()
+        .ok_or_else(|| context.lang.translate(Text::RingNobody).to_owned())?;
     let before = leader.replica.membership.voters;
     let after = change(before, node);
     if before == after {
@@ -171,5 +204,8 @@ pub(super) fn joint_change(
 
 /// Adds a new control node as a learner.
 pub(super) fn add_control(context: &ActionContext) -> Result<Command, String> {
-    allowed_command(context, Input::AddLearner(format!("n{}", context.frame.view.control.len() + 1)))
+    allowed_command(
+        context,
+        Input::AddLearner(format!("n{}", context.frame.view.control.len() + 1)),
+    )
 }

@@ -20,7 +20,9 @@ fn selected_service<'a>(context: &ActionContext<'a>) -> Result<&'a ServiceView, 
 pub(super) fn scale(context: &ActionContext, delta: i16) -> Result<Command, String> {
     let service = selected_service(context)?;
     match service.desired.checked_add_signed(delta) {
-        Some(replicas) => allowed_command(context, Input::Scale { service: service.name.clone(), replicas }),
+        Some(replicas) => {
+            allowed_command(context, Input::Scale { service: service.name.clone(), replicas })
+        }
         None => refuse(context, Text::NoContainers),
     }
 }
@@ -29,5 +31,8 @@ pub(super) fn scale(context: &ActionContext, delta: i16) -> Result<Command, Stri
 pub(super) fn roll_out(context: &ActionContext) -> Result<Command, String> {
     let service = selected_service(context)?;
     let image = Image { name: service.image.clone(), size: 0.0 };
-    allowed_command(context, Input::Update(Rollout { service: service.name.clone(), image, fails: None }))
+    allowed_command(
+        context,
+        Input::Update(Rollout { service: service.name.clone(), image, fails: None }),
+    )
 }

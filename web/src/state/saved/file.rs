@@ -89,7 +89,15 @@ pub fn read_links(name: &str, bytes: &[u8]) -> Option<ImportResult> {
 pub fn from_scenario(name: &str, opened: OpenResult) -> ImportResult {
     let run = opened.map(|contents| {
         let link = RunLink::to(contents.config);
-        (vec![ImportedRun { name: stem(name).to_owned(), saved_ms: None, text: link.encode(), link }], Vec::new())
+        (
+            vec![ImportedRun {
+                name: stem(name).to_owned(),
+                saved_ms: None,
+                text: link.encode(),
+                link,
+            }],
+            Vec::new(),
+        )
     });
     let describe = |error: OpenError| match error.path.as_str() {
         "" => error.message,
@@ -111,7 +119,10 @@ fn read_list(bytes: &[u8]) -> Result<ImportResult, String> {
     let text = import::text(bytes).map_err(|error| error.to_string())?;
     let list: List = serde_json::from_str(&text).map_err(|error| error.to_string())?;
     if list.version != VERSION {
-        return Err(format!("{FORMAT_KEY}: {} was written by another version: expected {VERSION}", list.version));
+        return Err(format!(
+            "{FORMAT_KEY}: {} was written by another version: expected {VERSION}",
+            list.version
+        ));
     }
     let (runs, excess) = list.runs.split_at(list.runs.len().min(RUNS_MAX));
     let mut imported = Vec::new();
@@ -119,7 +130,9 @@ fn read_list(bytes: &[u8]) -> Result<ImportResult, String> {
     for run in runs {
         match decode_run(&run.name, Some(run.saved_ms), &run.link) {
             Ok(run) => imported.push(run),
-            Err(problem) => problems.push(format!("{:?}: {problem}", switchyard::hint::short(&run.name))),
+            Err(problem) => {
+                problems.push(format!("{:?}: {problem}", switchyard::hint::short(&run.name)))
+            }
         }
     }
     if !excess.is_empty() {
@@ -141,7 +154,8 @@ mod tests {
     use switchyard::clock::Time;
 
     fn read(name: &str, bytes: &[u8]) -> ImportResult {
-        read_links(name, bytes).unwrap_or_else(|| from_scenario(name, library::open(name, bytes, None)))
+        read_links(name, bytes)
+            .unwrap_or_else(|| from_scenario(name, library::open(name, bytes, None)))
     }
 
     fn run(name: &str, at: u64) -> (SavedRun, String) {
@@ -179,7 +193,8 @@ mod tests {
     #[test]
     fn a_link_and_a_scenario_are_runs_named_by_their_files() {
         let (_, text) = run("One", 1_000_000);
-        let (imported, _) = read("My run.switchyard", format!("https://example.org/play/#{text}\n").as_bytes());
+        let (imported, _) =
+            read("My run.switchyard", format!("https://example.org/play/#{text}\n").as_bytes());
         assert_eq!(imported[0].name.as_str(), "My run");
         assert_eq!(&imported[0].text, &text);
         let (imported, _) = read("own.yaml", b"version: 1\nnodes: [{count: 3}]\n");
@@ -193,8 +208,9 @@ mod tests {
     #[test]
     fn utf16_files_are_read() {
         let runs = [run("One", 1_000_000)];
-        let utf16 =
-            |text: &str| format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>();
+        let utf16 = |text: &str| {
+            format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>()
+        };
         for file in [utf16(&serialise_list(&runs)), utf16(&runs[0].1)] {
             let (imported, problems) = read("One.switchyard", &file);
             assert_eq!(imported.len(), 1);

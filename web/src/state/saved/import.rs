@@ -24,7 +24,10 @@ pub async fn read(lang: Lang, chosen: Vec<File>) -> Result<String, StorageError>
 ///
 /// # Errors
 /// Returns an error if the runs cannot be stored, in which case none is saved.
-pub async fn import_runs(lang: Lang, files: Vec<(String, Result<Vec<u8>, String>)>) -> Result<String, StorageError> {
+pub async fn import_runs(
+    lang: Lang,
+    files: Vec<(String, Result<Vec<u8>, String>)>,
+) -> Result<String, StorageError> {
     let mut runs = Vec::new();
     let mut messages = Vec::new();
     for (name, bytes) in files {
@@ -37,7 +40,9 @@ pub async fn import_runs(lang: Lang, files: Vec<(String, Result<Vec<u8>, String>
         };
         runs.extend(file_runs);
         messages.extend(
-            problems.into_iter().map(|problem| lang.fill(Text::NotImported, &[&lang.translate_error(&problem)])),
+            problems
+                .into_iter()
+                .map(|problem| lang.fill(Text::NotImported, &[&lang.translate_error(&problem)])),
         );
     }
     let total = runs.len();

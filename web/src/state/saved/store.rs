@@ -5,7 +5,8 @@
 use super::file::ImportedRun;
 use super::{RUNS_MAX, SavedRun, free_name, fresh_id};
 use idb::{
-    Database, DatabaseEvent, Error, Factory, ObjectStore, ObjectStoreParams, TransactionMode, TransactionResult,
+    Database, DatabaseEvent, Error, Factory, ObjectStore, ObjectStoreParams, TransactionMode,
+    TransactionResult,
 };
 use js_sys::{Date, Math};
 use std::future::IntoFuture;
@@ -47,7 +48,9 @@ impl StorageError {
             Self::Forbidden => lang.translate(Text::StoreForbidden).to_owned(),
             Self::Full => lang.translate(Text::StoreFull).to_owned(),
             Self::TooMany => lang.fill(Text::StoreMany, &[&RUNS_MAX.to_string()]),
-            Self::TooLong(length) => lang.fill(Text::StoreLong, &[&length.to_string(), &LINK_LIMIT.to_string()]),
+            Self::TooLong(length) => {
+                lang.fill(Text::StoreLong, &[&length.to_string(), &LINK_LIMIT.to_string()])
+            }
             Self::NotFound => lang.translate(Text::StoreGone).to_owned(),
             Self::Failed(message) => lang.fill(Text::StoreFailed, &[message]),
         }
@@ -68,9 +71,9 @@ impl From<Error> for StorageError {
             // IndexedDB is missing, as it used to be in private windows.
             Error::IndexedDbNotFound(_) => return Self::Forbidden,
             Error::DomException(exception) => return Self::from_exception(exception),
-            Error::IndexedDbOpenFailed(thrown) | Error::TransactionOpenFailed(thrown) | Error::UpdateFailed(thrown) => {
-                thrown.dyn_ref::<DomException>()
-            }
+            Error::IndexedDbOpenFailed(thrown)
+            | Error::TransactionOpenFailed(thrown)
+            | Error::UpdateFailed(thrown) => thrown.dyn_ref::<DomException>(),
             _ => None,
         };
         thrown.map_or_else(|| Self::Failed(error.to_string()), Self::from_exception)
@@ -192,7 +195,8 @@ pub async fn import_runs(runs: Vec<ImportedRun>) -> Result<usize, StorageError> 
         let kept_ms = run.saved_ms.filter(|saved_ms| *saved_ms <= now_ms()).unwrap_or_else(now_ms);
         let entry = SavedRun::new(&run.link, new_id(), &run.name, kept_ms);
         let same_name = existing.iter().filter(|other| other.name == entry.name);
-        let mut is_duplicate = new_runs.iter().any(|(other, text)| other.name == entry.name && *text == run.text);
+        let mut is_duplicate =
+            new_runs.iter().any(|(other, text)| other.name == entry.name && *text == run.text);
         for other in same_name {
             is_duplicate |= link(&other.id).await? == run.text;
         }
@@ -207,7 +211,8 @@ pub async fn import_runs(runs: Vec<ImportedRun>) -> Result<usize, StorageError> 
         entry.name = free_name(&entry.name, &existing);
         existing.push(entry.clone());
     }
-    let runs: Vec<_> = new_runs.iter().map(|(entry, text)| (entry.clone(), Some(text.as_str()))).collect();
+    let runs: Vec<_> =
+        new_runs.iter().map(|(entry, text)| (entry.clone(), Some(text.as_str()))).collect();
     put(&runs).await?;
     Ok(runs.len())
 }
@@ -249,11 +254,13 @@ async fn transact(
 /// Extracts the exception behind a failed transaction. A request's error event bubbles up to its transaction, where `idb` reports the request as an unexpected type.
 fn storage_error(error: &Error) -> StorageError {
     let exception = match error {
-        Error::UnexpectedJsType(_, request) => {
-            request.dyn_ref::<web_sys::IdbRequest>().and_then(|request| request.error().ok().flatten())
-        }
+        Error::UnexpectedJsType(_, request) => request
+            .dyn_ref::<web_sys::IdbRequest>()
+            .and_then(|request| request.error().ok().flatten()),
         _ => None,
     };
-    exception
-        .map_or_else(|| StorageError::Failed(error.to_string()), |exception| StorageError::from_exception(&exception))
+    exception.map_or_else(
+        || StorageError::Failed(error.to_string()),
+        |exception| StorageError::from_exception(&exception),
+    )
 }

@@ -38,6 +38,7 @@ pub async fn open_tab_ids() -> BTreeSet<String> {
 async fn locked_tab_ids() -> Result<BTreeSet<String>, JsValue> {
     let snapshot = JsFuture::from(query_locks()?).await?;
     let held: Array = Reflect::get(&snapshot, &"held".into())?.dyn_into()?;
-    let names = held.iter().filter_map(|lock| Reflect::get(&lock, &"name".into()).ok()?.as_string());
+    let names =
+        held.iter().filter_map(|lock| Reflect::get(&lock, &"name".into()).ok()?.as_string());
     Ok(names.filter_map(|name| name.strip_prefix(PREFIX).map(str::to_owned)).collect())
 }

@@ -159,11 +159,18 @@ impl Cluster {
 
     /// Returns the distinct values of label `key` on `nodes`. Some template must use `key` as a topology key.
     #[doc(hidden)]
-    pub fn domain_values(&self, key: &str, nodes: impl Iterator<Item = NodeId>) -> impl Iterator<Item = &str> {
+    pub fn domain_values(
+        &self,
+        key: &str,
+        nodes: impl Iterator<Item = NodeId>,
+    ) -> impl Iterator<Item = &str> {
         let domains = self.domains(key);
         let mut is_seen = vec![false; domains.len()];
         let is_new = move |domain: &usize| !std::mem::replace(&mut is_seen[*domain], true);
-        nodes.filter_map(|node| domains.domain_of(node)).filter(is_new).map(|domain| domains.value(domain))
+        nodes
+            .filter_map(|node| domains.domain_of(node))
+            .filter(is_new)
+            .map(|domain| domains.value(domain))
     }
 
     /// Returns, for each node, the ID of the first node with the same taints and the same `unschedulable` flag.
@@ -172,7 +179,8 @@ impl Cluster {
             let mut classes = vec![0; self.node_id_count()];
             let mut class_by_taints = BTreeMap::new();
             for (id, node) in self.nodes() {
-                classes[id.index()] = *class_by_taints.entry((node.unschedulable, &node.taints)).or_insert(id.0);
+                classes[id.index()] =
+                    *class_by_taints.entry((node.unschedulable, &node.taints)).or_insert(id.0);
             }
             classes
         })

@@ -62,7 +62,8 @@ impl Behavior {
 
     /// Returns the Kubernetes default for scaling down: 100 % every 15 s, with a stabilisation window of 5 minutes.
     pub fn down() -> Self {
-        let policies = vec![Policy { kind: PolicyKind::Percent, value: 100, period: Duration::from_secs(15) }];
+        let policies =
+            vec![Policy { kind: PolicyKind::Percent, value: 100, period: Duration::from_secs(15) }];
         Self { stabilization: Duration::from_secs(300), select: Select::Max, policies }
     }
 
@@ -200,7 +201,8 @@ mod tests {
     fn run(autoscaler: &mut Autoscaler, mut current: u32, recommendations: &[u32]) -> Vec<u32> {
         let mut steps = Vec::new();
         for (index, recommended) in recommendations.iter().enumerate() {
-            current = autoscaler.step(Time(index as u64 * 15_000_000), current, *recommended).desired;
+            current =
+                autoscaler.step(Time(index as u64 * 15_000_000), current, *recommended).desired;
             steps.push(current);
         }
         steps
@@ -230,7 +232,8 @@ mod tests {
 
     #[test]
     fn policies_bound_each_step() {
-        let policy = |kind, value, seconds| Policy { kind, value, period: Duration::from_secs(seconds) };
+        let policy =
+            |kind, value, seconds| Policy { kind, value, period: Duration::from_secs(seconds) };
         let behavior = |select, policies: &[Policy]| Behavior {
             stabilization: Duration::ZERO,
             select,
@@ -249,8 +252,13 @@ mod tests {
             (Select::Disabled, &[policy(pods, 4, 15)], 0, [20, 20, 20]),
         ] {
             let behavior = behavior(select, policies);
-            let mut autoscaler = Autoscaler { up: behavior.clone(), down: behavior, ..Autoscaler::new(1, 100) };
-            assert_eq!(run(&mut autoscaler, 20, &[recommended; 3]), expected, "{select:?} {policies:?}");
+            let mut autoscaler =
+                Autoscaler { up: behavior.clone(), down: behavior, ..Autoscaler::new(1, 100) };
+            assert_eq!(
+                run(&mut autoscaler, 20, &[recommended; 3]),
+                expected,
+                "{select:?} {policies:?}"
+            );
         }
     }
 

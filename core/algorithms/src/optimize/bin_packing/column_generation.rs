@@ -70,7 +70,9 @@ fn dive(
     if kinds_bound(&kinds, &kinds.count) > max_bins || !meter.is_within_budget() {
         return false;
     }
-    let Some(mut relaxation) = relax(&kinds, pool, meter).filter(|relaxation| relaxation.bound <= max_bins) else {
+    let Some(mut relaxation) =
+        relax(&kinds, pool, meter).filter(|relaxation| relaxation.bound <= max_bins)
+    else {
         return false;
     };
     relaxation.used.order_by(|a, b| b.1.total_cmp(&a.1));
@@ -123,7 +125,8 @@ fn relax(kinds: &ItemKinds, pool: &mut Pool, meter: &mut StepMeter) -> Option<Re
             program.enter(pooled);
             continue;
         }
-        let prices: Vec<u64> = program.prices.iter().map(|&price| (price.max(0.0) * PRICE_SCALE) as u64).collect();
+        let prices: Vec<u64> =
+            program.prices.iter().map(|&price| (price.max(0.0) * PRICE_SCALE) as u64).collect();
         let (value, column) = program.best_pattern(&prices, meter)?;
         bound = bound.max(program.farley_bound(&prices, value));
         let bins: f64 = program.multiplicities.iter().sum();
@@ -153,8 +156,11 @@ struct Program<'a> {
 impl<'a> Program<'a> {
     /// Creates the program with an initial basis of single-kind patterns.
     fn new(kinds: &'a ItemKinds) -> Self {
-        let rows: Vec<usize> = (0..kinds.size.len()).filter(|&kind| kinds.count[kind] > 0).collect();
-        let max_per_bin = |&kind: &usize| (kinds.capacity / kinds.size[kind]).min(kinds.count[kind].into()) as u32;
+        let rows: Vec<usize> =
+            (0..kinds.size.len()).filter(|&kind| kinds.count[kind] > 0).collect();
+        let max_per_bin = |&kind: &usize| {
+            (kinds.capacity / kinds.size[kind]).min(kinds.count[kind].into()) as u32
+        };
         let in_bin: Vec<u32> = rows.iter().map(max_per_bin).collect();
         let basis = in_bin.iter().enumerate().map(|(row, &in_bin)| {
             let mut pattern = vec![0; rows.len()];
@@ -163,8 +169,11 @@ impl<'a> Program<'a> {
         });
         let basis = basis.collect();
         let prices: Vec<f64> = in_bin.iter().map(|&in_bin| 1.0 / f64::from(in_bin)).collect();
-        let multiplicities =
-            rows.iter().zip(&prices).map(|(&kind, price)| f64::from(kinds.count[kind]) * price).collect();
+        let multiplicities = rows
+            .iter()
+            .zip(&prices)
+            .map(|(&kind, price)| f64::from(kinds.count[kind]) * price)
+            .collect();
         let mut inverse = vec![vec![0.0; rows.len()]; rows.len()];
         for (row, &price) in prices.iter().enumerate() {
             inverse[row][row] = price;
@@ -179,9 +188,14 @@ impl<'a> Program<'a> {
             let in_bin = self.rows.iter().map(|&kind| f64::from(pattern[kind]));
             in_bin.zip(&self.prices).map(|(in_bin, price)| in_bin * price).sum::<f64>()
         };
-        let fits = |pattern: &&Pattern| pattern.iter().zip(&self.kinds.count).all(|(in_bin, count)| in_bin <= count);
-        let best =
-            pool.iter().filter(fits).map(|pattern| (dual_value(&pattern), pattern)).max_by(|a, b| a.0.total_cmp(&b.0));
+        let fits = |pattern: &&Pattern| {
+            pattern.iter().zip(&self.kinds.count).all(|(in_bin, count)| in_bin <= count)
+        };
+        let best = pool
+            .iter()
+            .filter(fits)
+            .map(|pattern| (dual_value(&pattern), pattern))
+            .max_by(|a, b| a.0.total_cmp(&b.0));
         let (_, pattern) = best.filter(|(dual_value, _)| *dual_value > 1.0 + 1e-6)?;
         Some(self.rows.iter().map(|&kind| pattern[kind]).collect())
     }
@@ -213,14 +227,16 @@ impl<'a> Program<'a> {
     /// Returns Farley's lower bound: the total price of all items divided by `value`, the highest value of any pattern.
     fn farley_bound(&self, prices: &[u64], value: u64) -> usize {
         let counts = self.rows.iter().map(|&kind| u128::from(self.kinds.count[kind]));
-        let dual_value: u128 = counts.zip(prices).map(|(count, &price)| count * u128::from(price)).sum();
+        let dual_value: u128 =
+            counts.zip(prices).map(|(count, &price)| count * u128::from(price)).sum();
         if value == 0 { 0 } else { dual_value.div_ceil(u128::from(value)) as usize }
     }
 
     /// Pivots `column` into the basis. It replaces the pattern whose multiplicity reaches 0 first.
     fn enter(&mut self, column: Pattern) {
-        let dot_with_column =
-            |inverse: &Vec<f64>| inverse.iter().zip(&column).map(|(a, &in_bin)| a * f64::from(in_bin)).sum();
+        let dot_with_column = |inverse: &Vec<f64>| {
+            inverse.iter().zip(&column).map(|(a, &in_bin)| a * f64::from(in_bin)).sum()
+        };
         let change: Vec<f64> = self.inverse.iter().map(dot_with_column).collect();
         let ratio = |row: &usize| self.multiplicities[*row] / change[*row];
         let leaving = (0..self.rows.len())
@@ -233,7 +249,8 @@ impl<'a> Program<'a> {
         let multiplicity = self.multiplicities[leaving];
         let pivot_row = self.inverse[leaving].clone();
         for row in (0..self.rows.len()).filter(|&row| row != leaving && change[row] != 0.0) {
-            self.multiplicities[row] = (self.multiplicities[row] - change[row] * multiplicity).max(0.0);
+            self.multiplicities[row] =
+                (self.multiplicities[row] - change[row] * multiplicity).max(0.0);
             for (value, pivot) in self.inverse[row].iter_mut().zip(&pivot_row) {
                 *value -= change[row] * pivot;
             }
@@ -255,7 +272,11 @@ impl<'a> Program<'a> {
 
     /// Returns the patterns in use, indexed by item kind, with their multiplicities.
     fn used(&self) -> Vec<(Pattern, f64)> {
-        let used = self.basis.iter().zip(&self.multiplicities).filter(|(_, multiplicity)| **multiplicity > 1e-6);
+        let used = self
+            .basis
+            .iter()
+            .zip(&self.multiplicities)
+            .filter(|(_, multiplicity)| **multiplicity > 1e-6);
         used.map(|(pattern, &multiplicity)| (self.expand_pattern(pattern), multiplicity)).collect()
     }
 }

@@ -14,13 +14,27 @@ const FILLINGS_MAX: usize = 20_000;
 const FAILURES_MAX: usize = 200_000;
 
 /// Decides whether the items fit in `bins` bins. Returns `Some(Some(patterns))` if they do, `Some(None)` if they provably do not, and `None` if the search gave up.
-pub(super) fn complete(kinds: &ItemKinds, bins: usize, meter: &mut StepMeter) -> Option<Option<Vec<Pattern>>> {
+pub(super) fn complete(
+    kinds: &ItemKinds,
+    bins: usize,
+    meter: &mut StepMeter,
+) -> Option<Option<Vec<Pattern>>> {
     let allowed_waste = i128::from(kinds.capacity) * bins as i128 - kinds.total();
     let Ok(allowed_waste) = u64::try_from(allowed_waste) else { return Some(None) };
     let allowed_waste = i64::try_from(allowed_waste).unwrap_or(i64::MAX);
     let remaining = kinds.count.clone();
-    let mut search = Completion { kinds, remaining, bins: Vec::new(), failures: BTreeSet::new(), is_complete: true };
-    if search.fill(bins, allowed_waste, meter) { Some(Some(search.bins)) } else { search.is_complete.then_some(None) }
+    let mut search = Completion {
+        kinds,
+        remaining,
+        bins: Vec::new(),
+        failures: BTreeSet::new(),
+        is_complete: true,
+    };
+    if search.fill(bins, allowed_waste, meter) {
+        Some(Some(search.bins))
+    } else {
+        search.is_complete.then_some(None)
+    }
 }
 
 struct Completion<'a> {
@@ -43,17 +57,26 @@ impl Completion<'_> {
             return false;
         }
         let state = (bins_left, self.remaining.clone());
-        if bins_left == 0 || kinds_bound(self.kinds, &self.remaining) > bins_left || self.failures.contains(&state) {
+        if bins_left == 0
+            || kinds_bound(self.kinds, &self.remaining) > bins_left
+            || self.failures.contains(&state)
+        {
             return false;
         }
         for (waste, pattern) in self.fillings(largest, allowed_waste, meter) {
-            self.remaining.iter_mut().zip(&pattern).for_each(|(remaining, in_bin)| *remaining -= in_bin);
+            self.remaining
+                .iter_mut()
+                .zip(&pattern)
+                .for_each(|(remaining, in_bin)| *remaining -= in_bin);
             self.bins.push(pattern);
             if self.fill(bins_left - 1, allowed_waste - waste, meter) {
                 return true;
             }
             let pattern = self.bins.pop().expect("it was pushed above");
-            self.remaining.iter_mut().zip(&pattern).for_each(|(remaining, in_bin)| *remaining += in_bin);
+            self.remaining
+                .iter_mut()
+                .zip(&pattern)
+                .for_each(|(remaining, in_bin)| *remaining += in_bin);
             if !meter.is_within_budget() {
                 self.is_complete = false;
                 return false;
@@ -66,16 +89,28 @@ impl Completion<'_> {
     }
 
     /// Returns the fillings of a bin with kind `largest` and smaller kinds, each with its waste. The fullest come first, and ties go to the filling with larger items.
-    fn fillings(&mut self, largest: usize, allowed_waste: i64, meter: &mut StepMeter) -> Vec<(i64, Pattern)> {
+    fn fillings(
+        &mut self,
+        largest: usize,
+        allowed_waste: i64,
+        meter: &mut StepMeter,
+    ) -> Vec<(i64, Pattern)> {
         let sizes = &self.kinds.size;
         let mut suffix_sizes = vec![0; sizes.len() + 1];
         for kind in (0..sizes.len()).rev() {
-            suffix_sizes[kind] = suffix_sizes[kind + 1] + i128::from(sizes[kind]) * i128::from(self.remaining[kind]);
+            suffix_sizes[kind] =
+                suffix_sizes[kind + 1] + i128::from(sizes[kind]) * i128::from(self.remaining[kind]);
         }
         let mut contents = vec![0; sizes.len()];
         contents[largest] = 1;
-        let mut bin =
-            OpenBin { sizes, remaining: &self.remaining, suffix_sizes, allowed_waste, contents, fillings: Vec::new() };
+        let mut bin = OpenBin {
+            sizes,
+            remaining: &self.remaining,
+            suffix_sizes,
+            allowed_waste,
+            contents,
+            fillings: Vec::new(),
+        };
         bin.extend(largest, self.kinds.capacity - sizes[largest], meter);
         let mut fillings = bin.fillings;
         if fillings.len() > FILLINGS_MAX {
@@ -114,7 +149,8 @@ impl OpenBin<'_> {
             return;
         }
         let before = self.contents[kind];
-        let max_added = (free / self.sizes[kind]).min((self.remaining[kind] - before).into()) as u32;
+        let max_added =
+            (free / self.sizes[kind]).min((self.remaining[kind] - before).into()) as u32;
         for added in (0..=max_added).rev() {
             self.contents[kind] = before + added;
             self.extend(kind + 1, free - i64::from(added) * self.sizes[kind], meter);
@@ -126,18 +162,22 @@ impl OpenBin<'_> {
     fn is_dominated(&self, free: i64) -> bool {
         let packed_kinds = || (0..self.sizes.len()).filter(|&kind| self.contents[kind] > 0);
         let can_replace = |larger: i64, removed: i64| removed <= larger && larger - removed <= free;
-        (0..self.sizes.len()).filter(|&kind| self.remaining[kind] > self.contents[kind]).any(|kind| {
-            let size = self.sizes[kind];
-            size <= free
-                || packed_kinds().any(|first| {
-                    let first_size = self.sizes[first];
-                    // Replacing an item with one of the same size changes nothing.
-                    (first != kind && can_replace(size, first_size))
-                        || packed_kinds()
-                            .filter(|&second| second > first || (second == first && self.contents[first] > 1))
-                            .any(|second| can_replace(size, first_size + self.sizes[second]))
-                })
-        })
+        (0..self.sizes.len()).filter(|&kind| self.remaining[kind] > self.contents[kind]).any(
+            |kind| {
+                let size = self.sizes[kind];
+                size <= free
+                    || packed_kinds().any(|first| {
+                        let first_size = self.sizes[first];
+                        // Replacing an item with one of the same size changes nothing.
+                        (first != kind && can_replace(size, first_size))
+                            || packed_kinds()
+                                .filter(|&second| {
+                                    second > first || (second == first && self.contents[first] > 1)
+                                })
+                                .any(|second| can_replace(size, first_size + self.sizes[second]))
+                    })
+            },
+        )
     }
 }
 
@@ -172,7 +212,11 @@ mod tests {
             for bins in 1..=4 {
                 let found = complete(&kinds, bins, &mut StepMeter::new(Budget::SECONDS));
                 let packing = found.expect("small cases are decided");
-                assert_eq!(packing.is_some(), fits(&items, &mut vec![capacity; bins]), "{capacity} {items:?} {bins}");
+                assert_eq!(
+                    packing.is_some(),
+                    fits(&items, &mut vec![capacity; bins]),
+                    "{capacity} {items:?} {bins}"
+                );
                 outcome_counts[usize::from(packing.is_some())] += 1;
             }
         }

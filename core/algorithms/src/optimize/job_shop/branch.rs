@@ -51,7 +51,9 @@ impl Branch {
                 if let Some(machine) = windows.conflict_machine {
                     self.weight[machine] += 1.0;
                 }
-                let Some(ChoicePoint { mark, first, second }) = choice_points.pop() else { break Verdict::Refuted };
+                let Some(ChoicePoint { mark, first, second }) = choice_points.pop() else {
+                    break Verdict::Refuted;
+                };
                 windows.undo_to(mark);
                 is_feasible = windows.decide(second, first, meter);
                 continue;
@@ -70,7 +72,12 @@ impl Branch {
     }
 
     /// Returns the next pair of operations to branch on, in the order to try first.
-    fn next_pair(&self, windows: &Windows, best: &Schedule, meter: &mut StepMeter) -> Option<(usize, usize)> {
+    fn next_pair(
+        &self,
+        windows: &Windows,
+        best: &Schedule,
+        meter: &mut StepMeter,
+    ) -> Option<(usize, usize)> {
         let mut chosen: Option<(f64, usize, usize)> = None;
         for (operations, weight) in windows.shop.by_machine.iter().zip(&self.weight) {
             meter.spend((operations.len() * operations.len()) as u64 / 2);
@@ -79,7 +86,8 @@ impl Branch {
                     if windows.is_decided(a, b) {
                         continue;
                     }
-                    let slack_product = (windows.slack(a, b) + 1) as f64 * (windows.slack(b, a) + 1) as f64;
+                    let slack_product =
+                        (windows.slack(a, b) + 1) as f64 * (windows.slack(b, a) + 1) as f64;
                     let scale = weight * (windows.shop.time[a] + windows.shop.time[b]) as f64;
                     let score = slack_product / (scale * scale);
                     if chosen.is_none_or(|(best_score, _, _)| score < best_score) {
@@ -113,7 +121,9 @@ mod tests {
     ) -> u64 {
         let mut best = u64::MAX;
         for job in 0..jobs.len() {
-            let Some(&Operation { machine, time }) = jobs[job].get(next_step[job]) else { continue };
+            let Some(&Operation { machine, time }) = jobs[job].get(next_step[job]) else {
+                continue;
+            };
             let before = (job_ready[job], machine_ready[machine]);
             let end = before.0.max(before.1) + time;
             next_step[job] += 1;
@@ -133,10 +143,13 @@ mod tests {
         let mut rng = Rng::stream(1, "branch");
         let mut improved = 0;
         for _ in 0..150 {
-            let mut operation = || Operation { machine: rng.below(3) as usize, time: 1 + rng.below(20) };
-            let jobs: Vec<Vec<Operation>> = (0..3).map(|_| (0..3).map(|_| operation()).collect()).collect();
+            let mut operation =
+                || Operation { machine: rng.below(3) as usize, time: 1 + rng.below(20) };
+            let jobs: Vec<Vec<Operation>> =
+                (0..3).map(|_| (0..3).map(|_| operation()).collect()).collect();
             let shop = Shop::new(3, &jobs);
-            let starts = shop.time.iter().scan(0, |end, time| Some(std::mem::replace(end, *end + time)));
+            let starts =
+                shop.time.iter().scan(0, |end, time| Some(std::mem::replace(end, *end + time)));
             let mut best = Schedule { starts: starts.collect() };
             let mut windows = Windows::new(&shop).expect("machines have few operations");
             let mut branch = Branch::new(&shop);

@@ -11,7 +11,13 @@ pub(super) type Row = [i64; MACHINE_OPERATIONS_MAX];
 /// Raises each head in `raised` to the completion time of the sets that must precede the operation. Returns `false` if some set cannot meet its deadline.
 ///
 /// `by_head` lists the operations by increasing head, and `deadline[i]` is the latest finish of operation `i`.
-pub(super) fn raise_heads(by_head: &[usize], head: &Row, deadline: &Row, time: &Row, raised: &mut Row) -> bool {
+pub(super) fn raise_heads(
+    by_head: &[usize],
+    head: &Row,
+    deadline: &Row,
+    time: &Row,
+    raised: &mut Row,
+) -> bool {
     const MINUS_INFINITY: i64 = i64::MIN / 4;
     let mut ends = [MINUS_INFINITY; MACHINE_OPERATIONS_MAX];
     for (rank, &limiting) in by_head.iter().enumerate() {

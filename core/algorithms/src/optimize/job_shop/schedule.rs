@@ -28,7 +28,8 @@ pub(super) struct Ready<'a> {
 
 impl Ready<'_> {
     pub(super) fn most_work_left(&self) -> usize {
-        let work_left = |operation: &usize| (self.work_left[*operation], std::cmp::Reverse(*operation));
+        let work_left =
+            |operation: &usize| (self.work_left[*operation], std::cmp::Reverse(*operation));
         self.operations.iter().copied().max_by_key(work_left).expect("something is ready")
     }
 }
@@ -73,7 +74,8 @@ impl<'a> Sequence<'a> {
         let mut order = vec![Vec::new(); shop.by_machine.len()];
         let mut machine_free_at = vec![0; shop.by_machine.len()];
         let mut arrival = vec![0; shop.len()];
-        let mut ready: Vec<usize> = (0..shop.len()).filter(|&operation| shop.is_first[operation]).collect();
+        let mut ready: Vec<usize> =
+            (0..shop.len()).filter(|&operation| shop.is_first[operation]).collect();
         loop {
             let start = |operation: usize| match shop.time[operation] {
                 0 => arrival[operation],
@@ -89,7 +91,10 @@ impl<'a> Sequence<'a> {
                         && shop.machine[operation] == shop.machine[first]
                         && start(operation) < first_end
                 });
-                choose(&Ready { operations: &conflicting.collect::<Vec<_>>(), work_left: &work_left })
+                choose(&Ready {
+                    operations: &conflicting.collect::<Vec<_>>(),
+                    work_left: &work_left,
+                })
             };
             let end = start(chosen) + shop.time[chosen];
             if shop.time[chosen] > 0 {
@@ -119,7 +124,9 @@ impl<'a> Sequence<'a> {
     pub(super) fn machine_successor(&self, operation: usize) -> Option<usize> {
         match self.shop.time[operation] {
             0 => None,
-            _ => self.order[self.shop.machine[operation]].get(self.position[operation] + 1).copied(),
+            _ => {
+                self.order[self.shop.machine[operation]].get(self.position[operation] + 1).copied()
+            }
         }
     }
 
@@ -142,8 +149,8 @@ impl<'a> Sequence<'a> {
         self.topological_order.clear();
         for operation in 0..self.shop.len() {
             let has_job_predecessor = self.shop.job_predecessor(operation).is_some();
-            self.in_degree[operation] =
-                u8::from(has_job_predecessor) + u8::from(self.machine_predecessor(operation).is_some());
+            self.in_degree[operation] = u8::from(has_job_predecessor)
+                + u8::from(self.machine_predecessor(operation).is_some());
             if self.in_degree[operation] == 0 {
                 self.topological_order.push(operation);
             }
@@ -156,7 +163,10 @@ impl<'a> Sequence<'a> {
                 .end_time(self.shop.job_predecessor(operation))
                 .max(self.end_time(self.machine_predecessor(operation)));
             self.makespan = self.makespan.max(self.head[operation] + self.shop.time[operation]);
-            for next in [self.shop.job_successor(operation), self.machine_successor(operation)].into_iter().flatten() {
+            for next in [self.shop.job_successor(operation), self.machine_successor(operation)]
+                .into_iter()
+                .flatten()
+            {
                 self.in_degree[next] -= 1;
                 if self.in_degree[next] == 0 {
                     self.topological_order.push(next);

@@ -46,13 +46,27 @@ struct Move {
 
 impl<'a> Tabu<'a> {
     pub(super) fn new(shop: &'a Shop) -> Self {
-        Self { shop, forbidden: vec![0; shop.len() * shop.len()], rng: Rng::stream(0, "job shop"), walks: 0 }
+        Self {
+            shop,
+            forbidden: vec![0; shop.len() * shop.len()],
+            rng: Rng::stream(0, "job shop"),
+            walks: 0,
+        }
     }
 
     /// Tries to improve `best` for `steps` steps, or until its makespan reaches `bound`.
-    pub(super) fn improve(&mut self, best: &mut Schedule, bound: i64, meter: &mut StepMeter, steps: u64) {
+    pub(super) fn improve(
+        &mut self,
+        best: &mut Schedule,
+        bound: i64,
+        meter: &mut StepMeter,
+        steps: u64,
+    ) {
         let step_limit = meter.steps + steps;
-        while best.makespan(self.shop) > bound && meter.is_within_budget() && meter.steps < step_limit {
+        while best.makespan(self.shop) > bound
+            && meter.is_within_budget()
+            && meter.steps < step_limit
+        {
             self.walks += 1;
             let mut sequence = if self.walks == 1 {
                 Sequence::from_schedule(self.shop, best)
@@ -104,7 +118,8 @@ impl<'a> Tabu<'a> {
                 best_makespan = sequence.makespan;
                 *best = sequence.schedule();
             }
-            let has_budget = meter.spend(8 * self.shop.len() as u64 + 100) && meter.steps < step_limit;
+            let has_budget =
+                meter.spend(8 * self.shop.len() as u64 + 100) && meter.steps < step_limit;
             if !has_budget || best_makespan <= bound || moves - lowest_at > STAGNATION_MAX {
                 return;
             }
@@ -121,7 +136,12 @@ impl<'a> Tabu<'a> {
     }
 
     /// Returns the move with the lowest estimate among those that are allowed or would beat `best_makespan`. If there is none, returns a random move.
-    fn next_move(&mut self, sequence: &Sequence, best_makespan: i64, move_number: u32) -> Option<Move> {
+    fn next_move(
+        &mut self,
+        sequence: &Sequence,
+        best_makespan: i64,
+        move_number: u32,
+    ) -> Option<Move> {
         let mut chosen: Option<(i64, u64, Move)> = None;
         let mut fallback: Option<(u64, Move)> = None;
         let mut segment = Vec::new();
@@ -129,7 +149,8 @@ impl<'a> Tabu<'a> {
             for candidate in moves_of(block).filter(|candidate| is_acyclic(sequence, *candidate)) {
                 let estimate = estimate(sequence, candidate, &mut segment);
                 let draw = self.rng.bits();
-                if (estimate < best_makespan || !self.is_forbidden(sequence, candidate, move_number))
+                if (estimate < best_makespan
+                    || !self.is_forbidden(sequence, candidate, move_number))
                     && chosen.is_none_or(|(lowest, tie, _)| (estimate, draw) < (lowest, tie))
                 {
                     chosen = Some((estimate, draw, candidate));
@@ -146,9 +167,11 @@ impl<'a> Tabu<'a> {
     fn critical_blocks(&mut self, sequence: &Sequence) -> Vec<Block> {
         let shop = self.shop;
         let is_critical = |start: i64, operation: &usize| {
-            sequence.head[*operation] == start && start + sequence.time_with_tail(Some(*operation)) == sequence.makespan
+            sequence.head[*operation] == start
+                && start + sequence.time_with_tail(Some(*operation)) == sequence.makespan
         };
-        let mut starts = (0..shop.len()).filter(|operation| is_critical(0, operation)).collect::<Vec<_>>();
+        let mut starts =
+            (0..shop.len()).filter(|operation| is_critical(0, operation)).collect::<Vec<_>>();
         let mut blocks: Vec<Block> = Vec::new();
         while !starts.is_empty() {
             let operation = match starts.len() {
@@ -158,7 +181,10 @@ impl<'a> Tabu<'a> {
             if shop.time[operation] > 0 {
                 let machine = shop.machine[operation];
                 let position = sequence.position[operation];
-                match blocks.last_mut().filter(|block| block.machine == machine && block.last + 1 == position) {
+                match blocks
+                    .last_mut()
+                    .filter(|block| block.machine == machine && block.last + 1 == position)
+                {
                     Some(block) => block.last = position,
                     None => blocks.push(Block { machine, first: position, last: position }),
                 }
@@ -166,7 +192,9 @@ impl<'a> Tabu<'a> {
             let end = sequence.end_time(Some(operation));
             starts.clear();
             let successors = [shop.job_successor(operation), sequence.machine_successor(operation)];
-            starts.extend(successors.into_iter().flatten().filter(|successor| is_critical(end, successor)));
+            starts.extend(
+                successors.into_iter().flatten().filter(|successor| is_critical(end, successor)),
+            );
         }
         blocks
     }
@@ -190,14 +218,19 @@ fn swapped_pairs(sequence: &Sequence, candidate: Move) -> impl Iterator<Item = (
     let order = &sequence.order[candidate.machine];
     let moved = order[candidate.from];
     let forward = candidate.from < candidate.to;
-    let others = if forward { &order[candidate.from + 1..=candidate.to] } else { &order[candidate.to..candidate.from] };
+    let others = if forward {
+        &order[candidate.from + 1..=candidate.to]
+    } else {
+        &order[candidate.to..candidate.from]
+    };
     others.iter().map(move |&other| if forward { (other, moved) } else { (moved, other) })
 }
 
 /// Returns the moves of any operation to an end of the block, and of an end operation into the block.
 fn moves_of(Block { machine, first, last }: Block) -> impl Iterator<Item = Move> {
-    let to_an_end =
-        (first..last).map(move |from| (from, last)).chain((first + 1..=last).map(move |from| (from, first)));
+    let to_an_end = (first..last)
+        .map(move |from| (from, last))
+        .chain((first + 1..=last).map(move |from| (from, first)));
     let from_an_end = (first + 1..last).flat_map(move |to| [(first, to), (last, to)]);
     to_an_end.chain(from_an_end).map(move |(from, to)| Move { machine, from, to })
 }

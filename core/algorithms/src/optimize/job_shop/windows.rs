@@ -97,7 +97,9 @@ impl<'a> Windows<'a> {
             match change {
                 Change::Head(operation, head) => self.head[operation] = head,
                 Change::Tail(operation, tail) => self.tail[operation] = tail,
-                Change::Successors(operation, successors) => self.successors[operation] = successors,
+                Change::Successors(operation, successors) => {
+                    self.successors[operation] = successors
+                }
             }
         }
     }
@@ -108,8 +110,8 @@ impl<'a> Windows<'a> {
         for machine in 0..self.shop.by_machine.len() {
             self.enqueue(machine);
         }
-        let is_feasible =
-            (0..self.shop.len()).all(|operation| self.fits(operation, self.head[operation], self.tail[operation]));
+        let is_feasible = (0..self.shop.len())
+            .all(|operation| self.fits(operation, self.head[operation], self.tail[operation]));
         self.propagate(is_feasible, meter)
     }
 
@@ -128,13 +130,18 @@ impl<'a> Windows<'a> {
     /// Returns the time to spare before the horizon if `first` precedes `second`. It is negative if that order is infeasible.
     #[inline]
     pub(super) fn slack(&self, first: usize, second: usize) -> i64 {
-        self.horizon - self.head[first] - self.shop.time[first] - self.shop.time[second] - self.tail[second]
+        self.horizon
+            - self.head[first]
+            - self.shop.time[first]
+            - self.shop.time[second]
+            - self.tail[second]
     }
 
     /// Returns whether the order of two operations of one machine is decided.
     #[inline]
     pub(super) fn is_decided(&self, a: usize, b: usize) -> bool {
-        self.successors[a] >> self.position[b] & 1 == 1 || self.successors[b] >> self.position[a] & 1 == 1
+        self.successors[a] >> self.position[b] & 1 == 1
+            || self.successors[b] >> self.position[a] & 1 == 1
     }
 
     fn enqueue(&mut self, machine: usize) {
@@ -231,15 +238,24 @@ impl<'a> Windows<'a> {
         let mut raised_head = head;
         let mut raised_tail = tail;
         for (position, &operation) in operations.iter().enumerate() {
-            raised_head[position] =
-                head[position].max(earliest_completion(by_head, predecessors[position], &head, &time));
-            raised_tail[position] =
-                tail[position].max(earliest_completion(by_tail, self.successors[operation], &tail, &time));
+            raised_head[position] = head[position].max(earliest_completion(
+                by_head,
+                predecessors[position],
+                &head,
+                &time,
+            ));
+            raised_tail[position] = tail[position].max(earliest_completion(
+                by_tail,
+                self.successors[operation],
+                &tail,
+                &time,
+            ));
         }
         raise_heads(by_head, &head, &deadline, &time, &mut raised_head)
             && raise_heads(by_tail, &tail, &release, &time, &mut raised_tail)
             && operations.iter().enumerate().all(|(position, &operation)| {
-                self.raise_head(operation, raised_head[position]) && self.raise_tail(operation, raised_tail[position])
+                self.raise_head(operation, raised_head[position])
+                    && self.raise_tail(operation, raised_tail[position])
             })
     }
 
@@ -263,7 +279,11 @@ impl<'a> Windows<'a> {
 }
 
 /// Returns the indices `0..count` sorted by increasing `key`, using `indices` as the buffer.
-fn sorted_indices<'a>(indices: &'a mut [usize; MACHINE_OPERATIONS_MAX], key: &Row, count: usize) -> &'a [usize] {
+fn sorted_indices<'a>(
+    indices: &'a mut [usize; MACHINE_OPERATIONS_MAX],
+    key: &Row,
+    count: usize,
+) -> &'a [usize] {
     for position in 0..count {
         let mut insert_at = position;
         while insert_at > 0 && key[indices[insert_at - 1]] > key[position] {
@@ -278,7 +298,11 @@ fn sorted_indices<'a>(indices: &'a mut [usize; MACHINE_OPERATIONS_MAX], key: &Ro
 /// Returns the earliest time at which all operations in the bit set `set` can finish, running one at a time.
 fn earliest_completion(by_head: &[usize], set: u64, head: &Row, time: &Row) -> i64 {
     let members = by_head.iter().filter(|&&position| set >> position & 1 == 1);
-    if set == 0 { 0 } else { members.fold(0, |end: i64, &position| end.max(head[position]) + time[position]) }
+    if set == 0 {
+        0
+    } else {
+        members.fold(0, |end: i64, &position| end.max(head[position]) + time[position])
+    }
 }
 
 /// Returns, for each operation, the total time of its job's earlier operations, and that of its later ones.
@@ -286,10 +310,13 @@ fn job_heads_and_tails(shop: &Shop) -> (Vec<i64>, Vec<i64>) {
     let mut head = vec![0; shop.len()];
     let mut tail = vec![0; shop.len()];
     for operation in 0..shop.len() {
-        head[operation] = shop.job_predecessor(operation).map_or(0, |previous| head[previous] + shop.time[previous]);
+        head[operation] = shop
+            .job_predecessor(operation)
+            .map_or(0, |previous| head[previous] + shop.time[previous]);
     }
     for operation in (0..shop.len()).rev() {
-        tail[operation] = shop.job_successor(operation).map_or(0, |next| tail[next] + shop.time[next]);
+        tail[operation] =
+            shop.job_successor(operation).map_or(0, |next| tail[next] + shop.time[next]);
     }
     (head, tail)
 }
@@ -297,10 +324,15 @@ fn job_heads_and_tails(shop: &Shop) -> (Vec<i64>, Vec<i64>) {
 /// Returns a simple lower bound on the makespan: the longest job, or the largest machine load plus that machine's smallest head and tail.
 pub(super) fn trivial_bound(shop: &Shop) -> i64 {
     let (head, tail) = job_heads_and_tails(shop);
-    let jobs = (0..shop.len()).map(|operation| head[operation] + shop.time[operation] + tail[operation]);
+    let jobs =
+        (0..shop.len()).map(|operation| head[operation] + shop.time[operation] + tail[operation]);
     let machines = shop.by_machine.iter().map(|operations| {
-        let min_of = |lengths: &[i64]| operations.iter().map(|&operation| lengths[operation]).min().unwrap_or(0);
-        min_of(&head) + operations.iter().map(|&operation| shop.time[operation]).sum::<i64>() + min_of(&tail)
+        let min_of = |lengths: &[i64]| {
+            operations.iter().map(|&operation| lengths[operation]).min().unwrap_or(0)
+        };
+        min_of(&head)
+            + operations.iter().map(|&operation| shop.time[operation]).sum::<i64>()
+            + min_of(&tail)
     });
     jobs.chain(machines).max().unwrap_or(0)
 }

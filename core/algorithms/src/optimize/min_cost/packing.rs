@@ -41,14 +41,17 @@ pub(super) struct Packing {
 impl Packing {
     pub(super) fn new(nodes: &[Node], items: &[Vec<u64>], pairs: &[(usize, usize)]) -> Self {
         let capacity: Vec<Amounts> = nodes.iter().map(|node| amounts(&node.capacity)).collect();
-        let total_capacity =
-            capacity.iter().fold([0; RESOURCES_MAX], |total_capacity, capacity| plus(&total_capacity, capacity));
+        let total_capacity = capacity
+            .iter()
+            .fold([0; RESOURCES_MAX], |total_capacity, capacity| plus(&total_capacity, capacity));
         let shares = Shares::new(total_capacity);
         let mut input_index: Vec<usize> = (0..items.len()).collect();
-        input_index.order_by_key(|&item| (Reverse(shares.sum(&items[item], &total_capacity)), item));
+        input_index
+            .order_by_key(|&item| (Reverse(shares.sum(&items[item], &total_capacity)), item));
         let mut conflicts = vec![0; items.len()];
-        let sorted_index =
-            |item: usize| input_index.iter().position(|&other| other == item).expect("every item has its place");
+        let sorted_index = |item: usize| {
+            input_index.iter().position(|&other| other == item).expect("every item has its place")
+        };
         for &(a, b) in pairs.iter().filter(|(a, b)| a != b) {
             let (a, b) = (sorted_index(a), sorted_index(b));
             conflicts[a] |= 1 << b;
@@ -57,18 +60,22 @@ impl Packing {
         let mut order: Vec<usize> = (0..nodes.len()).collect();
         order.order_by_key(|&node| shares.sum(&capacity[node], &total_capacity));
         let items: Vec<Amounts> = input_index.iter().map(|&item| amounts(&items[item])).collect();
-        let dominates =
-            |a: usize, b: usize| items[a] != items[b] && fits(&items[b], &items[a]) && conflicts[a] | conflicts[b] == 0;
-        let dominators = |b: usize| (0..items.len()).filter(|&a| dominates(a, b)).fold(0, |set, a| set | 1 << a);
+        let dominates = |a: usize, b: usize| {
+            items[a] != items[b] && fits(&items[b], &items[a]) && conflicts[a] | conflicts[b] == 0
+        };
+        let dominators =
+            |b: usize| (0..items.len()).filter(|&a| dominates(a, b)).fold(0, |set, a| set | 1 << a);
         let dominators = (0..items.len()).map(dominators).collect();
         Self { capacity, items, input_index, conflicts, dominators, order }
     }
 
     /// Decides whether all items fit on the nodes in `set`. Returns `Some(Some(_))` with the node of each input item if they do, `Some(None)` if they provably do not, and `None` if the budget ran out.
     pub(super) fn pack(&self, set: Set, meter: &mut StepMeter) -> Option<Option<Vec<usize>>> {
-        let mut nodes: Vec<usize> = self.order.iter().copied().filter(|node| set >> node & 1 == 1).collect();
-        let total_capacity =
-            nodes.iter().fold([0; RESOURCES_MAX], |total_capacity, &node| plus(&total_capacity, &self.capacity[node]));
+        let mut nodes: Vec<usize> =
+            self.order.iter().copied().filter(|node| set >> node & 1 == 1).collect();
+        let total_capacity = nodes.iter().fold([0; RESOURCES_MAX], |total_capacity, &node| {
+            plus(&total_capacity, &self.capacity[node])
+        });
         let total = self.items.iter().fold([0; RESOURCES_MAX], |total, item| plus(&total, item));
         if !fits(&total, &total_capacity) {
             return Some(None);
@@ -85,8 +92,9 @@ impl Packing {
         let mut turn_steps = FIRST_TURN_STEPS;
         while meter.is_within_budget() {
             for _ in 0..2 {
-                let mut sub_meter =
-                    StepMeter::new(Budget(turn_steps.min(meter.budget - meter.steps.min(meter.budget))));
+                let mut sub_meter = StepMeter::new(Budget(
+                    turn_steps.min(meter.budget - meter.steps.min(meter.budget)),
+                ));
                 let mut attempt = Attempt {
                     packing: self,
                     nodes: &nodes,
@@ -94,7 +102,8 @@ impl Packing {
                     failures: BTreeSet::new(),
                     gave_up: false,
                 };
-                let succeeded = attempt.fill(all_items, minus(&total_capacity, &total), &mut sub_meter);
+                let succeeded =
+                    attempt.fill(all_items, minus(&total_capacity, &total), &mut sub_meter);
                 meter.spend(sub_meter.steps);
                 match (succeeded, attempt.gave_up) {
                     (true, _) => return Some(Some(self.node_of(&nodes, &attempt.contents))),
@@ -112,8 +121,9 @@ impl Packing {
         let mut contents = vec![0; nodes.len()];
         let mut available: Vec<Amounts> = nodes.iter().map(|&node| self.capacity[node]).collect();
         for (item, demand) in self.items.iter().enumerate() {
-            let accepts =
-                |index: &usize| fits(demand, &available[*index]) && self.conflicts[item] & contents[*index] == 0;
+            let accepts = |index: &usize| {
+                fits(demand, &available[*index]) && self.conflicts[item] & contents[*index] == 0
+            };
             let index = (0..nodes.len()).find(accepts)?;
             available[index] = minus(&available[index], demand);
             contents[index] |= 1 << item;
@@ -158,12 +168,15 @@ impl Attempt<'_> {
         let level = self.contents.len();
         let Some(&node) = self.nodes.get(level) else { return false };
         let fits_somewhere = |item: usize| {
-            self.nodes[level..].iter().any(|&node| fits(&self.packing.items[item], &self.packing.capacity[node]))
+            self.nodes[level..]
+                .iter()
+                .any(|&node| fits(&self.packing.items[item], &self.packing.capacity[node]))
         };
         if self.failures.contains(&(level, remaining)) || !set_bits(remaining).all(fits_somewhere) {
             return false;
         }
-        let succeeded = self.choose(remaining, 0, remaining, self.packing.capacity[node], allowed_waste, meter);
+        let succeeded =
+            self.choose(remaining, 0, remaining, self.packing.capacity[node], allowed_waste, meter);
         if !succeeded && !self.gave_up && self.failures.len() < FAILURES_MAX {
             self.failures.insert((level, remaining));
         }
@@ -185,8 +198,9 @@ impl Attempt<'_> {
             return false;
         }
         let packing = self.packing;
-        let accepts =
-            |item: &usize| packing.conflicts[*item] & contents == 0 && fits(&packing.items[*item], &available);
+        let accepts = |item: &usize| {
+            packing.conflicts[*item] & contents == 0 && fits(&packing.items[*item], &available)
+        };
         let mut fitting: Items = 0;
         let mut fitting_total: Amounts = [0; RESOURCES_MAX];
         for item in set_bits(candidates).filter(accepts) {
@@ -194,8 +208,9 @@ impl Attempt<'_> {
             fitting_total = plus(&fitting_total, &packing.items[item]);
         }
         // This much stays unused even if all fitting candidates are added.
-        let min_waste: Amounts =
-            std::array::from_fn(|resource| available[resource].saturating_sub(fitting_total[resource]));
+        let min_waste: Amounts = std::array::from_fn(|resource| {
+            available[resource].saturating_sub(fitting_total[resource])
+        });
         if !fits(&min_waste, &allowed_waste) {
             return false;
         }
@@ -230,9 +245,12 @@ impl Attempt<'_> {
             return false;
         }
         // Exclude identical items too, since choosing one of them instead would be symmetric.
-        let is_identical =
-            |item: &usize| packing.items[*item] == *demand && packing.conflicts[*item] == packing.conflicts[next];
-        let others = set_bits(fitting).filter(|item| !is_identical(item)).fold(0, |others, item| others | 1 << item);
+        let is_identical = |item: &usize| {
+            packing.items[*item] == *demand && packing.conflicts[*item] == packing.conflicts[next]
+        };
+        let others = set_bits(fitting)
+            .filter(|item| !is_identical(item))
+            .fold(0, |others, item| others | 1 << item);
         self.choose(others, contents, remaining, available, allowed_waste, meter)
     }
 }

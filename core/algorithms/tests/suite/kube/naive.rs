@@ -1,8 +1,8 @@
 //! A naive reference implementation of the filters, which rescans all pods for every check.
 
 use switchyard_algorithms::kube::{
-    Bound, Cluster, Container, Effect, Labels, Node, NodeId, NodePolicy, PodId, PodTemplate, PodTerm, SpreadConstraint,
-    Status, WhenUnsatisfiable,
+    Bound, Cluster, Container, Effect, Labels, Node, NodeId, NodePolicy, PodId, PodTemplate,
+    PodTerm, SpreadConstraint, Status, WhenUnsatisfiable,
 };
 
 /// A pod to schedule, and the cluster to check it against.
@@ -38,7 +38,8 @@ impl Naive<'_> {
     }
 
     fn matches_node_affinity(&self, node: &Node) -> bool {
-        let selected = self.pod.node_selector.iter().all(|(key, value)| node.labels.get(key) == Some(value));
+        let selected =
+            self.pod.node_selector.iter().all(|(key, value)| node.labels.get(key) == Some(value));
         let required = self.pod.node_affinity.required.as_ref();
         selected && required.is_none_or(|terms| terms.iter().any(|term| term.matches(node)))
     }
@@ -49,7 +50,8 @@ impl Naive<'_> {
 
     fn resource_status_with(&self, spec: &Node, pods: Vec<PodId>) -> Status {
         let total_request = |pod: &PodTemplate, resource: &str| -> i64 {
-            let request_of = |container: &Container| container.requests.get(resource).copied().unwrap_or(0);
+            let request_of =
+                |container: &Container| container.requests.get(resource).copied().unwrap_or(0);
             pod.containers.iter().map(request_of).sum()
         };
         let template = |pod: &PodId| self.template(self.cluster.pod(*pod).expect("it is there"));
@@ -64,8 +66,11 @@ impl Naive<'_> {
             let request = total_request(self.pod, resource);
             if request > 0 && request > allocatable - used {
                 let exceeds_node = request > allocatable;
-                status =
-                    status.max(if exceeds_node { Status::UnschedulableAndUnresolvable } else { Status::Unschedulable });
+                status = status.max(if exceeds_node {
+                    Status::UnschedulableAndUnresolvable
+                } else {
+                    Status::Unschedulable
+                });
             }
         }
         status
@@ -75,32 +80,45 @@ impl Naive<'_> {
     pub fn preemption(&self) -> Option<(NodeId, Vec<PodId>)> {
         let fits = |node: NodeId, victims: &[PodId]| {
             let spec = self.cluster.node(node).expect("it is there");
-            let pods = self.cluster.pods_on(node).iter().filter(|pod| !victims.contains(pod)).copied().collect();
+            let pods = self
+                .cluster
+                .pods_on(node)
+                .iter()
+                .filter(|pod| !victims.contains(pod))
+                .copied()
+                .collect();
             self.resource_status_with(spec, pods) == Status::Fits
         };
         let pod = |pod: &PodId| self.cluster.pod(*pod).expect("it is there");
         let priority = |id: &PodId| self.template(pod(id)).priority;
         let candidate = |node: NodeId| {
             let node_pods = self.cluster.pods_on(node).iter().copied();
-            let mut preemptible: Vec<PodId> = node_pods.filter(|pod| priority(pod) < self.pod.priority).collect();
+            let mut preemptible: Vec<PodId> =
+                node_pods.filter(|pod| priority(pod) < self.pod.priority).collect();
             preemptible.sort_by_key(|id| (-priority(id), pod(id).start));
             let mut victims = preemptible.clone();
             if !fits(node, &victims) {
                 return None;
             }
             for pod in preemptible {
-                let other_victims: Vec<PodId> = victims.iter().copied().filter(|other| *other != pod).collect();
+                let other_victims: Vec<PodId> =
+                    victims.iter().copied().filter(|other| *other != pod).collect();
                 if fits(node, &other_victims) {
                     victims = other_victims;
                 }
             }
             let highest = victims.iter().map(priority).max().unwrap_or(i32::MIN);
             let sum: i64 = victims.iter().map(|pod| i64::from(priority(pod)) + (1 << 31)).sum();
-            let earliest =
-                victims.iter().filter(|pod| priority(pod) == highest).map(|id| pod(id).start).min().unwrap_or(0);
+            let earliest = victims
+                .iter()
+                .filter(|pod| priority(pod) == highest)
+                .map(|id| pod(id).start)
+                .min()
+                .unwrap_or(0);
             Some(((highest, sum, victims.len(), -earliest, node), victims))
         };
-        let ((.., node), victims) = self.cluster.nodes().filter_map(|(node, _)| candidate(node)).min()?;
+        let ((.., node), victims) =
+            self.cluster.nodes().filter_map(|(node, _)| candidate(node)).min()?;
         Some((node, victims))
     }
 
@@ -117,24 +135,34 @@ impl Naive<'_> {
     }
 
     fn spread_status(&self, node: &Node) -> Status {
-        let hard = |constraint: &&SpreadConstraint| constraint.when_unsatisfiable == WhenUnsatisfiable::DoNotSchedule;
+        let hard = |constraint: &&SpreadConstraint| {
+            constraint.when_unsatisfiable == WhenUnsatisfiable::DoNotSchedule
+        };
         let hard: Vec<_> = self.pod.spread.iter().filter(hard).collect();
         for constraint in &hard {
             let Some(domain) = node.labels.get(&constraint.topology_key) else {
                 return Status::UnschedulableAndUnresolvable;
             };
             let is_present = |key: &&String| self.pod.labels.contains_key(*key);
-            let present_keys: Vec<&String> = constraint.match_label_keys.iter().filter(is_present).collect();
+            let present_keys: Vec<&String> =
+                constraint.match_label_keys.iter().filter(is_present).collect();
             let matches = |other: &PodTemplate| {
                 other.namespace == self.pod.namespace
-                    && constraint.selector.as_ref().is_some_and(|selector| selector.matches(&other.labels))
-                    && present_keys.iter().all(|key| other.labels.get(*key) == self.pod.labels.get(*key))
+                    && constraint
+                        .selector
+                        .as_ref()
+                        .is_some_and(|selector| selector.matches(&other.labels))
+                    && present_keys
+                        .iter()
+                        .all(|key| other.labels.get(*key) == self.pod.labels.get(*key))
             };
             let counts_pods =
-                constraint.selector.as_ref().is_some_and(|selector| !selector.is_empty()) || !present_keys.is_empty();
+                constraint.selector.as_ref().is_some_and(|selector| !selector.is_empty())
+                    || !present_keys.is_empty();
             let counts_node = |node: &Node| {
                 hard.iter().all(|constraint| node.labels.contains_key(&constraint.topology_key))
-                    && (constraint.node_affinity_policy == NodePolicy::Ignore || self.matches_node_affinity(node))
+                    && (constraint.node_affinity_policy == NodePolicy::Ignore
+                        || self.matches_node_affinity(node))
                     && (constraint.node_taints_policy == NodePolicy::Ignore || self.tolerates(node))
             };
             let count = |domain: &String| {
@@ -149,12 +177,20 @@ impl Naive<'_> {
                 counted.count() as i64
             };
             let nodes = self.cluster.nodes().filter(|(_, node)| counts_node(node));
-            let mut domains: Vec<&String> = nodes.map(|(_, node)| &node.labels[&constraint.topology_key]).collect();
+            let mut domains: Vec<&String> =
+                nodes.map(|(_, node)| &node.labels[&constraint.topology_key]).collect();
             domains.sort();
             domains.dedup();
             let has_min_domains = domains.len() >= constraint.min_domains.unwrap_or(1) as usize;
-            let min_count = domains.iter().map(|domain| count(domain)).min().filter(|_| has_min_domains).unwrap_or(0);
-            if count(domain) + i64::from(matches(self.pod)) - min_count > i64::from(constraint.max_skew) {
+            let min_count = domains
+                .iter()
+                .map(|domain| count(domain))
+                .min()
+                .filter(|_| has_min_domains)
+                .unwrap_or(0);
+            if count(domain) + i64::from(matches(self.pod)) - min_count
+                > i64::from(constraint.max_skew)
+            {
                 return Status::Unschedulable;
             }
         }
@@ -162,18 +198,27 @@ impl Naive<'_> {
     }
 
     fn pod_affinity_status(&self, node: &Node) -> Status {
-        let meets_all = |other: &PodTemplate| self.pod.affinity.iter().all(|term| self.covers(term, self.pod, other));
-        let in_domain =
-            |host: NodeId, key: &str| node.labels.contains_key(key) && self.label(host, key) == node.labels.get(key);
+        let meets_all = |other: &PodTemplate| {
+            self.pod.affinity.iter().all(|term| self.covers(term, self.pod, other))
+        };
+        let in_domain = |host: NodeId, key: &str| {
+            node.labels.contains_key(key) && self.label(host, key) == node.labels.get(key)
+        };
         if self.pod.affinity.iter().any(|term| !node.labels.contains_key(&term.topology_key)) {
             return Status::UnschedulableAndUnresolvable;
         }
         let met = |term: &PodTerm| {
-            self.pods().any(|(bound, host)| in_domain(host, &term.topology_key) && meets_all(self.template(bound)))
+            self.pods().any(|(bound, host)| {
+                in_domain(host, &term.topology_key) && meets_all(self.template(bound))
+            })
         };
         if !self.pod.affinity.iter().all(met) {
             let matches_anywhere = self.pods().any(|(bound, host)| {
-                let has_any = self.pod.affinity.iter().any(|term| self.label(host, &term.topology_key).is_some());
+                let has_any = self
+                    .pod
+                    .affinity
+                    .iter()
+                    .any(|term| self.label(host, &term.topology_key).is_some());
                 has_any && meets_all(self.template(bound))
             });
             if matches_anywhere || !meets_all(self.pod) {
@@ -199,7 +244,8 @@ impl Naive<'_> {
         let namespace = term.namespaces.contains(&other.namespace)
             || term.namespace_selector.as_ref().is_some_and(|selector| selector.matches(&labels))
             || (same_namespace_only && owner.namespace == other.namespace);
-        let present_keys = term.match_label_keys.iter().filter(|key| owner.labels.contains_key(*key));
+        let present_keys =
+            term.match_label_keys.iter().filter(|key| owner.labels.contains_key(*key));
         namespace
             && term.selector.as_ref().is_some_and(|selector| selector.matches(&other.labels))
             && present_keys.into_iter().all(|key| owner.labels.get(key) == other.labels.get(key))

@@ -1,9 +1,9 @@
 //! A generator of random cluster changes: nodes are added, updated and removed, and pods are placed and ended.
 
 use switchyard_algorithms::kube::{
-    Container, Decision, Effect, Labels, Node, NodeAffinity, NodeId, NodePolicy, NodeTerm, Operator, PodId,
-    PodTemplate, PodTerm, Quantities, Requirement, Scheduler, Selector, SpreadConstraint, Taint, Toleration,
-    TolerationOperator, Weighted, WhenUnsatisfiable,
+    Container, Decision, Effect, Labels, Node, NodeAffinity, NodeId, NodePolicy, NodeTerm,
+    Operator, PodId, PodTemplate, PodTerm, Quantities, Requirement, Scheduler, Selector,
+    SpreadConstraint, Taint, Toleration, TolerationOperator, Weighted, WhenUnsatisfiable,
 };
 use switchyard_base::rng::Rng;
 
@@ -51,7 +51,8 @@ impl Action {
             }
             Self::Namespace(name, labels) => scheduler.set_namespace(name.clone(), labels.clone()),
             Self::Place(template, start) => {
-                let template = scheduler.template(PodTemplate::clone(template)).expect("it is sound");
+                let template =
+                    scheduler.template(PodTemplate::clone(template)).expect("it is sound");
                 let decision = scheduler.schedule(template);
                 if let Some(node) = decision.node {
                     scheduler.bind(template, node, *start).expect("the node is there");
@@ -73,7 +74,8 @@ pub struct ActionGenerator {
 
 impl ActionGenerator {
     pub fn new(seed: u64, shape: Shape) -> Self {
-        let mut generator = Self { rng: Rng::stream(seed, "kube"), shape, nodes: 0, templates: Vec::new() };
+        let mut generator =
+            Self { rng: Rng::stream(seed, "kube"), shape, nodes: 0, templates: Vec::new() };
         generator.templates = (0..6).map(|_| generator.pod()).collect();
         generator
     }
@@ -87,7 +89,10 @@ impl ActionGenerator {
             2 if self.nodes > 8 => Action::Remove(id),
             3 if self.shape == Shape::All => {
                 let namespace = if self.below(2) == 0 { "default" } else { "other" };
-                Action::Namespace(namespace.into(), self.maybe(|generator| generator.labels(&["team"])))
+                Action::Namespace(
+                    namespace.into(),
+                    self.maybe(|generator| generator.labels(&["team"])),
+                )
             }
             4 => Action::Terminate(self.below(1_000) as usize),
             5..12 => Action::End(self.below(1_000) as usize),
@@ -142,14 +147,19 @@ impl ActionGenerator {
     }
 
     fn node(&mut self, id: u32) -> Node {
-        let mut node =
-            Node { name: format!("n{id}"), allocatable: self.quantities([900, 2_000, 4]), ..Node::default() };
+        let mut node = Node {
+            name: format!("n{id}"),
+            allocatable: self.quantities([900, 2_000, 4]),
+            ..Node::default()
+        };
         node.pods_max = self.maybe(|generator| generator.below(6));
         if self.shape != Shape::Resources {
             node.labels = self.labels(&["zone", "disk", "kubernetes.io/hostname"]);
             node.taints = self.random_list(2, Self::taint);
             node.images = self
-                .random_list(2, |generator| (generator.pick(&["web", "db:1", "web:latest"]).to_owned(), 600 << 20))
+                .random_list(2, |generator| {
+                    (generator.pick(&["web", "db:1", "web:latest"]).to_owned(), 600 << 20)
+                })
                 .into_iter()
                 .collect();
             node.unschedulable = self.below(12) == 0;
@@ -158,7 +168,12 @@ impl ActionGenerator {
     }
 
     fn effect(&mut self) -> Effect {
-        self.pick(&[Effect::NoSchedule, Effect::PreferNoSchedule, Effect::PreferNoSchedule, Effect::NoExecute])
+        self.pick(&[
+            Effect::NoSchedule,
+            Effect::PreferNoSchedule,
+            Effect::PreferNoSchedule,
+            Effect::NoExecute,
+        ])
     }
 
     fn taint(&mut self) -> Taint {
@@ -171,14 +186,21 @@ impl ActionGenerator {
         let operator = self.pick(&[TolerationOperator::Equal, TolerationOperator::Exists]);
         let key = self.pick(&["x", "y"]);
         let value = self.pick(&["a", "b"]);
-        Toleration { key: key.into(), operator, value: value.into(), effect: self.maybe(Self::effect) }
+        Toleration {
+            key: key.into(),
+            operator,
+            value: value.into(),
+            effect: self.maybe(Self::effect),
+        }
     }
 
     fn selector(&mut self, keys: &[&'static str]) -> Selector {
         let requirement = |generator: &mut Self| {
             let (_, operator) = generator.pick(&Operator::ALL);
             let values: &[&str] = match operator {
-                Operator::In | Operator::NotIn => [&["a"][..], &["a", "b"]][generator.below(2) as usize],
+                Operator::In | Operator::NotIn => {
+                    [&["a"][..], &["a", "b"]][generator.below(2) as usize]
+                }
                 Operator::Exists | Operator::DoesNotExist => &[],
                 Operator::Gt | Operator::Lt => &["2"],
             };
@@ -214,7 +236,8 @@ impl ActionGenerator {
         SpreadConstraint {
             max_skew: 1 + self.below(3),
             topology_key: self.pick(&["zone", "kubernetes.io/hostname"]).to_owned(),
-            when_unsatisfiable: self.pick(&[WhenUnsatisfiable::DoNotSchedule, WhenUnsatisfiable::ScheduleAnyway]),
+            when_unsatisfiable: self
+                .pick(&[WhenUnsatisfiable::DoNotSchedule, WhenUnsatisfiable::ScheduleAnyway]),
             selector: Some(self.selector(&["app", "tier"])).filter(|_| self.below(8) > 0),
             min_domains: self.maybe(|generator| 1 + generator.below(4)),
             node_affinity_policy: self.pick(&policy),
@@ -242,18 +265,25 @@ impl ActionGenerator {
         pod.node_selector = self.maybe(|generator| generator.labels(&["zone"])).unwrap_or_default();
         pod.node_name = (self.below(12) == 0).then(|| format!("n{}", self.below(8)));
         let required = self.maybe(|generator| generator.random_list(3, Self::node_term));
-        pod.node_affinity =
-            NodeAffinity { required, preferred: self.random_list(3, |generator| generator.weighted(Self::node_term)) };
+        pod.node_affinity = NodeAffinity {
+            required,
+            preferred: self.random_list(3, |generator| generator.weighted(Self::node_term)),
+        };
         if self.shape == Shape::Nodes {
             return pod;
         }
         pod.namespace = self.pick(&["default", "other"]).to_owned();
         pod.labels = self.labels(&["app", "tier"]);
-        pod.affinity = self.maybe(|generator| generator.random_list(2, Self::pod_term)).unwrap_or_default();
-        pod.anti_affinity = self.maybe(|generator| generator.random_list(2, Self::pod_term)).unwrap_or_default();
-        pod.preferred_affinity = self.random_list(1, |generator| generator.weighted(Self::pod_term));
-        pod.preferred_anti_affinity = self.random_list(1, |generator| generator.weighted(Self::pod_term));
-        pod.spread = self.maybe(|generator| generator.random_list(2, Self::constraint)).unwrap_or_default();
+        pod.affinity =
+            self.maybe(|generator| generator.random_list(2, Self::pod_term)).unwrap_or_default();
+        pod.anti_affinity =
+            self.maybe(|generator| generator.random_list(2, Self::pod_term)).unwrap_or_default();
+        pod.preferred_affinity =
+            self.random_list(1, |generator| generator.weighted(Self::pod_term));
+        pod.preferred_anti_affinity =
+            self.random_list(1, |generator| generator.weighted(Self::pod_term));
+        pod.spread =
+            self.maybe(|generator| generator.random_list(2, Self::constraint)).unwrap_or_default();
         pod
     }
 }

@@ -14,7 +14,9 @@ fn dag() -> impl Strategy<Value = (Vec<Vec<u64>>, Edges)> {
     (1..9_usize, 1..4_usize).prop_flat_map(|(tasks, processors)| {
         let time = vec(vec(0..12_u64, processors), tasks);
         let edges = vec((0..tasks, 0..tasks, 0..9_u64), 0..2 * tasks);
-        let forward_edge = |(a, b, transfer): (usize, usize, u64)| (a != b).then(|| (a.min(b), a.max(b), transfer));
+        let forward_edge = |(a, b, transfer): (usize, usize, u64)| {
+            (a != b).then(|| (a.min(b), a.max(b), transfer))
+        };
         (time, edges.prop_map(move |edges| edges.into_iter().filter_map(forward_edge).collect()))
     })
 }
@@ -22,14 +24,17 @@ fn dag() -> impl Strategy<Value = (Vec<Vec<u64>>, Edges)> {
 /// Returns whether every task has the right duration, starts after its inputs arrive, and overlaps no other task on its processor.
 fn is_valid(schedule: &Schedule, time: &[Vec<u64>], edges: &Edges) -> bool {
     let slots = &schedule.slots;
-    let durations_match = slots.iter().zip(time).all(|(slot, time)| slot.finish - slot.start == time[slot.processor]);
+    let durations_match =
+        slots.iter().zip(time).all(|(slot, time)| slot.finish - slot.start == time[slot.processor]);
     let dependencies_met = edges.iter().all(|&(from, to, transfer)| {
         let from = slots[from];
         let to = slots[to];
         to.start >= from.finish + if from.processor == to.processor { 0 } else { transfer }
     });
     let no_overlap = slots.iter().enumerate().all(|(index, a)| {
-        slots[..index].iter().all(|b| a.processor != b.processor || a.finish <= b.start || b.finish <= a.start)
+        slots[..index]
+            .iter()
+            .all(|b| a.processor != b.processor || a.finish <= b.start || b.finish <= a.start)
     });
     durations_match && dependencies_met && no_overlap
 }

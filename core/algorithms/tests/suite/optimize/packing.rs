@@ -24,7 +24,11 @@ fn brute_force_bins(items: &[Vec<u64>], free: &mut Vec<Vec<u64>>, capacity: &[u6
 }
 
 /// Returns the minimum cost, by trying every placement.
-fn brute_force_cost(nodes: &[Node], items: &[Vec<u64>], conflicts: &[(usize, usize)]) -> Option<u64> {
+fn brute_force_cost(
+    nodes: &[Node],
+    items: &[Vec<u64>],
+    conflicts: &[(usize, usize)],
+) -> Option<u64> {
     let placements = nodes.len().pow(items.len() as u32);
     let cost = |mut number: usize| {
         let node_of: Vec<usize> = items
@@ -43,13 +47,20 @@ fn brute_force_cost(nodes: &[Node], items: &[Vec<u64>], conflicts: &[(usize, usi
             })
         });
         let no_conflict = conflicts.iter().all(|&(a, b)| node_of[a] != node_of[b]);
-        (fits && no_conflict).then(|| (0..nodes.len()).filter(|&node| used(node)).map(|node| nodes[node].cost).sum())
+        (fits && no_conflict)
+            .then(|| (0..nodes.len()).filter(|&node| used(node)).map(|node| nodes[node].cost).sum())
     };
-    if nodes.is_empty() { items.is_empty().then_some(0) } else { (0..placements).filter_map(cost).min() }
+    if nodes.is_empty() {
+        items.is_empty().then_some(0)
+    } else {
+        (0..placements).filter_map(cost).min()
+    }
 }
 
 fn brute_force_makespan(lengths: &[u64], loads: &mut [u64]) -> u64 {
-    let Some((length, rest)) = lengths.split_first() else { return loads.iter().copied().max().unwrap_or(0) };
+    let Some((length, rest)) = lengths.split_first() else {
+        return loads.iter().copied().max().unwrap_or(0);
+    };
     let tried = (0..loads.len()).map(|machine| {
         loads[machine] += length;
         let makespan = brute_force_makespan(rest, loads);
@@ -182,15 +193,20 @@ proptest! {
 #[test]
 fn first_fit_decreasing_can_need_eleven_bins_for_nine() {
     let sizes = [(51, 6), (27, 6), (26, 6), (23, 12)];
-    let items: Vec<u64> = sizes.iter().flat_map(|&(size, count)| std::iter::repeat_n(size, count)).collect();
+    let items: Vec<u64> =
+        sizes.iter().flat_map(|&(size, count)| std::iter::repeat_n(size, count)).collect();
     let vectors: Vec<Vec<u64>> = items.iter().map(|&item| vec![item]).collect();
     assert_eq!(bins(&pack(&vectors, &[100], Fit::First, Order::DecreasingSum).unwrap()), 11);
-    assert_eq!(bin_packing::search(100, &items, Budget::SECONDS).unwrap().optimum().unwrap().value, 9);
+    assert_eq!(
+        bin_packing::search(100, &items, Budget::SECONDS).unwrap().optimum().unwrap().value,
+        9
+    );
 }
 
 #[test]
 fn next_and_worst_fit_can_need_nearly_twice_the_bins() {
-    let items: Vec<Vec<u64>> = [[50], [1]].iter().cycle().take(40).map(|item| item.to_vec()).collect();
+    let items: Vec<Vec<u64>> =
+        [[50], [1]].iter().cycle().take(40).map(|item| item.to_vec()).collect();
     let needed = |fit| bins(&pack(&items, &[100], fit, Order::Given).unwrap());
     assert_eq!([Fit::Next, Fit::Worst, Fit::First, Fit::Best].map(needed), [20, 20, 11, 11]);
 }
@@ -218,7 +234,8 @@ fn bins_without_any_waste_are_found() {
 #[test]
 fn packing_handles_zero_and_huge_sizes() {
     let packed = |capacity, items: &[u64]| {
-        bin_packing::search(capacity, items, Budget::SECONDS).map(|found| found.optimum().unwrap().value)
+        bin_packing::search(capacity, items, Budget::SECONDS)
+            .map(|found| found.optimum().unwrap().value)
     };
     assert_eq!(packed(10, &[]), Ok(0));
     assert_eq!(packed(0, &[]), Ok(0));
@@ -229,7 +246,8 @@ fn packing_handles_zero_and_huge_sizes() {
     assert_eq!(packed(large, &[large / 2, large / 2 + 1, large / 2]), Ok(2));
     let vectors = |capacity: &[u64], items: &[[u64; 2]]| {
         let items: Vec<Vec<u64>> = items.iter().map(|item| item.to_vec()).collect();
-        vector_packing::search(capacity, &items, Budget::SECONDS).map(|found| found.optimum().unwrap().value)
+        vector_packing::search(capacity, &items, Budget::SECONDS)
+            .map(|found| found.optimum().unwrap().value)
     };
     assert_eq!(vectors(&[0, 5], &[[0, 3], [0, 3], [0, 0]]), Ok(2));
     assert_eq!(vectors(&[0, 5], &[[0, 5], [1, 0]]), Err(1));

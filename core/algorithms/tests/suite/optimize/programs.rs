@@ -11,7 +11,14 @@ use switchyard_algorithms::optimize::linear::{Answer, Program, Relation, Row, Se
 
 fn subset_sums(values: &[u64]) -> Vec<u64> {
     (0..1_usize << values.len())
-        .map(|set| values.iter().enumerate().filter(|(index, _)| set >> index & 1 == 1).map(|(_, value)| value).sum())
+        .map(|set| {
+            values
+                .iter()
+                .enumerate()
+                .filter(|(index, _)| set >> index & 1 == 1)
+                .map(|(_, value)| value)
+                .sum()
+        })
         .collect()
 }
 
@@ -51,19 +58,33 @@ fn negated(numbers: &[f64]) -> Vec<f64> {
 }
 
 fn program(sense: Sense, objective: &[f64], rows: &[Vec<f64>], limits: &[f64]) -> Program {
-    let row = |(row, &limit): (&Vec<f64>, &f64)| Row { coefficients: row.clone(), relation: Relation::AtMost, limit };
+    let row = |(row, &limit): (&Vec<f64>, &f64)| Row {
+        coefficients: row.clone(),
+        relation: Relation::AtMost,
+        limit,
+    };
     let rows = rows.iter().zip(limits).map(row).collect();
-    Program { sense, objective: objective.to_vec(), rows, bounds: vec![(0.0, f64::INFINITY); objective.len()] }
+    Program {
+        sense,
+        objective: objective.to_vec(),
+        rows,
+        bounds: vec![(0.0, f64::INFINITY); objective.len()],
+    }
 }
 
 /// Generates small integers, many of them 0, to provoke degenerate programs.
 fn coefficient() -> impl Strategy<Value = f64> {
-    (-4..=4_i32, 0..3_u32).prop_map(|(number, zero)| if zero == 0 { 0.0 } else { f64::from(number) })
+    (-4..=4_i32, 0..3_u32)
+        .prop_map(|(number, zero)| if zero == 0 { 0.0 } else { f64::from(number) })
 }
 
 fn primal() -> impl Strategy<Value = (Vec<f64>, Vec<Vec<f64>>, Vec<f64>)> {
     (1..6_usize, 0..6_usize).prop_flat_map(|(variables, rows)| {
-        (vec(coefficient(), variables), vec(vec(coefficient(), variables), rows), vec(coefficient(), rows))
+        (
+            vec(coefficient(), variables),
+            vec(vec(coefficient(), variables), rows),
+            vec(coefficient(), rows),
+        )
     })
 }
 
@@ -162,7 +183,10 @@ fn knapsack_handles_huge_and_zero_capacities() {
     let weights = [1, 1, 1].map(|weight| weight * scale);
     let found = knapsack(scale * 2 + 1, &weights, &[5, 7, 6], Budget::SECONDS);
     assert_eq!(found.optimum().unwrap().answer, [false, true, true]);
-    assert_eq!(knapsack(u64::MAX, &weights, &[5, 7, 6], Budget::SECONDS).optimum().unwrap().value, 18);
+    assert_eq!(
+        knapsack(u64::MAX, &weights, &[5, 7, 6], Budget::SECONDS).optimum().unwrap().value,
+        18
+    );
     assert_eq!(knapsack(0, &[0, 1], &[3, 4], Budget::SECONDS).optimum().unwrap().value, 3);
 }
 
@@ -187,11 +211,16 @@ fn simplex_solves_the_klee_minty_cube() {
     for n in 1..=6_usize {
         let power = |exponent: usize| (0..exponent).map(|_| 10.0).product::<f64>();
         let objective: Vec<f64> = (0..n).map(|j| power(n - 1 - j)).collect();
-        let row =
-            |i: usize| (0..n).map(|j| if j < i { 2.0 * power(i - j) } else { f64::from(u8::from(i == j)) }).collect();
+        let row = |i: usize| {
+            (0..n)
+                .map(|j| if j < i { 2.0 * power(i - j) } else { f64::from(u8::from(i == j)) })
+                .collect()
+        };
         let rows: Vec<Vec<f64>> = (0..n).map(row).collect();
         let limits: Vec<f64> = (0..n).map(|i| power(2 * i)).collect();
-        let Ok(Answer::Optimal { value, .. }) = solve(&program(Sense::Maximise, &objective, &rows, &limits)) else {
+        let Ok(Answer::Optimal { value, .. }) =
+            solve(&program(Sense::Maximise, &objective, &rows, &limits))
+        else {
             panic!("there is an optimum");
         };
         assert!((value - power(2 * (n - 1))).abs() < 1e-3, "{n}: {value}");
@@ -200,7 +229,11 @@ fn simplex_solves_the_klee_minty_cube() {
 
 #[test]
 fn bounds_and_equalities_hold() {
-    let row = |coefficients: [f64; 2], relation, limit| Row { coefficients: coefficients.to_vec(), relation, limit };
+    let row = |coefficients: [f64; 2], relation, limit| Row {
+        coefficients: coefficients.to_vec(),
+        relation,
+        limit,
+    };
     let mut program = Program {
         sense: Sense::Minimise,
         objective: vec![1.0, 1.0],

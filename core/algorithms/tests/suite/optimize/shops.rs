@@ -9,7 +9,12 @@ use switchyard_algorithms::optimize::job_shop::{Operation, solve};
 type Jobs = Vec<Vec<Operation>>;
 
 /// Returns the minimum makespan, by trying every order in which the operations can be scheduled.
-fn brute_force(jobs: &Jobs, next_step: &mut [usize], job_ready: &mut [u64], machine_ready: &mut [u64]) -> u64 {
+fn brute_force(
+    jobs: &Jobs,
+    next_step: &mut [usize],
+    job_ready: &mut [u64],
+    machine_ready: &mut [u64],
+) -> u64 {
     let mut best = u64::MAX;
     for job in 0..jobs.len() {
         let Some(&Operation { machine, time }) = jobs[job].get(next_step[job]) else { continue };
@@ -32,7 +37,8 @@ fn brute_force(jobs: &Jobs, next_step: &mut [usize], job_ready: &mut [u64], mach
 /// Generates jobs of varying length, some of which visit a machine twice.
 fn shops() -> impl Strategy<Value = (usize, Jobs)> {
     (1..4_usize).prop_flat_map(|machines| {
-        let operation = (0..machines, 0..9_u64).prop_map(|(machine, time)| Operation { machine, time });
+        let operation =
+            (0..machines, 0..9_u64).prop_map(|(machine, time)| Operation { machine, time });
         vec(vec(operation, 0..4), 0..4).prop_map(move |jobs| (machines, jobs))
     })
 }
@@ -98,7 +104,10 @@ proptest! {
 #[test]
 fn job_shop_too_large_for_exact_search_is_still_scheduled() {
     let job = |number: usize| {
-        (0..2).map(move |step| Operation { machine: (number + step) % 2, time: 1 + (number % 7) as u64 })
+        (0..2).map(move |step| Operation {
+            machine: (number + step) % 2,
+            time: 1 + (number % 7) as u64,
+        })
     };
     let jobs: Jobs = (0..80).map(|number| job(number).collect()).collect();
     let found = solve(2, &jobs, Budget(50_000_000));

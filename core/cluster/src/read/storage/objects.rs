@@ -27,7 +27,11 @@ impl MountedClaim {
     pub fn from_volume(pod: &str, volume: &Node) -> Result<Option<Self>, ReadError> {
         if let Some(template) = at(volume, &["ephemeral", "volumeClaimTemplate"]) {
             let name = format!("{pod}-{}", text_at(volume, &["name"]).unwrap_or_default());
-            return Ok(Some(Self { name, template: Some(Claim::template(template)?), is_ephemeral: true }));
+            return Ok(Some(Self {
+                name,
+                template: Some(Claim::template(template)?),
+                is_ephemeral: true,
+            }));
         }
         let name = at(volume, &["persistentVolumeClaim", "claimName"]).map(text).transpose()?;
         Ok(name.map(|name| Self { name, template: None, is_ephemeral: false }))
@@ -55,8 +59,10 @@ pub struct Claim {
 
 impl Claim {
     pub fn from_yaml(node: &Node) -> Result<Self, ReadError> {
-        let size = read(node, "spec", |spec| read(spec, "resources", |resources| quantities(resources, "requests")))?
-            .flatten();
+        let size = read(node, "spec", |spec| {
+            read(spec, "resources", |resources| quantities(resources, "requests"))
+        })?
+        .flatten();
         Ok(Self {
             exists: true,
             volume: text_at(node, &["spec", "volumeName"]).unwrap_or_default().to_owned(),
@@ -67,7 +73,9 @@ impl Claim {
             size: size.and_then(|requests| requests.get("storage").copied()).unwrap_or(0),
             modes: modes(node),
             is_block: is_block(node),
-            selector: read(node, "spec", |spec| read(spec, "selector", selector))?.flatten().unwrap_or_default(),
+            selector: read(node, "spec", |spec| read(spec, "selector", selector))?
+                .flatten()
+                .unwrap_or_default(),
         })
     }
 
@@ -100,16 +108,19 @@ pub struct Volume {
 
 impl Volume {
     pub fn from_yaml(node: &Node) -> Result<Self, ReadError> {
-        let affinity =
-            read(node, "spec", |spec| read(spec, "nodeAffinity", |affinity| read(affinity, "required", node_terms)))?;
+        let affinity = read(node, "spec", |spec| {
+            read(spec, "nodeAffinity", |affinity| read(affinity, "required", node_terms))
+        })?;
         let labels = metadata_labels(node)?;
         let size = read(node, "spec", |spec| quantities(spec, "capacity"))?;
         let reserved = |key| text_at(node, &["spec", "claimRef", key]);
         Ok(Self {
             affinity: affinity.flatten().flatten(),
             zones: zones(&labels),
-            claim: reserved("name").map(|name| format!("{}/{name}", reserved("namespace").unwrap_or("default"))),
-            is_available: text_at(node, &["status", "phase"]).is_none_or(|phase| phase == "Available")
+            claim: reserved("name")
+                .map(|name| format!("{}/{name}", reserved("namespace").unwrap_or("default"))),
+            is_available: text_at(node, &["status", "phase"])
+                .is_none_or(|phase| phase == "Available")
                 && at(node, &["metadata", "deletionTimestamp"]).is_none(),
             class: class(node).unwrap_or_default().to_owned(),
             size: size.and_then(|capacity| capacity.get("storage").copied()).unwrap_or(0),
@@ -143,14 +154,20 @@ impl StorageClass {
     pub fn from_object(object: &Object) -> Result<Self, ReadError> {
         let node = object.node;
         let expression = |entry: &Node| {
-            Requirement::new(required(entry, "key", text)?, Operator::In, read_list(entry, "values", text)?)
-                .map_err(to_read_error)
+            Requirement::new(
+                required(entry, "key", text)?,
+                Operator::In,
+                read_list(entry, "values", text)?,
+            )
+            .map_err(to_read_error)
         };
-        let topology = |entry: &Node| Ok(term(read_list(entry, "matchLabelExpressions", expression)?));
+        let topology =
+            |entry: &Node| Ok(term(read_list(entry, "matchLabelExpressions", expression)?));
         Ok(Self {
             name: object.name()?,
             is_default: annotation(node, DEFAULT_CLASS) == Some("true"),
-            waits_for_consumer: text_at(node, &["volumeBindingMode"]) == Some("WaitForFirstConsumer"),
+            waits_for_consumer: text_at(node, &["volumeBindingMode"])
+                == Some("WaitForFirstConsumer"),
             can_provision: text_at(node, &["provisioner"]) != Some(NO_PROVISIONER),
             topologies: read_list(node, "allowedTopologies", topology)?,
         })
@@ -178,10 +195,14 @@ fn zones(labels: &Labels) -> Option<Vec<NodeTerm>> {
     let mut same_keys = Vec::new();
     let mut current_keys = Vec::new();
     let mut unlabelled = Vec::new();
-    for (key, current_key) in [ZONES, REGIONS].iter().flat_map(|keys| keys.map(|key| (key, keys[0]))) {
+    for (key, current_key) in
+        [ZONES, REGIONS].iter().flat_map(|keys| keys.map(|key| (key, keys[0])))
+    {
         unlabelled.extend(Requirement::new(key, Operator::DoesNotExist, Vec::new()));
         let Some(values) = labels.get(key) else { continue };
-        let within = |key| Requirement::new(key, Operator::In, values.split("__").map(str::to_owned).collect());
+        let within = |key| {
+            Requirement::new(key, Operator::In, values.split("__").map(str::to_owned).collect())
+        };
         same_keys.extend(within(key));
         current_keys.extend(within(current_key));
     }

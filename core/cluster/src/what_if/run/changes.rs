@@ -54,17 +54,23 @@ impl Run<'_> {
                 // A pod that tolerates the taint would not start there either.
                 node.pods_max = Some(0);
             });
-            let lost_in_zone = lost_by_zone.entry(node::zone(self.snapshot.node(*id)).unwrap_or_default()).or_default();
+            let lost_in_zone = lost_by_zone
+                .entry(node::zone(self.snapshot.node(*id)).unwrap_or_default())
+                .or_default();
             let tainted_at = MONITOR_GRACE + EVICTION_INTERVAL * u64::from(*lost_in_zone);
             *lost_in_zone += 1;
             for index in self.movable_pods(*id) {
                 self.pods[index].is_unreachable = true;
                 self.set_phase(index, Phase::Unready);
                 match self.pods[index].pod.toleration_seconds {
-                    Some(seconds) => {
-                        self.events.push(Reverse((tainted_at + u64::from(seconds), Event::Expired(index))))
-                    }
-                    None => self.setbacks.push((SetbackKind::Lost, index, Phrase::ToleratesLoss.with(&[]))),
+                    Some(seconds) => self
+                        .events
+                        .push(Reverse((tainted_at + u64::from(seconds), Event::Expired(index)))),
+                    None => self.setbacks.push((
+                        SetbackKind::Lost,
+                        index,
+                        Phrase::ToleratesLoss.with(&[]),
+                    )),
                 }
             }
         }
@@ -74,13 +80,17 @@ impl Run<'_> {
     pub fn replicas(&self, workload: usize) -> Vec<usize> {
         let pods = &self.snapshot.pods;
         let name = &self.snapshot.workloads[workload].name;
-        let is_replica =
-            |pod: &Pod| pod.workload == Some(workload) && pod.phase != Phase::Terminating && pod.name != *name;
-        let mut existing: Vec<usize> = (0..pods.len()).filter(|index| is_replica(&pods[*index])).collect();
+        let is_replica = |pod: &Pod| {
+            pod.workload == Some(workload) && pod.phase != Phase::Terminating && pod.name != *name
+        };
+        let mut existing: Vec<usize> =
+            (0..pods.len()).filter(|index| is_replica(&pods[*index])).collect();
         order::sort_by_key(&mut existing, |index| {
             let pod = &pods[*index];
-            let deletion_rank = u64::from(pod.bound_id.is_none()) + u64::from(pod.phase != Phase::Ready);
-            pod.ordinal.map_or((deletion_rank, pod.created.unwrap_or(0) as u32), |ordinal| (0, ordinal))
+            let deletion_rank =
+                u64::from(pod.bound_id.is_none()) + u64::from(pod.phase != Phase::Ready);
+            pod.ordinal
+                .map_or((deletion_rank, pod.created.unwrap_or(0) as u32), |ordinal| (0, ordinal))
         });
         existing
     }
@@ -90,11 +100,13 @@ impl Run<'_> {
         let pods = &self.snapshot.pods;
         self.availability.scaled_workload = next.workload;
         existing.iter().skip(replicas).for_each(|index| self.delete(*index));
-        let is_free =
-            |ordinal: &u32| existing.binary_search_by_key(&Some(*ordinal), |index| pods[*index].ordinal).is_err();
+        let is_free = |ordinal: &u32| {
+            existing.binary_search_by_key(&Some(*ordinal), |index| pods[*index].ordinal).is_err()
+        };
         let mut ordinals = next.ordinal.into_iter().flat_map(|first| first..).filter(is_free);
         for (number, pod) in (existing.len()..replicas).zip(workload.future_pods()) {
-            let name = format!("{}/{} #{}", next.namespace(), node::short_key(&next.name), number + 1);
+            let name =
+                format!("{}/{} #{}", next.namespace(), node::short_key(&next.name), number + 1);
             let index = self.track(Pod { name, ordinal: ordinals.next(), ..pod.clone() });
             self.uncreated.push(index);
         }
@@ -102,8 +114,10 @@ impl Run<'_> {
 
     /// Returns the indices of the pods that have to leave the node.
     fn movable_pods(&self, id: NodeId) -> Vec<usize> {
-        let indices = self.scheduler.cluster().pods_on(id).iter().map(|pod| self.pod_indices[pod.0 as usize]);
-        let is_movable = |pod: &Pod| pod.controller != Controller::Daemon && pod.phase != Phase::Terminating;
+        let indices =
+            self.scheduler.cluster().pods_on(id).iter().map(|pod| self.pod_indices[pod.0 as usize]);
+        let is_movable =
+            |pod: &Pod| pod.controller != Controller::Daemon && pod.phase != Phase::Terminating;
         indices.filter(|index| is_movable(&self.pods[*index].pod)).collect()
     }
 }

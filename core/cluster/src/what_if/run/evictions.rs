@@ -59,11 +59,15 @@ mod tests {
 
     #[test]
     fn only_the_evictions_of_changed_budgets_are_tried_again_in_the_order_of_their_requests() {
-        let pod_indices =
-            |evictions: Vec<Eviction>| evictions.iter().map(|eviction| eviction.pod_index).collect::<Vec<_>>();
+        let pod_indices = |evictions: Vec<Eviction>| {
+            evictions.iter().map(|eviction| eviction.pod_index).collect::<Vec<_>>()
+        };
         let mut evictions = Evictions::new(3);
         (0..6).rev().for_each(|pod_index| evictions.request(pod_index));
-        evictions.take_due().into_iter().for_each(|eviction| evictions.refuse(eviction, eviction.pod_index % 3));
+        evictions
+            .take_due()
+            .into_iter()
+            .for_each(|eviction| evictions.refuse(eviction, eviction.pod_index % 3));
         assert!(evictions.take_due().is_empty());
         evictions.on_budget_change(0);
         evictions.on_budget_change(2);

@@ -76,11 +76,12 @@ impl Availability {
         let permanent = workloads()
             .filter(|(serving, _)| serving.down_since.is_some())
             .map(|(_, workload)| Phrase::DownForGood.with(&[&workload.name]));
-        let temporary = workloads().filter(|(serving, _)| serving.down_since.is_none() && serving.downtime > 0);
+        let temporary =
+            workloads().filter(|(serving, _)| serving.down_since.is_none() && serving.downtime > 0);
         permanent
-            .chain(
-                temporary.map(|(serving, workload)| Phrase::DownFor.with(&[&workload.name, &span(serving.downtime)])),
-            )
+            .chain(temporary.map(|(serving, workload)| {
+                Phrase::DownFor.with(&[&workload.name, &span(serving.downtime)])
+            }))
             .collect()
     }
 }
@@ -92,7 +93,11 @@ impl Run<'_> {
         self.advance(&|_| false);
         let result = WhatIf {
             summary: Vec::new(),
-            seconds: self.moves.iter().map(|pod_move| pod_move.ready).fold(change_done_at, u64::max),
+            seconds: self
+                .moves
+                .iter()
+                .map(|pod_move| pod_move.ready)
+                .fold(change_done_at, u64::max),
             setbacks: self.setbacks(),
             outages: self.availability.outages(self.snapshot),
             moves: self.moves,
@@ -103,10 +108,12 @@ impl Run<'_> {
 
     /// Returns the reason why `pod` does not reach the scheduler.
     fn hold_reason(&self, pod: &Pod) -> Option<Sentence> {
-        let awaits_predecessor = self
-            .unready_predecessor(pod)
-            .map(|predecessor| not_created().with_detail(Detail::AwaitsOrdinal, &[&short_key(&predecessor.name)]));
-        awaits_predecessor.or_else(|| pod.hold_reason.clone()).or_else(|| quota::first_refusal(&self.quotas, pod))
+        let awaits_predecessor = self.unready_predecessor(pod).map(|predecessor| {
+            not_created().with_detail(Detail::AwaitsOrdinal, &[&short_key(&predecessor.name)])
+        });
+        awaits_predecessor
+            .or_else(|| pod.hold_reason.clone())
+            .or_else(|| quota::first_refusal(&self.quotas, pod))
     }
 
     fn setbacks(&self) -> Vec<Setback> {
@@ -116,36 +123,52 @@ impl Run<'_> {
             .remaining()
             .iter()
             .map(|eviction| {
-                (SetbackKind::Blocked, eviction.pod_index, budget::refusal(&self.budgets, pod(&eviction.pod_index)))
+                (
+                    SetbackKind::Blocked,
+                    eviction.pod_index,
+                    budget::refusal(&self.budgets, pod(&eviction.pod_index)),
+                )
             })
             .collect();
-        problems.extend(
-            self.uncreated
-                .iter()
-                .filter_map(|index| Some((SetbackKind::Pending, *index, self.hold_reason(pod(index))?))),
-        );
+        problems.extend(self.uncreated.iter().filter_map(|index| {
+            Some((SetbackKind::Pending, *index, self.hold_reason(pod(index))?))
+        }));
         // A pod that was already pending is reported only if it belongs to the scaled workload.
         let is_setback = |index: &&usize| {
-            let is_scaled =
-                self.availability.scaled_workload.is_some() && pod(index).workload == self.availability.scaled_workload;
+            let is_scaled = self.availability.scaled_workload.is_some()
+                && pod(index).workload == self.availability.scaled_workload;
             pod(index).is_unscheduled() && (**index >= self.snapshot.pods.len() || is_scaled)
         };
-        let held =
-            (0..self.snapshot.pods.len()).filter(|index| is_setback(&index) && !self.snapshot.is_uncreated(pod(index)));
-        problems.extend(held.filter_map(|index| Some((SetbackKind::Pending, index, pod(&index).hold_reason.clone()?))));
+        let held = (0..self.snapshot.pods.len())
+            .filter(|index| is_setback(&index) && !self.snapshot.is_uncreated(pod(index)));
+        problems.extend(held.filter_map(|index| {
+            Some((SetbackKind::Pending, index, pod(&index).hold_reason.clone()?))
+        }));
         let name = |id: PodId| pod(&self.pod_indices[id.0 as usize]).name.as_str();
-        for (template, waiting) in
-            self.queue.pods_by_template().filter(|(_, waiting)| waiting.iter().any(|index| is_setback(&index)))
+        for (template, waiting) in self
+            .queue
+            .pods_by_template()
+            .filter(|(_, waiting)| waiting.iter().any(|index| is_setback(&index)))
         {
-            let obstacles = Obstacles { cluster: self.scheduler.cluster(), pod: pod(&waiting[0]), pod_name: &name };
+            let obstacles = Obstacles {
+                cluster: self.scheduler.cluster(),
+                pod: pod(&waiting[0]),
+                pod_name: &name,
+            };
             let cause = obstacles.cause(&RejectionGroup::all(&self.scheduler, *template));
-            problems
-                .extend(waiting.iter().filter(is_setback).map(|index| (SetbackKind::Pending, *index, cause.clone())));
+            problems.extend(
+                waiting
+                    .iter()
+                    .filter(is_setback)
+                    .map(|index| (SetbackKind::Pending, *index, cause.clone())),
+            );
         }
         let mut setbacks = Vec::<Setback>::new();
         let mut group_by_cause = BTreeMap::new();
         for (kind, index, cause) in problems.iter().chain(&self.setbacks) {
-            let group_index = *group_by_cause.entry(cause.text.as_str()).or_insert(setbacks.len() as u32) as usize;
+            let group_index = *group_by_cause
+                .entry(cause.text.as_str())
+                .or_insert(setbacks.len() as u32) as usize;
             if group_index == setbacks.len() {
                 setbacks.push(Setback { kind: *kind, pods: Vec::new(), cause: cause.clone() });
             }

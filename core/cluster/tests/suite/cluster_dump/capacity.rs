@@ -11,7 +11,10 @@ fn cpu_is_stranded_where_memory_runs_out() {
     let fits = snapshot.fits(&file(pod("new-1", "", 1_000, 1_024))).unwrap();
     assert_eq!(fits.summary.text, "5 more fit, on 2 nodes.");
     let stranded: Vec<_> = fits.stranded.iter().map(|entry| entry.summary.text.as_str()).collect();
-    assert_eq!(stranded, ["4 cpu on 1 node without enough memory", "14Gi memory on 1 node without enough cpu"]);
+    assert_eq!(
+        stranded,
+        ["4 cpu on 1 node without enough memory", "14Gi memory on 1 node without enough cpu"]
+    );
 }
 
 #[test]
@@ -21,7 +24,9 @@ fn limit_ranges_and_quotas_apply_to_a_new_pod() {
         object("LimitRange", "usual").spec("limits", json!([{"defaultRequest": {"cpu": "500m"}}])),
         object("ResourceQuota", "team").spec("hard", json!({"requests.cpu": 3})),
     ];
-    let fits = cluster(&items).fits(&file("kind: Pod\nmetadata: {name: bare}\nspec: {containers: [{}]}")).unwrap();
+    let fits = cluster(&items)
+        .fits(&file("kind: Pod\nmetadata: {name: bare}\nspec: {containers: [{}]}"))
+        .unwrap();
     assert_eq!(fits.count, 6);
     assert_eq!(fits.room, 16);
 }
@@ -29,9 +34,12 @@ fn limit_ranges_and_quotas_apply_to_a_new_pod() {
 #[test]
 fn repack_frees_the_least_used_drainable_node() {
     let nodes = ["n1", "n2", "n3"].map(|name| node(name, 4, 8));
-    let pods = [pod("web-1", "n1", 2_000, 64), pod("web-2", "n2", 1_000, 64), pod("db-1", "n3", 500, 64)];
-    let repack = cluster(&[&nodes[..], &pods, &[budget("db", "minAvailable", json!(1))]].concat()).repack();
-    let summary = "1 move frees 1 of 3 nodes, with 4 cpu and 8Gi memory. One by one that takes 40 s.";
+    let pods =
+        [pod("web-1", "n1", 2_000, 64), pod("web-2", "n2", 1_000, 64), pod("db-1", "n3", 500, 64)];
+    let repack =
+        cluster(&[&nodes[..], &pods, &[budget("db", "minAvailable", json!(1))]].concat()).repack();
+    let summary =
+        "1 move frees 1 of 3 nodes, with 4 cpu and 8Gi memory. One by one that takes 40 s.";
     assert_eq!(repack.summary.text, summary);
     assert_eq!(repack.freed[0].node.as_str(), "n2");
     assert_eq!(repack.freed[0].moves[0].to.as_str(), "n1");
@@ -59,11 +67,17 @@ struct Placed {
 
 /// Generates a random cluster. The pods of app 0 have an anti-affinity to each other.
 fn random_cluster(rng: &mut Rng) -> RandomCluster {
-    let mut generated = RandomCluster { items: Vec::new(), free: Vec::new(), pods: Vec::new(), min_ready: Vec::new() };
+    let mut generated = RandomCluster {
+        items: Vec::new(),
+        free: Vec::new(),
+        pods: Vec::new(),
+        min_ready: Vec::new(),
+    };
     for index in 0..3 + rng.below(5) {
         let cores = 2 + rng.below(6);
         let gibibytes = 2 + rng.below(10);
-        let node = node(&format!("n{index}"), cores, gibibytes).label(ZONE, &format!("z{}", rng.below(3)));
+        let node =
+            node(&format!("n{index}"), cores, gibibytes).label(ZONE, &format!("z{}", rng.below(3)));
         generated.items.push(node.spec("unschedulable", json!(rng.below(10) == 0)));
         generated.free.push([cores as i64 * 1_000, gibibytes as i64 * 1_024]);
     }
@@ -74,15 +88,28 @@ fn random_cluster(rng: &mut Rng) -> RandomCluster {
             let node = rng.below(generated.free.len() as u64) as usize;
             let is_ready = rng.below(8) > 0;
             let is_avoided = app == 0 && generated.pods.iter().any(|other| other.node == node);
-            if is_avoided || (0..2).any(|resource| generated.free[node][resource] < requests[resource] as i64) {
+            if is_avoided
+                || (0..2).any(|resource| generated.free[node][resource] < requests[resource] as i64)
+            {
                 continue;
             }
-            let ready = json!([{"type": "Ready", "status": if is_ready { "True" } else { "False" }}]);
-            let pod = pod(&format!("{name}-{}", generated.pods.len()), &format!("n{node}"), requests[0], requests[1]);
+            let ready =
+                json!([{"type": "Ready", "status": if is_ready { "True" } else { "False" }}]);
+            let pod = pod(
+                &format!("{name}-{}", generated.pods.len()),
+                &format!("n{node}"),
+                requests[0],
+                requests[1],
+            );
             let pod = pod.with_field(&["status", "conditions"], ready);
             generated.items.push(if app == 0 { pod.avoiding(&name) } else { pod });
             (0..2).for_each(|resource| generated.free[node][resource] -= requests[resource] as i64);
-            generated.pods.push(Placed { app, node, requests: requests.map(|amount| amount as i64), is_ready });
+            generated.pods.push(Placed {
+                app,
+                node,
+                requests: requests.map(|amount| amount as i64),
+                is_ready,
+            });
         }
         let replicas = generated.pods.iter().filter(|pod| pod.app == app).count();
         let slack = rng.below(3) as usize;
@@ -114,7 +141,9 @@ fn fits_count_equals_repeated_placement() {
         let fits = cluster(&items).fits(&file(new_pod(0, ""))).unwrap();
         // Each placement is written into the dump, which is read anew.
         let mut placed = 0;
-        while let Some(node_name) = cluster(&[&items[..], &[new_pod(999, "")]].concat()).why("new-999").unwrap().node {
+        while let Some(node_name) =
+            cluster(&[&items[..], &[new_pod(999, "")]].concat()).why("new-999").unwrap().node
+        {
             items.push(new_pod(placed, &node_name));
             placed += 1;
         }
@@ -130,7 +159,8 @@ fn no_move_of_a_repacking_breaks_a_budget_or_overfills_a_node() {
     let mut moves = 0;
     let mut blocked = 0;
     for seed in 0..500 {
-        let RandomCluster { items, mut free, mut pods, min_ready } = random_cluster(&mut Rng::stream(seed, "repack"));
+        let RandomCluster { items, mut free, mut pods, min_ready } =
+            random_cluster(&mut Rng::stream(seed, "repack"));
         let repack = cluster(&items).repack();
         let mut now = 0;
         for step in repack.freed.iter().flat_map(|freed| &freed.moves) {
@@ -140,8 +170,15 @@ fn no_move_of_a_repacking_breaks_a_budget_or_overfills_a_node() {
             assert!(step.down >= now, "seed {seed}: two pods are away at once");
             pods[index].is_ready = false;
             let ready = pods.iter().filter(|pod| pod.app == app && pod.is_ready).count();
-            assert!(ready >= min_ready[app], "seed {seed}: {step:?} leaves {ready} of {}", min_ready[app]);
-            assert!(app != 0 || !pods.iter().any(|pod| pod.app == 0 && pod.node == to), "seed {seed}: {step:?}");
+            assert!(
+                ready >= min_ready[app],
+                "seed {seed}: {step:?} leaves {ready} of {}",
+                min_ready[app]
+            );
+            assert!(
+                app != 0 || !pods.iter().any(|pod| pod.app == 0 && pod.node == to),
+                "seed {seed}: {step:?}"
+            );
             (0..2).for_each(|resource| free[to][resource] -= requests[resource]);
             assert!(free[to].iter().all(|left| *left >= 0), "seed {seed}: {step:?}");
             // An unready pod does not necessarily become ready on another node.
@@ -149,8 +186,12 @@ fn no_move_of_a_repacking_breaks_a_budget_or_overfills_a_node() {
             now = step.ready;
             moves += 1;
         }
-        assert!(repack.freed.iter().all(|freed| pods.iter().all(|pod| pod.node != number(&freed.node))), "seed {seed}");
-        blocked += repack.kept.iter().filter(|kept| kept.cause.phrase == Phrase::BudgetBlocks).count();
+        assert!(
+            repack.freed.iter().all(|freed| pods.iter().all(|pod| pod.node != number(&freed.node))),
+            "seed {seed}"
+        );
+        blocked +=
+            repack.kept.iter().filter(|kept| kept.cause.phrase == Phrase::BudgetBlocks).count();
     }
     assert!(moves > 300, "{moves} moves, {blocked} nodes kept by budgets");
     assert!(blocked > 300, "{moves} moves, {blocked} nodes kept by budgets");

@@ -49,7 +49,8 @@ fn refusal(text: &str) -> String {
 
 #[test]
 fn overview_counts_the_pods_of_a_deployment_on_their_nodes() {
-    let replica = |name, node_name| pod(name, node_name, 1_000, 64).owned_by("ReplicaSet", "web-rs");
+    let replica =
+        |name, node_name| pod(name, node_name, 1_000, 64).owned_by("ReplicaSet", "web-rs");
     let overview = cluster(&[
         object("Deployment", "web").spec("replicas", json!(3)),
         object("ReplicaSet", "web-rs").owned_by("Deployment", "web").spec("replicas", json!(3)),
@@ -62,8 +63,11 @@ fn overview_counts_the_pods_of_a_deployment_on_their_nodes() {
     ])
     .overview();
     assert_eq!(overview.nodes.iter().map(|node| node.count).collect::<Vec<_>>(), [1, 0, 2]);
-    let workloads: Vec<_> =
-        overview.workloads.iter().map(|workload| (workload.name.as_str(), workload.count)).collect();
+    let workloads: Vec<_> = overview
+        .workloads
+        .iter()
+        .map(|workload| (workload.name.as_str(), workload.count))
+        .collect();
     assert_eq!(workloads, [("default/deployment/web", 3)]);
     assert_eq!(overview.usage[0].requested, 3_000);
     assert_eq!(overview.usage[0].allocatable, 12_000);
@@ -71,13 +75,16 @@ fn overview_counts_the_pods_of_a_deployment_on_their_nodes() {
 
 #[test]
 fn files_are_merged_and_the_later_object_wins() {
-    let nodes =
-        file(r#"{"kind": "NodeList", "items": [{"metadata": {"name": "n1"}, "status": {"capacity": {"cpu": 2}}}]}"#);
+    let nodes = file(
+        r#"{"kind": "NodeList", "items": [{"metadata": {"name": "n1"}, "status": {"capacity": {"cpu": 2}}}]}"#,
+    );
     let pods = file(format!("{}\n{}", pod("web-1", "n1", 100, 64), pod("web-2", "gone", 100, 64)));
     let snapshot = Snapshot::read(&[pods, nodes, list(&[pod("web-1", "n1", 700, 64)])]).unwrap();
     assert_eq!(snapshot.overview().pods, 1);
     assert_eq!(snapshot.overview().usage[0].requested, 700);
-    assert!(joined_text(snapshot.notes()).starts_with("1 pod is on nodes that are not in the files"));
+    assert!(
+        joined_text(snapshot.notes()).starts_with("1 pod is on nodes that are not in the files")
+    );
 }
 
 #[test]
@@ -99,7 +106,9 @@ fn an_error_has_its_file_line_and_path() {
         let (before, after) = text.rsplit_once("250m").unwrap();
         let message = refusal(&format!("{before}250x{after}"));
         let path = format!("items.{}.spec.containers.0.resources.requests.cpu", 2 * count - 1);
-        for part in ["dump: ", &format!("line {}, column 16", 29 * count + 1), &path, "no suffix \"x\""] {
+        for part in
+            ["dump: ", &format!("line {}, column 16", 29 * count + 1), &path, "no suffix \"x\""]
+        {
             assert!(message.contains(part), "{part}: {message}");
         }
     }
@@ -112,9 +121,14 @@ fn invalid_dumps_are_rejected_with_a_message() {
         (String::new(), ["no nodes", "kubectl get nodes"]),
         ("kind: Node\nmetadata: {name: n\n".to_owned(), ["line 2", "unclosed"]),
         ("kind: Node\nmetadata: {name: n}\n".to_owned(), ["line 1", "\"status\" is missing"]),
-        (format!("{node}spec: {{taints: [{{key: a, effect: Never}}]}}"), ["line 4", "spec.taints.0.effect"]),
         (
-            format!("{node}---\nkind: PodDisruptionBudget\nmetadata: {{name: b}}\nspec: {{minAvailable: 120%}}"),
+            format!("{node}spec: {{taints: [{{key: a, effect: Never}}]}}"),
+            ["line 4", "spec.taints.0.effect"],
+        ),
+        (
+            format!(
+                "{node}---\nkind: PodDisruptionBudget\nmetadata: {{name: b}}\nspec: {{minAvailable: 120%}}"
+            ),
             ["line 7", "minAvailable"],
         ),
     ] {
@@ -129,9 +143,14 @@ fn truncated_dump_gives_a_result_or_an_error() {
     for end in (0..EXAMPLE.len()).step_by(131) {
         let truncated = File { name: "cut".to_owned(), bytes: EXAMPLE.as_bytes()[..end].to_vec() };
         match Snapshot::read(&[truncated]) {
-            Ok(snapshot) => readable_count += usize::from(!snapshot.repack().summary.text.is_empty()),
+            Ok(snapshot) => {
+                readable_count += usize::from(!snapshot.repack().summary.text.is_empty())
+            }
             Err(refusal) => {
-                assert!(["line ", "no nodes"].iter().any(|part| refusal.to_string().contains(part)), "{refusal}")
+                assert!(
+                    ["line ", "no nodes"].iter().any(|part| refusal.to_string().contains(part)),
+                    "{refusal}"
+                )
             }
         }
     }

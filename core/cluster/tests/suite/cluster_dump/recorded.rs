@@ -33,10 +33,13 @@ fn answers_are_those_of_a_real_control_plane() {
                 assert_placed(name, &snapshot.why(subject).unwrap(), &real["scores"])
             }
             "why" => assert_pending(name, &snapshot.why(subject).unwrap(), real),
-            "fits" => assert_eq!(snapshot.fits_like(subject).unwrap().count, real["replicas"], "{name}"),
+            "fits" => {
+                assert_eq!(snapshot.fits_like(subject).unwrap().count, real["replicas"], "{name}")
+            }
             "drain" => assert_eq!(&setbacks(&snapshot, subject), real, "{name}"),
             "repack" => {
-                let freed: Vec<_> = snapshot.repack().freed.into_iter().map(|freed| freed.node).collect();
+                let freed: Vec<_> =
+                    snapshot.repack().freed.into_iter().map(|freed| freed.node).collect();
                 assert_eq!(json!(freed), real["drained"], "{name}");
             }
             other => panic!("{name}: unknown question {other}"),
@@ -48,12 +51,19 @@ fn answers_are_those_of_a_real_control_plane() {
 fn assert_placed(name: &str, explanation: &Explanation, scores: &Value) {
     let scores = scores.as_object().unwrap();
     let bars = explanation.zones.iter().flat_map(|zone| &zone.bars);
-    let mut feasible: Vec<_> =
-        bars.filter(|bar| bar.passed >= explanation.rows.len()).flat_map(|bar| &bar.nodes).collect();
+    let mut feasible: Vec<_> = bars
+        .filter(|bar| bar.passed >= explanation.rows.len())
+        .flat_map(|bar| &bar.nodes)
+        .collect();
     feasible.sort();
     assert_eq!(feasible, scores.keys().collect::<Vec<_>>(), "{name}: {}", explanation.cause);
     let chosen = explanation.node.as_ref().and_then(|node| scores[node].as_u64());
-    assert_eq!(chosen, scores.values().filter_map(Value::as_u64).max(), "{name}: {:?}", explanation.node);
+    assert_eq!(
+        chosen,
+        scores.values().filter_map(Value::as_u64).max(),
+        "{name}: {:?}",
+        explanation.node
+    );
 }
 
 /// Asserts that each filter rejects as many nodes as in the recording, that the preemption victims are the same, and that every remedy that helped on the real cluster is still offered.
@@ -68,7 +78,8 @@ fn assert_pending(name: &str, explanation: &Explanation, real: &Value) {
         let expected: usize = counts.map(|count| count.parse::<usize>().unwrap()).sum();
         assert_eq!(ruled_out(explanation, phrase), expected, "{name}: {reasons}: {phrase:?}");
     }
-    let preempt = explanation.remedies.iter().find(|remedy| remedy.change.phrase == Phrase::Preempt);
+    let preempt =
+        explanation.remedies.iter().find(|remedy| remedy.change.phrase == Phrase::Preempt);
     let victims: Vec<&str> = array_items(&real["victims"]).iter().map(text).collect();
     assert_eq!(
         preempt.map(|remedy| (remedy.node.as_deref().unwrap(), remedy.change.values[0].clone())),
@@ -76,13 +87,18 @@ fn assert_pending(name: &str, explanation: &Explanation, real: &Value) {
         "{name}"
     );
     for helped in array_items(&real["helped"]) {
-        let is_recorded_change = |change: &Sentence| json!([change.phrase, change.values]) == *helped;
-        assert!(explanation.remedies.iter().any(|remedy| is_recorded_change(&remedy.change)), "{name}: {helped}");
+        let is_recorded_change =
+            |change: &Sentence| json!([change.phrase, change.values]) == *helped;
+        assert!(
+            explanation.remedies.iter().any(|remedy| is_recorded_change(&remedy.change)),
+            "{name}: {helped}"
+        );
     }
 }
 
 fn ruled_out(explanation: &Explanation, phrase: Phrase) -> usize {
-    let before = std::iter::once(explanation.nodes).chain(explanation.rows.iter().map(|row| row.left));
+    let before =
+        std::iter::once(explanation.nodes).chain(explanation.rows.iter().map(|row| row.left));
     before
         .zip(&explanation.rows)
         .filter(|(_, row)| row.title.phrase == phrase)

@@ -22,8 +22,12 @@ fn old_replicas_keep_their_anti_affinity_until_deleted() {
         )
     };
     // With `maxUnavailable` 1, only the pending old pod would be deleted.
-    assert_eq!(remedy_for(pods.clone().map(Edit::deployed), &[]), expected(", and roll out with maxUnavailable 2"));
-    let recreated = workload("Deployment", &pods[2], 3).spec("strategy", json!({"type": "Recreate"}));
+    assert_eq!(
+        remedy_for(pods.clone().map(Edit::deployed), &[]),
+        expected(", and roll out with maxUnavailable 2")
+    );
+    let recreated =
+        workload("Deployment", &pods[2], 3).spec("strategy", json!({"type": "Recreate"}));
     assert_eq!(remedy_for(pods.clone().map(Edit::deployed), &[recreated]), expected(""));
     assert_eq!(
         remedy_for(pods.map(|replica| replica.owned_by("StatefulSet", "web")), &[]),
@@ -34,21 +38,24 @@ fn old_replicas_keep_their_anti_affinity_until_deleted() {
 #[test]
 fn rollout_needs_capacity_for_its_surge_and_all_replicas() {
     let replica = |name, node_name| pod(name, node_name, 3_000, 64).deployed();
-    let tainted = node("n2", 4, 8).spec("taints", json!([{"key": "batch", "effect": "NoSchedule"}]));
+    let tainted =
+        node("n2", 4, 8).spec("taints", json!([{"key": "batch", "effect": "NoSchedule"}]));
     let mut items = vec![node("n1", 3, 8), tainted, replica("web-1", "n1"), replica("web-2", "")];
-    assert!(first_remedy(&items).starts_with("Tolerate the taint batch, and roll out with maxUnavailable 1:"));
-    items.push(replica("web-3", ""));
     assert!(
         first_remedy(&items)
-            .starts_with("Tolerate the taint batch; only 2 of 3 replicas then run, and the rollout stalls:")
+            .starts_with("Tolerate the taint batch, and roll out with maxUnavailable 1:")
     );
+    items.push(replica("web-3", ""));
+    assert!(first_remedy(&items).starts_with(
+        "Tolerate the taint batch; only 2 of 3 replicas then run, and the rollout stalls:"
+    ));
 }
 
 #[test]
 fn smaller_request_remedy_excludes_overhead_and_lists_containers() {
     let container = |name, cpu| json!({"name": name, "resources": {"requests": {"cpu": cpu}}});
-    let web =
-        pod("web-1", "", 0, 0).spec("containers", json!([container("main", "1817m"), container("proxy", "183m")]));
+    let web = pod("web-1", "", 0, 0)
+        .spec("containers", json!([container("main", "1817m"), container("proxy", "183m")]));
     assert_eq!(
         first_remedy(&[node("n1", 2, 8), web.spec("overhead", json!({"cpu": "250m"}))]),
         "Ask for 1.75 cpu instead of 2 cpu: touches no other pod; its containers ask for main 1817m cpu, proxy 183m cpu; \

@@ -2,13 +2,16 @@
 
 use super::{Edit, REQUIRED, ZONE, budget, file, list, node, object, pod};
 use serde_json::{Value, json};
-use switchyard_cluster::{Change, EXAMPLE, File, Names, Phrase, Snapshot, from_link, is_dump, shared, to_link};
+use switchyard_cluster::{
+    Change, EXAMPLE, File, Names, Phrase, Snapshot, from_link, is_dump, shared, to_link,
+};
 
 /// Builds a cluster in which every name chosen by its owners contains `acme`.
 fn private() -> File {
     let host = |name| {
         let node = node(name, 4, 8).label(ZONE, "acme-east").label("acme.com/tier", "acme-gold");
-        node.label("account", "123456789012").with_field(&["status", "allocatable", "acme.com/dongle"], json!(1))
+        node.label("account", "123456789012")
+            .with_field(&["status", "allocatable", "acme.com/dongle"], json!(1))
     };
     let container = json!({
         "name": "acme", "image": "acme.com/shop", "env": [{"name": "TOKEN", "value": "acme"}], "args": ["acme"],
@@ -27,19 +30,27 @@ fn private() -> File {
         .with_field(&["spec", "affinity", "nodeAffinity", REQUIRED, "nodeSelectorTerms"], terms)
         .with_field(&["metadata", "annotations", "acme.com/owner"], json!("acme"))
         .with_field(&["status", "conditions"], json!([{"type": "Ready", "status": "False", "message": "no acme"}]));
-    let in_namespace = |object: Value| object.with_field(&["metadata", "namespace"], json!("acme-prod"));
+    let in_namespace =
+        |object: Value| object.with_field(&["metadata", "namespace"], json!("acme-prod"));
     list(&[
         host("acme-1").with_field(&["status", "addresses"], json!([{"address": "acme.internal"}])),
         host("acme-2")
             .spec("taints", json!([{"key": "acme-only", "value": "acme", "effect": "NoSchedule"}]))
-            .with_field(&["status", "images"], json!([{"names": ["acme.com/shop:latest"], "sizeBytes": 900_000_000}])),
+            .with_field(
+                &["status", "images"],
+                json!([{"names": ["acme.com/shop:latest"], "sizeBytes": 900_000_000}]),
+            ),
         object("PriorityClass", "acme-high")
             .with_field(&["value"], json!(5))
             .with_field(&["description"], json!("acme")),
         in_namespace(pending.owned_by("AcmeRollout", "acmeshop")),
         in_namespace(budget("acmeshop", "minAvailable", json!(1))),
-        in_namespace(object("ResourceQuota", "acme").spec("hard", json!({"requests.acme.com/dongle": 2}))),
-        in_namespace(object("Secret", "acme").with_field(&["data"], json!({"password": "hunter2"}))),
+        in_namespace(
+            object("ResourceQuota", "acme").spec("hard", json!({"requests.acme.com/dongle": 2})),
+        ),
+        in_namespace(
+            object("Secret", "acme").with_field(&["data"], json!({"password": "hunter2"})),
+        ),
     ])
 }
 
@@ -67,17 +78,34 @@ pub fn answers(dump: &File) -> Vec<String> {
             explanation.node.as_ref().map(node_index)
         ));
     }
-    for change in
-        overview.nodes.iter().flat_map(|node| [Change::Drain(node.name.clone()), Change::Lose(node.name.clone())])
+    for change in overview
+        .nodes
+        .iter()
+        .flat_map(|node| [Change::Drain(node.name.clone()), Change::Lose(node.name.clone())])
     {
         let result = snapshot.what_if(&change).unwrap();
-        let moves: Vec<_> = result.moves.iter().map(|pod_move| (node_index(&pod_move.to), pod_move.ready)).collect();
-        let setbacks: Vec<(Phrase, usize)> =
-            result.setbacks.iter().map(|setback| (setback.cause.phrase, setback.pods.len())).collect();
+        let moves: Vec<_> = result
+            .moves
+            .iter()
+            .map(|pod_move| (node_index(&pod_move.to), pod_move.ready))
+            .collect();
+        let setbacks: Vec<(Phrase, usize)> = result
+            .setbacks
+            .iter()
+            .map(|setback| (setback.cause.phrase, setback.pods.len()))
+            .collect();
         results.push(format!("{moves:?} {setbacks:?} {:?}", result.ready));
     }
-    for fits in overview.workloads.iter().map(|workload| snapshot.fits_like(&workload.name).unwrap()) {
-        results.push(format!("{:?} {} {} {}", fits.summary.phrase, fits.count, fits.room, fits.summary.is_unchecked()));
+    for fits in
+        overview.workloads.iter().map(|workload| snapshot.fits_like(&workload.name).unwrap())
+    {
+        results.push(format!(
+            "{:?} {} {} {}",
+            fits.summary.phrase,
+            fits.count,
+            fits.room,
+            fits.summary.is_unchecked()
+        ));
     }
     results.push(snapshot.repack().summary.text);
     results
@@ -94,7 +122,10 @@ fn anonymous_dump_contains_no_private_names() {
 fn dump_with_kept_names_omits_secrets_environments_and_annotations() {
     let text = shared(&[private()], Names::Kept).unwrap();
     assert!(text.contains("acmeshop-1"), "{text}");
-    assert!(["hunter2", "TOKEN", "acme.com/owner"].iter().all(|secret| !text.contains(secret)), "{text}");
+    assert!(
+        ["hunter2", "TOKEN", "acme.com/owner"].iter().all(|secret| !text.contains(secret)),
+        "{text}"
+    );
 }
 
 #[test]
@@ -109,9 +140,15 @@ fn an_anonymous_dump_gives_the_same_answers() {
 #[test]
 fn link_round_trips_and_a_truncated_link_is_rejected() {
     let link = to_link(&shared(&[file(EXAMPLE)], Names::Kept).unwrap()).unwrap();
-    assert_eq!(answers(&from_link(&format!("https://example.org/play/#{link}")).unwrap()), answers(&file(EXAMPLE)));
+    assert_eq!(
+        answers(&from_link(&format!("https://example.org/play/#{link}")).unwrap()),
+        answers(&file(EXAMPLE))
+    );
     for corrupt in [&link[..link.len() / 2], "k1.", "k1.%%"] {
-        assert_eq!(from_link(corrupt).unwrap_err().to_string(), "the link was cut or changed: it holds no cluster");
+        assert_eq!(
+            from_link(corrupt).unwrap_err().to_string(),
+            "the link was cut or changed: it holds no cluster"
+        );
     }
 }
 

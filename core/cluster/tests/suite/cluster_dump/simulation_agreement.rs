@@ -18,7 +18,10 @@ fn run(items: &[Value]) -> (u64, String) {
     world.run(Time::NEVER, &mut ());
     let services = world.view().services;
     let web_services = services.iter().filter(|service| service.name.starts_with("web"));
-    (web_services.map(|service| u64::from(service.ready) + u64::from(service.completed)).sum(), ignored.join("\n"))
+    (
+        web_services.map(|service| u64::from(service.ready) + u64::from(service.completed)).sum(),
+        ignored.join("\n"),
+    )
 }
 
 fn web(millicores: u64) -> Value {
@@ -52,7 +55,13 @@ fn assert_agreement(others: &[Value], web: &Value, runs: bool, expected_note: &s
         let items = [&[node("n1", 4, 8)], others, &[manifest]].concat();
         let explanation = cluster(&items).why("web").unwrap();
         let (ready, notes) = run(&items);
-        assert_eq!(explanation.schedulable, runs, "{}\n{notes}\n{}", explanation.cause, json!(items));
+        assert_eq!(
+            explanation.schedulable,
+            runs,
+            "{}\n{notes}\n{}",
+            explanation.cause,
+            json!(items)
+        );
         assert_eq!(ready, u64::from(runs), "{}\n{notes}\n{}", explanation.cause, json!(items));
         assert!(notes.contains(expected_note), "{notes}");
     }
@@ -65,16 +74,26 @@ fn simulation_and_analysis_sum_requests_identically() {
         ("containers", json!([cpu("limits", 4)]), json!([cpu("limits", 3), cpu("requests", 2)])),
         ("initContainers", json!([cpu("requests", 4)]), json!([cpu("requests", 5)])),
         ("initContainers", json!([sidecar(3)]), json!([sidecar(4)])),
-        ("initContainers", json!([cpu("requests", 4), sidecar(1)]), json!([sidecar(1), cpu("requests", 4)])),
+        (
+            "initContainers",
+            json!([cpu("requests", 4), sidecar(1)]),
+            json!([sidecar(1), cpu("requests", 4)]),
+        ),
         ("overhead", json!({"cpu": 3}), json!({"cpu": "3001m"})),
         ("resources", json!({"requests": {"cpu": 4}}), json!({"requests": {"cpu": 8}})),
     ] {
         assert_agreement(&[], &web(1_000).spec(key, fits), true, "");
         assert_agreement(&[], &web(1_000).spec(key, too_large), false, "");
     }
-    let sandbox = [object("RuntimeClass", "kata").with_field(&["overhead", "podFixed", "cpu"], json!(1))];
+    let sandbox =
+        [object("RuntimeClass", "kata").with_field(&["overhead", "podFixed", "cpu"], json!(1))];
     for (millicores, runs) in [(3_000, true), (3_500, false)] {
-        assert_agreement(&sandbox, &web(millicores).spec("runtimeClassName", json!("kata")), runs, "");
+        assert_agreement(
+            &sandbox,
+            &web(millicores).spec("runtimeClassName", json!("kata")),
+            runs,
+            "",
+        );
     }
 }
 
@@ -90,22 +109,48 @@ fn a_pod_that_admission_refuses_is_not_ready() {
         ),
         (limit_range(json!({"min": {"cpu": 1}})), web(500), "to request at least 1 cpu"),
         (limit_range(json!({"type": "Pod", "max": {"cpu": 1}})), web(500), "requires Pod"),
-        (limit_range(json!({"default": {"cpu": 1}})), web(2_000), "asks for 2 cpu, and its limit is 1"),
+        (
+            limit_range(json!({"default": {"cpu": 1}})),
+            web(2_000),
+            "asks for 2 cpu, and its limit is 1",
+        ),
         (
             limit_range(json!({"default": {"cpu": 3}, "maxLimitRequestRatio": {"cpu": 2}})),
             web(1_000),
             "nearer to its request",
         ),
-        (quota(json!({"cpu": 1})), web(2_000), "team limits requests.cpu to 1; 0 is used, and each pod needs 2"),
-        (quota(json!({"cpu": 3})).with_field(&["status", "used", "cpu"], json!(2)), web(2_000), "2 is used"),
-        (quota(json!({"limits.cpu": 9})), web(1_000), "requires every container to state limits.cpu"),
+        (
+            quota(json!({"cpu": 1})),
+            web(2_000),
+            "team limits requests.cpu to 1; 0 is used, and each pod needs 2",
+        ),
+        (
+            quota(json!({"cpu": 3})).with_field(&["status", "used", "cpu"], json!(2)),
+            web(2_000),
+            "2 is used",
+        ),
+        (
+            quota(json!({"limits.cpu": 9})),
+            web(1_000),
+            "requires every container to state limits.cpu",
+        ),
         (scoped("NotBestEffort"), web(1_000), "limits pods to 0"),
-        (object("PriorityClass", "high"), web(1).spec("priorityClassName", json!("hihg")), "PriorityClass hihg"),
+        (
+            object("PriorityClass", "high"),
+            web(1).spec("priorityClassName", json!("hihg")),
+            "PriorityClass hihg",
+        ),
     ] {
         assert_agreement(&[rule], &web, false, expected_note);
     }
-    let elsewhere = quota(json!({"pods": 0})).with_field(&["metadata", "namespace"], json!("other"));
-    for rule in [limit_range(json!({"max": {"cpu": 2}})), quota(json!({"cpu": 2})), scoped("BestEffort"), elsewhere] {
+    let elsewhere =
+        quota(json!({"pods": 0})).with_field(&["metadata", "namespace"], json!("other"));
+    for rule in [
+        limit_range(json!({"max": {"cpu": 2}})),
+        quota(json!({"cpu": 2})),
+        scoped("BestEffort"),
+        elsewhere,
+    ] {
         assert_agreement(&[rule], &limited(2), true, "");
     }
 }
@@ -113,12 +158,21 @@ fn a_pod_that_admission_refuses_is_not_ready() {
 #[test]
 fn simulation_and_analysis_apply_constraints_identically() {
     let other = || running(without_owner(&pod("db", "n1", 100, 64)));
-    let listening =
-        |pod: Value, address: &str| pod.spec("containers", json!([{"ports": [{"hostPort": 80, "hostIP": address}]}]));
-    for (existing_address, new_address, runs) in
-        [("", "", false), ("10.0.0.1", "", false), ("", "10.0.0.1", false), ("10.0.0.1", "10.0.0.2", true)]
-    {
-        assert_agreement(&[listening(other(), existing_address)], &listening(web(1), new_address), runs, "");
+    let listening = |pod: Value, address: &str| {
+        pod.spec("containers", json!([{"ports": [{"hostPort": 80, "hostIP": address}]}]))
+    };
+    for (existing_address, new_address, runs) in [
+        ("", "", false),
+        ("10.0.0.1", "", false),
+        ("", "10.0.0.1", false),
+        ("10.0.0.1", "10.0.0.2", true),
+    ] {
+        assert_agreement(
+            &[listening(other(), existing_address)],
+            &listening(web(1), new_address),
+            runs,
+            "",
+        );
     }
     let shop = [
         object("Namespace", "shop").label("team", "sales"),
@@ -131,19 +185,26 @@ fn simulation_and_analysis_apply_constraints_identically() {
         assert_agreement(&shop, &web, runs, "");
     }
     let large = || node("n2", 16, 8).label(HOSTNAME, "host-2");
-    let tainted = [large().spec("taints", json!([{"key": "sla", "value": "950", "effect": "NoSchedule"}]))];
+    let tainted =
+        [large().spec("taints", json!([{"key": "sla", "value": "950", "effect": "NoSchedule"}]))];
     for (operator, runs) in [("Gt", true), ("Lt", false)] {
         let tolerations = json!([{"key": "sla", "operator": operator, "value": "900"}]);
         assert_agreement(&tainted, &web(8_000).spec("tolerations", tolerations), runs, "");
     }
-    let down = large().with_field(&["status", "conditions"], json!([{"type": "Ready", "status": "False"}]));
+    let down = large()
+        .with_field(&["status", "conditions"], json!([{"type": "Ready", "status": "False"}]));
     assert_agreement(&[down], &web(8_000), false, "");
-    let named = json!([{"matchFields": [{"key": "metadata.name", "operator": "In", "values": ["n2"]}]}]);
+    let named =
+        json!([{"matchFields": [{"key": "metadata.name", "operator": "In", "values": ["n2"]}]}]);
     for (terms, runs) in [(named, true), (json!([]), false)] {
-        let web = web(1).with_field(&["spec", "affinity", "nodeAffinity", REQUIRED, "nodeSelectorTerms"], terms);
+        let web = web(1).with_field(
+            &["spec", "affinity", "nodeAffinity", REQUIRED, "nodeSelectorTerms"],
+            terms,
+        );
         assert_agreement(&[large()], &web, runs, "");
     }
-    let pinned = workload("Deployment", &web(1), 1).with_field(&["spec", "template", "spec", "nodeName"], json!("n2"));
+    let pinned = workload("Deployment", &web(1), 1)
+        .with_field(&["spec", "template", "spec", "nodeName"], json!("n2"));
     let items = [tainted[0].clone(), pinned];
     assert!(cluster(&items).why("web").unwrap().schedulable);
     assert_eq!(run(&items).0, 1);
@@ -152,7 +213,8 @@ fn simulation_and_analysis_apply_constraints_identically() {
 #[test]
 fn a_quota_admits_as_many_replicas_as_fit() {
     let old = |name: &str| running(pod(name, "n1", 1_000, 64).deployed());
-    let others = [node("n1", 16, 8), quota(json!({"cpu": 4})), running(pod("db-1", "n1", 1_000, 64))];
+    let others =
+        [node("n1", 16, 8), quota(json!({"cpu": 4})), running(pod("db-1", "n1", 1_000, 64))];
     for existing in [vec![], vec![old("web-1"), old("web-2")]] {
         let items = [&others[..], &existing, &[workload("Deployment", &web(1_000), 5)]].concat();
         let (ready, notes) = run(&items);
@@ -165,7 +227,8 @@ fn a_quota_admits_as_many_replicas_as_fit() {
 #[test]
 fn existing_pods_outlive_a_limit_range_and_new_ones_follow_the_template() {
     let old = running(pod("web-1", "n1", 2_000, 64).deployed());
-    let pending = pod("web-2", "", 3_000, 64).deployed().with_field(&["status", "phase"], json!("Pending"));
+    let pending =
+        pod("web-2", "", 3_000, 64).deployed().with_field(&["status", "phase"], json!("Pending"));
     for (extra, expected_note) in [
         (
             vec![workload("Deployment", &web(2_000), 2), limit_range(json!({"max": {"cpu": 1}}))],
@@ -186,14 +249,16 @@ fn existing_pods_outlive_a_limit_range_and_new_ones_follow_the_template() {
 fn a_pod_that_waits_for_a_gate_or_a_volume_stays_pending() {
     let message = "0/1 nodes are available: pod has unbound immediate PersistentVolumeClaims.";
     let unbound = json!([{"type": "PodScheduled", "status": "False", "message": message}]);
-    let pending = pod("web-2", "", 100, 64).deployed().with_field(&["status", "phase"], json!("Pending"));
+    let pending =
+        pod("web-2", "", 100, 64).deployed().with_field(&["status", "phase"], json!("Pending"));
     for held in [
         pending.clone().spec("schedulingGates", json!([{"name": "queue"}])),
         pending.with_field(&["status", "conditions"], unbound),
     ] {
-        for (pods, running) in
-            [(vec![without_owner(&held)], 0), (vec![running(pod("web-1", "n1", 100, 64).deployed()), held], 1)]
-        {
+        for (pods, running) in [
+            (vec![without_owner(&held)], 0),
+            (vec![running(pod("web-1", "n1", 100, 64).deployed()), held], 1),
+        ] {
             let items = [vec![node("n1", 4, 8)], pods].concat();
             let (ready, notes) = run(&items);
             assert!(!cluster(&items).why("web-2").unwrap().schedulable);
@@ -216,7 +281,8 @@ fn quotas_bound_daemons_and_the_parallelism_of_jobs() {
         (0, &daemon, 0, "no pod of web is created"),
     ] {
         let nodes = ["n1", "n2", "n3"].map(|name| node(name, 4, 8));
-        let (ready, notes) = run(&[&nodes[..], &[quota(json!({"pods": pods})), manifest.clone()]].concat());
+        let (ready, notes) =
+            run(&[&nodes[..], &[quota(json!({"pods": pods})), manifest.clone()]].concat());
         assert!(ready == done, "{ready}: {notes}");
         assert!(notes.contains(expected_note), "{ready}: {notes}");
     }
@@ -240,8 +306,10 @@ fn simulation_skips_unreadable_optional_fields_that_analysis_rejects() {
 
 #[test]
 fn a_manifest_without_nodes_may_name_the_classes_of_its_cluster() {
-    let (ready, notes) =
-        run(&[object("PriorityClass", "own"), without_owner(&web(1).spec("priorityClassName", json!("theirs")))]);
+    let (ready, notes) = run(&[
+        object("PriorityClass", "own"),
+        without_owner(&web(1).spec("priorityClassName", json!("theirs"))),
+    ]);
     assert!(ready == 1, "{notes}");
     assert!(notes.contains("the priority class theirs is not in the file"), "{notes}");
 }

@@ -7,7 +7,10 @@ use switchyard_cluster::Change;
 
 /// Returns two nodes: `a1` in zone `a` has free capacity, and `b1` in zone `b` is cordoned.
 fn zones() -> [Value; 2] {
-    [node("a1", 4, 8).label(ZONE, "a"), node("b1", 4, 8).label(ZONE, "b").spec("unschedulable", json!(true))]
+    [
+        node("a1", 4, 8).label(ZONE, "a"),
+        node("b1", 4, 8).label(ZONE, "b").spec("unschedulable", json!(true)),
+    ]
 }
 
 fn mounting(pod: Value, claim: &str) -> Value {
@@ -20,7 +23,8 @@ fn claim(name: &str, volume: &str) -> Value {
 
 fn volume(name: &str, key: &str, value: &str) -> Value {
     let terms = json!([{"matchExpressions": [{"key": key, "operator": "In", "values": [value]}]}]);
-    object("PersistentVolume", name).spec("nodeAffinity", json!({"required": {"nodeSelectorTerms": terms}}))
+    object("PersistentVolume", name)
+        .spec("nodeAffinity", json!({"required": {"nodeSelectorTerms": terms}}))
 }
 
 fn class(provisioner: &str) -> Value {
@@ -33,8 +37,10 @@ fn with_disk_class(object: Value) -> Value {
 }
 
 fn in_zone_b() -> Value {
-    class("csi")
-        .with_field(&["allowedTopologies"], json!([{"matchLabelExpressions": [{"key": ZONE, "values": ["b"]}]}]))
+    class("csi").with_field(
+        &["allowedTopologies"],
+        json!([{"matchLabelExpressions": [{"key": ZONE, "values": ["b"]}]}]),
+    )
 }
 
 #[test]
@@ -42,10 +48,14 @@ fn a_claim_holds_its_pod_back_or_ties_it_to_nodes() {
     let waiting = || with_disk_class(claim("data", ""));
     let local = || class("kubernetes.io/no-provisioner");
     let large = waiting().spec("resources", json!({"requests": {"storage": "2Gi"}}));
-    let small = with_disk_class(volume("pv", HOSTNAME, "a1")).spec("capacity", json!({"storage": "1Gi"}));
-    let selected =
-        waiting().with_field(&["metadata", "annotations", "volume.kubernetes.io/selected-node"], json!("b1"));
-    let deleted = claim("data", "pv").with_field(&["metadata", "deletionTimestamp"], json!("2026-01-01T00:00:00Z"));
+    let small =
+        with_disk_class(volume("pv", HOSTNAME, "a1")).spec("capacity", json!({"storage": "1Gi"}));
+    let selected = waiting().with_field(
+        &["metadata", "annotations", "volume.kubernetes.io/selected-node"],
+        json!("b1"),
+    );
+    let deleted = claim("data", "pv")
+        .with_field(&["metadata", "deletionTimestamp"], json!("2026-01-01T00:00:00Z"));
     for (extra, runs, expected_text) in [
         (vec![claim("date", "pv")], false, "Its claim data does not exist."),
         (vec![deleted], false, "Its claim data is being deleted."),
@@ -54,13 +64,21 @@ fn a_claim_holds_its_pod_back_or_ties_it_to_nodes() {
             false,
             "It names the volume pv,",
         ),
-        (vec![waiting(), object("StorageClass", "other")], false, "Its StorageClass disk does not exist."),
+        (
+            vec![waiting(), object("StorageClass", "other")],
+            false,
+            "Its StorageClass disk does not exist.",
+        ),
         (vec![waiting(), local()], false, "On a1 the claim data gets no volume of the class disk"),
         (vec![large, local(), small.clone()], false, "gets no volume"),
         (vec![waiting(), local(), small], true, "It fits on 1 node."),
         (vec![waiting(), in_zone_b()], false, "Its claim data ties it to 1 node."),
         (vec![selected, class("csi")], false, "is being provisioned for b1. b1 is cordoned."),
-        (vec![claim("data", "pv"), object("PersistentVolume", "pv").label(ZONE, "b__c")], false, "zone in (b,c)"),
+        (
+            vec![claim("data", "pv"), object("PersistentVolume", "pv").label(ZONE, "b__c")],
+            false,
+            "zone in (b,c)",
+        ),
         (vec![], true, "Not checked: PersistentVolumeClaim data."),
         (vec![waiting()], true, "Not checked: StorageClass disk."),
         (vec![claim("data", "pv")], true, "Not checked: PersistentVolume pv."),
@@ -68,14 +86,20 @@ fn a_claim_holds_its_pod_back_or_ties_it_to_nodes() {
         let items = [&zones()[..], &extra, &[mounting(pod("db-0", "", 100, 64), "data")]].concat();
         let explanation = cluster(&items).why("db-0").unwrap();
         assert!(explanation.schedulable == runs, "{expected_text}: {}", explanation.cause);
-        assert!(explanation.cause.text.contains(expected_text), "{expected_text}: {}", explanation.cause);
+        assert!(
+            explanation.cause.text.contains(expected_text),
+            "{expected_text}: {}",
+            explanation.cause
+        );
     }
 }
 
 #[test]
 fn an_ephemeral_volume_is_a_new_claim() {
-    let volumes = json!([{"name": "tmp", "ephemeral": {"volumeClaimTemplate": with_disk_class(json!({}))}}]);
-    let items = [&zones()[..], &[in_zone_b(), pod("web-1", "", 100, 64).spec("volumes", volumes)]].concat();
+    let volumes =
+        json!([{"name": "tmp", "ephemeral": {"volumeClaimTemplate": with_disk_class(json!({}))}}]);
+    let items =
+        [&zones()[..], &[in_zone_b(), pod("web-1", "", 100, 64).spec("volumes", volumes)]].concat();
     assert!(cause(&items, "web-1").starts_with("Its claim web-1-tmp ties it to 1 node."));
 }
 
@@ -91,7 +115,8 @@ fn read_write_once_pod_claim_is_free_once_its_pod_is_gone() {
 #[test]
 fn stateful_set_uses_retained_claims_and_then_free_volumes() {
     let templates = json!([with_disk_class(json!({"metadata": {"name": "data"}}))]);
-    let set = workload("StatefulSet", &pod("db", "", 100, 64), 0).spec("volumeClaimTemplates", templates);
+    let set =
+        workload("StatefulSet", &pod("db", "", 100, 64), 0).spec("volumeClaimTemplates", templates);
     let free = ["pv1", "pv2"].map(|name| with_disk_class(volume(name, HOSTNAME, "a1")));
     let mut items = [&zones()[..], &free, &[set, class("kubernetes.io/no-provisioner")]].concat();
     assert_eq!(cluster(&items).fits_like("db").unwrap().count, 2);
@@ -105,6 +130,14 @@ fn stateful_set_uses_retained_claims_and_then_free_volumes() {
 #[test]
 fn the_next_pod_of_a_stateful_set_keeps_a_shared_claim() {
     let replica = mounting(pod("db-0", "b1", 100, 64), "shared").owned_by("StatefulSet", "db");
-    let extra = [workload("StatefulSet", &replica, 1), replica, claim("shared", "pv"), volume("pv", ZONE, "b")];
-    assert!(cause(&[&zones()[..], &extra].concat(), "db").starts_with("Its claim shared ties it to 1 node."));
+    let extra = [
+        workload("StatefulSet", &replica, 1),
+        replica,
+        claim("shared", "pv"),
+        volume("pv", ZONE, "b"),
+    ];
+    assert!(
+        cause(&[&zones()[..], &extra].concat(), "db")
+            .starts_with("Its claim shared ties it to 1 node.")
+    );
 }

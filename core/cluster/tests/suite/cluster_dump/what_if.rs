@@ -17,14 +17,21 @@ fn drain(nodes: &str) -> Change {
 
 /// Returns each move's target node, the time at which the pod stops serving, and the time at which it is ready again.
 fn moves(result: &WhatIf) -> Vec<(&str, u64, u64)> {
-    result.moves.iter().map(|pod_move| (pod_move.to.as_str(), pod_move.down, pod_move.ready)).collect()
+    result
+        .moves
+        .iter()
+        .map(|pod_move| (pod_move.to.as_str(), pod_move.down, pod_move.ready))
+        .collect()
 }
 
 #[test]
 fn a_drain_without_a_budget_evicts_all_at_once() {
     let result = on_three_nodes(&[], &drain("n1"));
     assert_eq!(moves(&result), [("n2", 0, 10), ("n3", 0, 10), ("n2", 0, 10)]);
-    assert_eq!(joined_text(&result.summary), "3 pods move. The last step ends after 30 s. 1 workload has an outage.");
+    assert_eq!(
+        joined_text(&result.summary),
+        "3 pods move. The last step ends after 30 s. 1 workload has an outage."
+    );
     assert_eq!(joined_text(&result.outages), "default/replicaset/web has no ready pod for 10 s.");
     assert_eq!(result.ready, [(0, 3), (0, 0), (10, 3)]);
 }
@@ -67,18 +74,32 @@ fn a_budget_without_slack_blocks_the_drain() {
     let result = on_three_nodes(&[budget("web", "minAvailable", json!(3))], &drain("n1"));
     assert_eq!(joined_text(&result.summary).as_str(), "3 evictions are blocked.");
     assert_eq!(result.moves.len(), 0);
-    assert_eq!(result.setbacks[0].cause.text, "The disruption budget web needs 3 ready pods, and has 3.");
+    assert_eq!(
+        result.setbacks[0].cause.text,
+        "The disruption budget web needs 3 ready pods, and has 3."
+    );
 }
 
 #[test]
 fn unschedulable_replacement_blocks_the_next_eviction() {
-    let extra = [pod("db-1", "n2", 3_000, 64), pod("db-2", "n3", 3_500, 64), budget("web", "minAvailable", json!(2))];
+    let extra = [
+        pod("db-1", "n2", 3_000, 64),
+        pod("db-2", "n3", 3_500, 64),
+        budget("web", "minAvailable", json!(2)),
+    ];
     let result = on_three_nodes(&extra, &drain("n1"));
-    assert_eq!(joined_text(&result.summary), "1 pod moves. 1 eviction is blocked. 1 pod stays pending.");
-    let failed: Vec<_> = result.setbacks.iter().map(|setback| (setback.kind, setback.pods.concat())).collect();
+    assert_eq!(
+        joined_text(&result.summary),
+        "1 pod moves. 1 eviction is blocked. 1 pod stays pending."
+    );
+    let failed: Vec<_> =
+        result.setbacks.iter().map(|setback| (setback.kind, setback.pods.concat())).collect();
     assert_eq!(
         failed,
-        [(SetbackKind::Blocked, "default/web-3".into()), (SetbackKind::Pending, "default/web-2".into())]
+        [
+            (SetbackKind::Blocked, "default/web-3".into()),
+            (SetbackKind::Pending, "default/web-2".into())
+        ]
     );
 }
 
@@ -87,7 +108,9 @@ fn drain_keeps_daemons_loses_bare_pods_and_awaits_stateful_termination() {
     let extra = [
         pod("logs-1", "n2", 100, 64).owned_by("DaemonSet", "logs"),
         pod("shell", "n2", 100, 64).with_field(&["metadata", "ownerReferences"], json!([])),
-        pod("db-0", "n2", 100, 64).owned_by("StatefulSet", "db").spec("terminationGracePeriodSeconds", json!(60)),
+        pod("db-0", "n2", 100, 64)
+            .owned_by("StatefulSet", "db")
+            .spec("terminationGracePeriodSeconds", json!(60)),
     ];
     let result = on_three_nodes(&extra, &drain("n2"));
     assert_eq!(moves(&result), [("n3", 0, 70)]);
@@ -109,15 +132,19 @@ fn the_pods_of_a_lost_zone_move_when_their_tolerations_run_out() {
     let result = cluster(&items).what_if(&Change::Lose("zone=a".into())).unwrap();
     // 50 s until a node is unreachable, 10 s more for the second, 300 s of toleration, 10 s to start. No budget applies.
     assert_eq!(moves(&result), [("b1", 0, 360), ("b1", 0, 370)]);
-    let outages =
-        "default/statefulset/db is left without a ready pod. default/replicaset/web has no ready pod for 6 min.";
+    let outages = "default/statefulset/db is left without a ready pod. default/replicaset/web has no ready pod for 6 min.";
     assert_eq!(joined_text(&result.outages), outages);
 }
 
 #[test]
 fn an_upgrade_takes_one_node_after_the_other() {
     let pool_node = |name| node(name, 4, 8).label("karpenter.sh/nodepool", "main");
-    let mut items = vec![pool_node("n1"), pool_node("n2"), pod("web-1", "n1", 100, 64), pod("web-2", "n2", 100, 64)];
+    let mut items = vec![
+        pool_node("n1"),
+        pool_node("n2"),
+        pod("web-1", "n1", 100, 64),
+        pod("web-2", "n2", 100, 64),
+    ];
     let upgrade = Change::Upgrade("pool=main".into());
     let result = cluster(&items).what_if(&upgrade).unwrap();
     // Each node drains in 30 s and restarts in 120 s.
@@ -162,13 +189,17 @@ fn unknown_nodes_and_too_many_replicas_are_refused() {
     let snapshot = cluster(&[node("n1", 4, 8), pod("web-1", "n1", 100, 64)]);
     let refused = |change| snapshot.what_if(&change).unwrap_err().to_string();
     assert!(refused(drain("n1,zone=x")).starts_with("there is no node \"zone=x\""));
-    assert_eq!(refused(Change::Scale("web".into(), Some(u32::MAX))), "at most 10000 pods can be added");
+    assert_eq!(
+        refused(Change::Scale("web".into(), Some(u32::MAX))),
+        "at most 10000 pods can be added"
+    );
 }
 
 #[test]
 fn sampling_above_1_000_nodes_still_finds_the_only_feasible_node() {
     let target = |count: usize, cores: u64| {
-        let mut items: Vec<_> = (1..count).map(|number| node(&format!("n{number:04}"), cores, 8)).collect();
+        let mut items: Vec<_> =
+            (1..count).map(|number| node(&format!("n{number:04}"), cores, 8)).collect();
         items.extend([node("n9999", 64, 64), pod("web-1", "n0001", 2_000, 2_048)]);
         cluster(&items).what_if(&drain("n0001")).unwrap().moves.remove(0).to
     };

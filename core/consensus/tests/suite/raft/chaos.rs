@@ -123,7 +123,13 @@ impl Chaos {
         let churns_members = profile == 1;
         if churns_members {
             // Change the membership during partitions and crashes.
-            faults = vec![Fault::Change, Fault::Change, Fault::Split, Fault::CrashLeader, Fault::Isolate];
+            faults = vec![
+                Fault::Change,
+                Fault::Change,
+                Fault::Split,
+                Fault::CrashLeader,
+                Fault::Isolate,
+            ];
         }
         if disrupts_leaders {
             // Provoke figure 8 of the Raft paper: leaders fail while their entries, one per message, are in flight.
@@ -154,8 +160,16 @@ impl Chaos {
             timers: BTreeMap::new(),
             cut_links: Vec::new(),
             faults,
-            mean_fault_interval: if disrupts_leaders || churns_members { 80 * MS } else { (20 + rng.below(150)) * MS },
-            loss_per_mille: if disrupts_leaders { 100 } else { [0, 20, 150][rng.below(3) as usize] },
+            mean_fault_interval: if disrupts_leaders || churns_members {
+                80 * MS
+            } else {
+                (20 + rng.below(150)) * MS
+            },
+            loss_per_mille: if disrupts_leaders {
+                100
+            } else {
+                [0, 20, 150][rng.below(3) as usize]
+            },
             duplicate_per_mille: [0, 20, 150][rng.below(3) as usize],
             delay_per_mille: [0, 20, 150][rng.below(3) as usize],
             disrupts_leaders,
@@ -164,7 +178,8 @@ impl Chaos {
             rng,
         };
         chaos.clients.resize_with(CLIENTS as usize, Client::default);
-        (0..CLIENTS).for_each(|client| chaos.schedule(u64::from(client) * 10 * MS, Event::Client(client)));
+        (0..CLIENTS)
+            .for_each(|client| chaos.schedule(u64::from(client) * 10 * MS, Event::Client(client)));
         chaos.schedule(chaos.mean_fault_interval, Event::Fault);
         chaos.collect();
         chaos
@@ -192,7 +207,12 @@ impl Chaos {
             let view = self.cluster.view(replica);
             text += &format!(
                 "\n{replica}: {:?} term {} log {}..={} commit {} {:?}",
-                view.role, view.current_term, view.first_index, view.last_index, view.commit_index, view.membership
+                view.role,
+                view.current_term,
+                view.first_index,
+                view.last_index,
+                view.commit_index,
+                view.membership
             );
         }
         text
@@ -230,7 +250,9 @@ impl Chaos {
         }
         self.collect();
         match self.cluster.checker.violation.take() {
-            Some(violation) => Err(format!("at {} in step {number}: {violation}", Duration(self.now))),
+            Some(violation) => {
+                Err(format!("at {} in step {number}: {violation}", Duration(self.now)))
+            }
             None => Ok(()),
         }
     }
@@ -284,7 +306,11 @@ impl Chaos {
     }
 
     fn latency(&mut self) -> u64 {
-        if self.draw_per_mille(self.delay_per_mille) { self.rng.below(400 * MS) } else { MS + self.rng.below(8 * MS) }
+        if self.draw_per_mille(self.delay_per_mille) {
+            self.rng.below(400 * MS)
+        } else {
+            MS + self.rng.below(8 * MS)
+        }
     }
 
     fn any_replica(&mut self) -> ReplicaId {
@@ -300,13 +326,15 @@ impl Chaos {
         self.coverage.unsynced_writes_lost += self.cluster.crash(replica, surviving_writes);
         self.timers.retain(|(owner, _), _| *owner != replica);
         // Often restart almost at once, because lost state only shows if the replica is asked again soon.
-        let wait = if self.rng.below(2) == 0 { self.rng.below(10 * MS) } else { self.rng.below(500 * MS) };
+        let wait =
+            if self.rng.below(2) == 0 { self.rng.below(10 * MS) } else { self.rng.below(500 * MS) };
         self.schedule(wait, Event::Restart(replica));
     }
 
     fn restart(&mut self, replica: ReplicaId) {
         if !self.cluster.is_up(replica) {
-            self.coverage.restarts_from_snapshot += usize::from(self.cluster.disk(replica).snapshot.is_some());
+            self.coverage.restarts_from_snapshot +=
+                usize::from(self.cluster.disk(replica).snapshot.is_some());
             self.cluster.restart(replica);
         }
     }
@@ -420,7 +448,8 @@ impl Chaos {
             return;
         }
         let target = id(self.clients[client as usize].target % ids.len() as u8);
-        let answer = self.cluster.propose_as(target, Cluster::stamp(client, done + 1), command(done));
+        let answer =
+            self.cluster.propose_as(target, Cluster::stamp(client, done + 1), command(done));
         let mut wait = 50 * MS + self.rng.below(100 * MS);
         match answer {
             Some(Response::Proposed { .. }) => {}
@@ -477,6 +506,8 @@ impl Chaos {
         state.done.len() as u32 == CLIENTS * COMMANDS_EACH
             && !view.membership.is_joint()
             && view.commit_index == view.last_index
-            && members.iter().all(|member| self.cluster.is_up(member) && self.cluster.machine(member) == state)
+            && members
+                .iter()
+                .all(|member| self.cluster.is_up(member) && self.cluster.machine(member) == state)
     }
 }

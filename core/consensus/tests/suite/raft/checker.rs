@@ -46,16 +46,24 @@ impl Checker {
     /// Checks Election Safety (at most one leader per term) and Leader Completeness (a leader has every entry committed before its term).
     pub fn on_leader(&mut self, id: ReplicaId, term: Term, log: &Log<Command>) {
         if let Some(other) = self.leaders.insert(term, id).filter(|other| *other != id) {
-            self.report_violation(format!("election safety: {other} and {id} both lead term {term}"));
+            self.report_violation(format!(
+                "election safety: {other} and {id} both lead term {term}"
+            ));
         }
         let lost = (1..).zip(&self.committed).find(|(index, committed)| {
             let index = Index(*index);
-            committed.commit_term < term && index > log.base_index() && !log.matches(index, committed.term)
+            committed.commit_term < term
+                && index > log.base_index()
+                && !log.matches(index, committed.term)
         });
         if let Some((index, committed)) = lost {
-            let missing_entry =
-                format!("entry {index} of term {}, committed in term {}", committed.term, committed.commit_term);
-            self.report_violation(format!("leader completeness: {id} leads term {term} without {missing_entry}"));
+            let missing_entry = format!(
+                "entry {index} of term {}, committed in term {}",
+                committed.term, committed.commit_term
+            );
+            self.report_violation(format!(
+                "leader completeness: {id} leads term {term} without {missing_entry}"
+            ));
         }
     }
 
@@ -67,7 +75,8 @@ impl Checker {
             if self.seen.len() <= offset {
                 self.seen.resize_with(offset + 1, Vec::new);
             }
-            let previous = log.term_at(index.previous()).expect("the place before an entry is known");
+            let previous =
+                log.term_at(index.previous()).expect("the place before an entry is known");
             match self.seen[offset].iter().find(|seen| seen.term == entry.term) {
                 Some(seen) if seen.previous_term != previous || seen.payload != entry.payload => {
                     let term = entry.term;
@@ -78,7 +87,11 @@ impl Checker {
                 Some(_) => {}
                 None => {
                     let payload = entry.payload.clone();
-                    self.seen[offset].push(ObservedEntry { term: entry.term, previous_term: previous, payload });
+                    self.seen[offset].push(ObservedEntry {
+                        term: entry.term,
+                        previous_term: previous,
+                        payload,
+                    });
                 }
             }
             index = index.next();
@@ -86,10 +99,17 @@ impl Checker {
     }
 
     /// Checks State Machine Safety: all replicas apply the same entry at an index.
-    pub fn on_apply(&mut self, id: ReplicaId, index: Index, entry: &Entry<Command>, commit_term: Term) {
+    pub fn on_apply(
+        &mut self,
+        id: ReplicaId,
+        index: Index,
+        entry: &Entry<Command>,
+        commit_term: Term,
+    ) {
         let offset = index.0 as usize - 1;
-        let previous_digest =
-            offset.checked_sub(1).map_or(0, |offset| self.committed.get(offset).map_or(0, |c| c.digest));
+        let previous_digest = offset
+            .checked_sub(1)
+            .map_or(0, |offset| self.committed.get(offset).map_or(0, |c| c.digest));
         let digest = digest(previous_digest, entry);
         match self.committed.get(offset) {
             Some(committed) if committed.digest != digest => {
@@ -124,7 +144,13 @@ impl Checker {
     }
 
     /// Checks that a read sees everything committed before it was requested.
-    pub fn on_read_answered(&mut self, replica: ReplicaId, id: RequestId, index: Index, machine: &Machine) {
+    pub fn on_read_answered(
+        &mut self,
+        replica: ReplicaId,
+        id: RequestId,
+        index: Index,
+        machine: &Machine,
+    ) {
         let min_index = self.min_read_indices[&id];
         if index < min_index || machine.applied < index {
             let applied = machine.applied;

@@ -8,8 +8,8 @@ use switchyard_base::clock::Duration;
 use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::raft::{self, Params, Raft, Setting, SettingRole, Timer, Why};
 use switchyard_consensus::{
-    Boot, Change, Effect, Entries, Entry, Index, Membership, Outbox, Payload, Proposal, Protocol, ReplicaSet,
-    ReplicaView, Request, RequestId, Response, Role, SessionId, Stamp, Term,
+    Boot, Change, Effect, Entries, Entry, Index, Membership, Outbox, Payload, Proposal, Protocol,
+    ReplicaSet, ReplicaView, Request, RequestId, Response, Role, SessionId, Stamp, Term,
 };
 
 pub type Replica = Raft<Command, Arc<Machine>>;
@@ -71,7 +71,10 @@ pub fn entries(terms: &[u64]) -> Entries<Command> {
     let entry = |(position, term): (usize, &u64)| Entry {
         term: Term(*term),
         // Derive the command from index and term, so that all logs satisfy Log Matching.
-        payload: Payload::Command { stamp: Stamp::default(), command: (position as u32 + 1) * 100 + *term as u32 },
+        payload: Payload::Command {
+            stamp: Stamp::default(),
+            command: (position as u32 + 1) * 100 + *term as u32,
+        },
     };
     terms.iter().enumerate().map(entry).collect()
 }
@@ -195,7 +198,10 @@ impl Cluster {
         if old_role == Role::Leader && replica.role() == Role::Leader && old_term == term {
             // Leader append-only.
             if old_last_index > log.base_index() && !log.matches(old_last_index, old_last_term) {
-                self.checker.report_violation(format!("leader append-only: {id} lost its entry {}", old_last_index));
+                self.checker.report_violation(format!(
+                    "leader append-only: {id} lost its entry {}",
+                    old_last_index
+                ));
             }
         } else if replica.role() == Role::Leader {
             self.checker.on_leader(id, term, log);
@@ -206,7 +212,11 @@ impl Cluster {
             }
         }
         // Queue behind any held effects, because effects are released in the order of their handlers.
-        if node.slow_disk || !node.held.is_empty() { node.held.push_back(effects) } else { self.release(id, effects) }
+        if node.slow_disk || !node.held.is_empty() {
+            node.held.push_back(effects)
+        } else {
+            self.release(id, effects)
+        }
     }
 
     /// Makes the writes durable, then performs the other effects.
@@ -222,7 +232,9 @@ impl Cluster {
         for effect in effects {
             match effect {
                 Effect::Persist(_) => {}
-                Effect::Send { to, message } => self.network.push(Envelope { from: id, to, message }),
+                Effect::Send { to, message } => {
+                    self.network.push(Envelope { from: id, to, message })
+                }
                 Effect::SetTimer { timer, min, max } => {
                     node.timers.insert(timer, (min, max));
                     self.timer_changes.push((id, timer, Some((min, max))));
@@ -235,7 +247,10 @@ impl Cluster {
                     for (index, entry) in (first.0..).map(Index).zip(entries.iter()) {
                         assert_eq!(index, node.machine.applied.next(), "{id} applies in order");
                         if !node.machine.apply(entry) {
-                            self.checker.report_violation(format!("exactly once: {id} does {:?} again", entry.payload));
+                            self.checker.report_violation(format!(
+                                "exactly once: {id} does {:?} again",
+                                entry.payload
+                            ));
                         }
                         self.checker.on_apply(id, index, entry, commit_term);
                     }
@@ -349,7 +364,12 @@ impl Cluster {
         self.propose_as(id, Stamp::default(), command)
     }
 
-    pub fn propose_as(&mut self, to: ReplicaId, stamp: Stamp, command: Command) -> Option<Response> {
+    pub fn propose_as(
+        &mut self,
+        to: ReplicaId,
+        stamp: Stamp,
+        command: Command,
+    ) -> Option<Response> {
         let request = self.next_request();
         self.request(to, Request::Propose(Proposal { id: request, stamp, command }));
         self.answer_to(request)
@@ -418,7 +438,11 @@ impl Cluster {
 
     /// Returns the messages in flight to `to`.
     pub fn sent_to(&self, to: ReplicaId) -> Vec<&Message> {
-        self.network.iter().filter(|envelope| envelope.to == to).map(|envelope| &envelope.message).collect()
+        self.network
+            .iter()
+            .filter(|envelope| envelope.to == to)
+            .map(|envelope| &envelope.message)
+            .collect()
     }
 
     /// Removes and returns the first message in flight to `to`.
@@ -440,7 +464,8 @@ impl Cluster {
     /// Recreates a replica from its disk with the given role and commit index.
     pub fn preset(&mut self, id: ReplicaId, role: SettingRole, commit_index: u64) {
         let node = &mut self.nodes[id.index()];
-        let boot = Boot { id, params: self.params, membership: node.initial, storage: node.disk.clone() };
+        let boot =
+            Boot { id, params: self.params, membership: node.initial, storage: node.disk.clone() };
         let setting = Setting { role, commit_index: Index(commit_index) };
         node.replica = Some(Raft::in_setting(boot, setting, &mut self.out));
         node.machine.applied = Index(commit_index);

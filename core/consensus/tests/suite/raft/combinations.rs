@@ -2,7 +2,9 @@
 
 use crate::raft::cluster::{Cluster, Envelope, Message, Replica, disk, entries, id, set};
 use switchyard_consensus::raft::{Appended, Campaign, Params, Timer};
-use switchyard_consensus::{Change, Entries, Entry, Index, Membership, Payload, Protocol, Reads, Response, Role, Term};
+use switchyard_consensus::{
+    Change, Entries, Entry, Index, Membership, Payload, Protocol, Reads, Response, Role, Term,
+};
 
 pub fn deliver(cluster: &mut Cluster, from: u8, to: u8, message: Message) {
     cluster.deliver(Envelope { from: id(from), to: id(to), message });
@@ -37,7 +39,12 @@ pub fn commit_without_last(cluster: &mut Cluster, count: u32) {
 fn a_follower_honours_a_lease_after_its_term_was_raised() {
     for restarts in [false, true] {
         let mut cluster = cluster_with_leader(Params { reads: Reads::Lease, ..Params::default() });
-        deliver(&mut cluster, 2, 1, Message::RequestVoteReply { term: Term(2), granted: false, pre_vote: true });
+        deliver(
+            &mut cluster,
+            2,
+            1,
+            Message::RequestVoteReply { term: Term(2), granted: false, pre_vote: true },
+        );
         if restarts {
             cluster.crash(id(1), 0);
             cluster.restart(id(1));
@@ -57,7 +64,10 @@ fn only_a_granted_vote_restarts_the_election_timer() {
         cluster.timer_changes.clear();
         deliver(&mut cluster, 2, 1, request_vote(2, last_index));
         assert_eq!(cluster.term(id(1)), 2);
-        assert_eq!(cluster.timer_changes.iter().any(|(_, timer, _)| *timer == Timer::Election), is_granted);
+        assert_eq!(
+            cluster.timer_changes.iter().any(|(_, timer, _)| *timer == Timer::Election),
+            is_granted
+        );
     }
 }
 
@@ -73,7 +83,12 @@ fn a_pre_vote_counts_only_for_the_next_term() {
     for (term, role) in [(1, Role::PreCandidate), (2, Role::Candidate), (3, Role::PreCandidate)] {
         let mut cluster = cluster_with_leader(Params::default());
         cluster.time_out(id(1));
-        deliver(&mut cluster, 2, 1, Message::RequestVoteReply { term: Term(term), granted: true, pre_vote: true });
+        deliver(
+            &mut cluster,
+            2,
+            1,
+            Message::RequestVoteReply { term: Term(term), granted: true, pre_vote: true },
+        );
         assert_eq!(cluster.role(id(1)), role, "a grant for term {term}");
     }
 }
@@ -87,7 +102,8 @@ fn only_a_refusal_of_a_later_round_shows_lost_entries() {
         panic!("a heartbeat")
     };
     for (round, next_index) in [(latest - 1, 5), (latest, 3)] {
-        let outcome = Appended::Rejected { prev_log_index: Index(4), hint: Some((Index(2), Term(1))) };
+        let outcome =
+            Appended::Rejected { prev_log_index: Index(4), hint: Some((Index(2), Term(1))) };
         deliver(&mut cluster, 1, 0, Message::AppendEntriesReply { term: Term(1), round, outcome });
         assert_eq!(cluster.view(id(0)).peers[0].next_index, Index(next_index), "round {round}");
     }
@@ -141,7 +157,9 @@ fn a_confirmed_read_is_answered_after_its_replica_was_elected() {
     let mut cluster = cluster_with_leader(Params::paper());
     commit_without_last(&mut cluster, 1);
     let read = cluster.read(id(1));
-    cluster.settle_if(|envelope| envelope.to != id(1) || matches!(envelope.message, Message::ReadIndexReply { .. }));
+    cluster.settle_if(|envelope| {
+        envelope.to != id(1) || matches!(envelope.message, Message::ReadIndexReply { .. })
+    });
     assert_eq!(cluster.answer(read), None);
     cluster.elect(id(1));
     assert_eq!(cluster.answer(read), Some(Response::ReadAt { id: read, index: Index(2) }));
@@ -173,8 +191,10 @@ fn an_append_waits_until_its_term_is_durable() {
 
 #[test]
 fn a_change_of_the_members_waits_while_a_commit_counts_a_pending_write() {
-    let change =
-        Entries::one(Entry { term: Term(2), payload: Payload::Membership(Membership::from_voters(set(&[0, 1]))) });
+    let change = Entries::one(Entry {
+        term: Term(2),
+        payload: Payload::Membership(Membership::from_voters(set(&[0, 1]))),
+    });
     assert!(!Replica::release_early(&mut append(change.clone(), 3), &disk(2, &[2; 2]), Index(2)));
     assert!(Replica::release_early(&mut append(change, 3), &disk(2, &[2; 3]), Index(2)));
 }

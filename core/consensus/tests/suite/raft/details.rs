@@ -5,7 +5,8 @@ use crate::raft::combinations::{cluster_with_leader, commit_without_last, delive
 use switchyard_base::clock::Duration;
 use switchyard_consensus::raft::{Appended, Params, Rules, SettingRole, Timer, VoteRule, Why};
 use switchyard_consensus::{
-    Abilities, Alarm, Change, Index, Milestone, Named as _, Reads, Reason as _, Role, Settings as _, Term,
+    Abilities, Alarm, Change, Index, Milestone, Named as _, Reads, Reason as _, Role,
+    Settings as _, Term,
 };
 
 /// Takes the next append to `replica`, and returns its previous index and its number of entries.
@@ -44,7 +45,10 @@ fn a_voter_that_has_voted_gives_that_as_its_reason() {
     cluster.transfer(id(0), id(2));
     cluster.settle_if(|envelope| !matches!(envelope.message, Message::RequestVoteReply { .. }));
     deliver(&mut cluster, 0, 1, request_vote(2, 1));
-    assert!(matches!(cluster.notes.last(), Some((_, Why::Voted { rule: VoteRule::AlreadyVoted, .. }))));
+    assert!(matches!(
+        cluster.notes.last(),
+        Some((_, Why::Voted { rule: VoteRule::AlreadyVoted, .. }))
+    ));
 }
 
 #[test]
@@ -78,7 +82,8 @@ fn a_new_entry_does_not_skip_those_that_a_follower_was_never_sent() {
 
 #[test]
 fn a_heartbeat_repeats_a_lost_probe_unless_a_mistake_needs_it_empty() {
-    for (rules, count) in [(Rules::ALL, 1), (Rules { only_matched_commit: false, ..Rules::ALL }, 0)] {
+    for (rules, count) in [(Rules::ALL, 1), (Rules { only_matched_commit: false, ..Rules::ALL }, 0)]
+    {
         let mut cluster = Cluster::new(3, Params { rules, ..Params::paper() });
         cluster.time_out(id(0));
         cluster.settle_among(&[0, 1]);
@@ -132,10 +137,9 @@ fn a_joint_configuration_is_reported_as_committed_once() {
             },
         );
     }
-    let reports = cluster
-        .notes
-        .iter()
-        .filter(|(replica, reason)| *replica == id(2) && matches!(reason, Why::MembershipCommitted { .. }));
+    let reports = cluster.notes.iter().filter(|(replica, reason)| {
+        *replica == id(2) && matches!(reason, Why::MembershipCommitted { .. })
+    });
     assert_eq!(reports.count(), 1);
 }
 
@@ -170,7 +174,10 @@ fn invalid_parameters_are_reported_by_key() {
     let refused_key = |params: Params| params.check().err().map(|(key, _)| key);
     let long = Duration::SECOND;
     let default = Params::default();
-    assert_eq!(refused_key(Params { election_timeout_min: long, ..default }), Some("election_timeout_max"));
+    assert_eq!(
+        refused_key(Params { election_timeout_min: long, ..default }),
+        Some("election_timeout_max")
+    );
     assert_eq!(refused_key(Params { heartbeat: long, ..default }), Some("heartbeat"));
     assert_eq!(refused_key(Params { lease: long, reads: Reads::Lease, ..default }), Some("lease"));
     assert_eq!(refused_key(Params { lease: long, ..default }), None);
@@ -178,7 +185,13 @@ fn invalid_parameters_are_reported_by_key() {
 
 #[test]
 fn params_report_the_abilities_of_raft() {
-    let expected = Abilities { membership: true, transfer: true, logs: true, corruption: true, ..Abilities::default() };
+    let expected = Abilities {
+        membership: true,
+        transfer: true,
+        logs: true,
+        corruption: true,
+        ..Abilities::default()
+    };
     assert_eq!(Params::default().abilities(), expected);
     assert!(Params { reads: Reads::Lease, ..Params::default() }.abilities().leases);
 }

@@ -71,8 +71,12 @@ impl Coverage {
             Why::Voted { rule: VoteRule::LogBehind, .. } => "vote refused: log behind",
             Why::Voted { rule: VoteRule::LeaderAlive, .. } => "vote refused: leader alive",
             Why::BecameFollower { reason: FollowReason::PreVoteLost, .. } => "pre-vote lost",
-            Why::BecameFollower { reason: FollowReason::HigherTerm, .. } => "leader deposed by a higher term",
-            Why::BecameFollower { reason: FollowReason::QuorumSilent, .. } => "leader without a quorum",
+            Why::BecameFollower { reason: FollowReason::HigherTerm, .. } => {
+                "leader deposed by a higher term"
+            }
+            Why::BecameFollower { reason: FollowReason::QuorumSilent, .. } => {
+                "leader without a quorum"
+            }
             Why::BecameFollower { reason: FollowReason::Removed, .. } => "leader removed",
             Why::AppendAccepted { cut_after: Some(_), .. } => "log truncated",
             Why::SteppedBack { .. } => "leader stepped back",
@@ -102,8 +106,10 @@ impl Coverage {
 
     /// Adds the counts of another run.
     fn merge(&mut self, other: Self) {
-        let split =
-            other.candidates.iter().filter(|(term, candidates)| candidates.len() > 1 && !other.elected.contains(term));
+        let split = other
+            .candidates
+            .iter()
+            .filter(|(term, candidates)| candidates.len() > 1 && !other.elected.contains(term));
         let counted = [
             ("split vote", split.count()),
             ("unsynced write lost", other.unsynced_writes_lost),
@@ -138,7 +144,8 @@ fn all_properties_hold_and_every_required_event_occurs() {
     let result = run(0..seeds(), Rules::ALL);
     let coverage = result.unwrap_or_else(|(seed, violation)| panic!("seed {seed}, {violation}"));
     if seeds() >= 2_000 {
-        let missing: Vec<_> = REQUIRED_EVENTS.iter().filter(|event| !coverage.counts.contains_key(*event)).collect();
+        let missing: Vec<_> =
+            REQUIRED_EVENTS.iter().filter(|event| !coverage.counts.contains_key(*event)).collect();
         assert!(missing.is_empty(), "{missing:?} never happened: {:?}", coverage.counts);
         assert!(coverage.counts.values().all(|times| *times > 0), "{:?}", coverage.counts);
     }
@@ -149,7 +156,8 @@ fn all_properties_hold_and_every_required_event_occurs() {
 #[test]
 fn one_seed() {
     if let Some(seed) = std::env::var("SWITCHYARD_SEED").ok().and_then(|seed| seed.parse().ok()) {
-        run(seed..seed + 1, Rules::ALL).unwrap_or_else(|(seed, violation)| panic!("seed {seed}, {violation}"));
+        run(seed..seed + 1, Rules::ALL)
+            .unwrap_or_else(|(seed, violation)| panic!("seed {seed}, {violation}"));
     }
 }
 

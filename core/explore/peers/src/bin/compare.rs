@@ -15,8 +15,11 @@ struct Measurement {
 
 fn main() -> Result<(), Box<dyn Error>> {
     let mut arguments = std::env::args().skip(1);
-    let rounds: usize = arguments.next().ok_or("expected ROUNDS and cases such as commit-7 paxos-2")?.parse()?;
-    println!("| case | checker | 1,000 states/s | ratio (least to most) | processor s | resident MB | heap MB |");
+    let rounds: usize =
+        arguments.next().ok_or("expected ROUNDS and cases such as commit-7 paxos-2")?.parse()?;
+    println!(
+        "| case | checker | 1,000 states/s | ratio (least to most) | processor s | resident MB | heap MB |"
+    );
     println!("| --- | --- | ---: | ---: | ---: | ---: | ---: |");
     for case in arguments {
         let mut runs = CHECKERS.map(|_| Vec::new());
@@ -33,8 +36,12 @@ fn main() -> Result<(), Box<dyn Error>> {
             let [_, seconds, _] = spread(checker_runs.iter().map(|run| run.seconds));
             let [_, processor, _] = spread(checker_runs.iter().map(|run| run.processor_seconds));
             let [_, resident, _] = spread(checker_runs.iter().map(|run| run.resident_bytes));
-            let [min_ratio, ratio, max_ratio] =
-                spread(checker_runs.iter().zip(&runs[0]).map(|(run, baseline)| baseline.seconds / run.seconds));
+            let [min_ratio, ratio, max_ratio] = spread(
+                checker_runs
+                    .iter()
+                    .zip(&runs[0])
+                    .map(|(run, baseline)| baseline.seconds / run.seconds),
+            );
             let speed = states / seconds / 1e3;
             let resident = resident / 1e6;
             let heap = run("counted", checker, &case)?[0] / 1e6;
@@ -49,11 +56,18 @@ fn main() -> Result<(), Box<dyn Error>> {
 
 /// Runs `program` from this executable's directory and returns the numbers that it prints.
 fn run(program: &str, checker: &str, case: &str) -> Result<Vec<f64>, Box<dyn Error>> {
-    let output = Command::new(std::env::current_exe()?.with_file_name(program)).args([checker, case, "2"]).output()?;
+    let output = Command::new(std::env::current_exe()?.with_file_name(program))
+        .args([checker, case, "2"])
+        .output()?;
     if !output.status.success() {
-        return Err(format!("{checker} on {case}: {}", String::from_utf8_lossy(&output.stderr)).into());
+        return Err(
+            format!("{checker} on {case}: {}", String::from_utf8_lossy(&output.stderr)).into()
+        );
     }
-    Ok(String::from_utf8(output.stdout)?.split_whitespace().map(str::parse).collect::<Result<_, _>>()?)
+    Ok(String::from_utf8(output.stdout)?
+        .split_whitespace()
+        .map(str::parse)
+        .collect::<Result<_, _>>()?)
 }
 
 /// Returns the minimum, median and maximum of `numbers`.

@@ -10,7 +10,9 @@ static HEAP: PeakAlloc = PeakAlloc;
 
 fn main() -> Result<(), Box<dyn Error>> {
     let arguments: Vec<_> = std::env::args().collect();
-    let [_, checker, case, threads] = &arguments[..] else { return Err("expected CHECKER CASE THREADS".into()) };
+    let [_, checker, case, threads] = &arguments[..] else {
+        return Err("expected CHECKER CASE THREADS".into());
+    };
     switchyard_explore_peers::search(checker, case, threads.parse()?);
     println!("{}", HEAP.peak_usage());
     Ok(())

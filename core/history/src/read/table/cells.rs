@@ -19,11 +19,16 @@ pub(super) struct Cell {
 /// Splits `text` into rows. Every returned row has at least one cell.
 pub(super) fn rows(text: &str) -> Result<Vec<Vec<Cell>>, Error> {
     let is_blank = |line: &str| line.chars().all(|ch| ch.is_whitespace() || ",;\"".contains(ch));
-    let is_row = |line: &str| !is_blank(line) && !line.trim_start().starts_with('#') && !line.starts_with("sep=");
+    let is_row = |line: &str| {
+        !is_blank(line) && !line.trim_start().starts_with('#') && !line.starts_with("sep=")
+    };
     let lines = text.lines().enumerate().filter(|(_, line)| is_row(line));
     let separator = lines.clone().find_map(|(_, line)| {
         let counts = [',', ';', '\t'].map(|separator| (line.matches(separator).count(), separator));
-        counts.into_iter().filter(|(count, _)| count + 1 >= CELLS_MIN).max_by_key(|(count, _)| *count)
+        counts
+            .into_iter()
+            .filter(|(count, _)| count + 1 >= CELLS_MIN)
+            .max_by_key(|(count, _)| *count)
     });
     let separator = separator.map_or(',', |(_, separator)| separator);
     lines.map(|(number, line)| row(line, number + 1, separator)).collect()
@@ -36,18 +41,23 @@ fn row(text: &str, line: usize, separator: char) -> Result<Vec<Cell>, Error> {
     let mut is_quoted = false;
     while let Some((ch, column)) = chars.next() {
         match ch {
-            '"' if is_quoted && chars.next_if(|(next, _)| *next == '"').is_some() => cell.text.push('"'),
+            '"' if is_quoted && chars.next_if(|(next, _)| *next == '"').is_some() => {
+                cell.text.push('"')
+            }
             '"' if is_quoted || cell.text.is_empty() => is_quoted = !is_quoted,
             _ if ch == separator && !is_quoted => {
-                let next = Cell { text: String::new(), position: Place { line, column: column + 1 } };
+                let next =
+                    Cell { text: String::new(), position: Place { line, column: column + 1 } };
                 cells.push(std::mem::replace(&mut cell, next));
                 if cells.len() == CELLS_MAX {
-                    return Err(cell
-                        .position
-                        .error(format!("this row is too long: expected at most {CELLS_MAX} cells")));
+                    return Err(cell.position.error(format!(
+                        "this row is too long: expected at most {CELLS_MAX} cells"
+                    )));
                 }
             }
-            _ if ch.is_whitespace() && cell.text.is_empty() => cell.position.column += usize::from(!is_quoted),
+            _ if ch.is_whitespace() && cell.text.is_empty() => {
+                cell.position.column += usize::from(!is_quoted)
+            }
             _ => cell.text.push(ch),
         }
     }

@@ -7,7 +7,8 @@ use crate::{Error, Value};
 
 const DAY: i64 = 86_400;
 /// Units, and the power of 10 that each is in seconds.
-const UNITS: [(&str, i32); 6] = [("ns", -9), ("us", -6), ("µs", -6), ("μs", -6), ("ms", -3), ("s", 0)];
+const UNITS: [(&str, i32); 6] =
+    [("ns", -9), ("us", -6), ("µs", -6), ("μs", -6), ("ms", -3), ("s", 0)];
 /// Maximum magnitude of an exponent. No valid time has this many digits.
 const EXPONENT_MAX: i32 = 40;
 
@@ -36,25 +37,34 @@ pub(super) fn normalise(cells: &mut [&mut Cell]) -> Result<(), Error> {
                 (form, fraction.to_owned())
             }
             // 0 is the same in every unit.
-            (None, Some(_)) if cell.text == "0" && matches!(first, None | Some((Form::WithUnit, _))) => continue,
+            (None, Some(_))
+                if cell.text == "0" && matches!(first, None | Some((Form::WithUnit, _))) =>
+            {
+                continue;
+            }
             (None, Some(number)) => number,
             (None, None) => continue,
         };
         let (expected_form, line) = *first.get_or_insert((form, cell.position.line));
         if expected_form != form {
             let found = Value::from(&*cell.text);
-            return Err(cell
-                .position
-                .error(format!("expected a time in the form of those in line {line}, not {found}")));
+            return Err(cell.position.error(format!(
+                "expected a time in the form of those in line {line}, not {found}"
+            )));
         }
         cell.text = text;
     }
     // Clock times that are all in the late evening or early morning are assumed to cross midnight.
-    let hours =
-        |range: std::ops::Range<i64>| instants.iter().filter(|(_, seconds)| range.contains(&(seconds / 3_600))).count();
-    if instants.first().is_some_and(|(_, seconds)| *seconds >= DAY / 2) && hours(0..6) + hours(18..24) == instants.len()
+    let hours = |range: std::ops::Range<i64>| {
+        instants.iter().filter(|(_, seconds)| range.contains(&(seconds / 3_600))).count()
+    };
+    if instants.first().is_some_and(|(_, seconds)| *seconds >= DAY / 2)
+        && hours(0..6) + hours(18..24) == instants.len()
     {
-        instants.iter_mut().filter(|(_, seconds)| *seconds < DAY / 2).for_each(|(_, seconds)| *seconds += DAY);
+        instants
+            .iter_mut()
+            .filter(|(_, seconds)| *seconds < DAY / 2)
+            .for_each(|(_, seconds)| *seconds += DAY);
     }
     let start = instants.iter().map(|(_, seconds)| *seconds).min().unwrap_or(0);
     for (index, seconds) in instants {
@@ -80,14 +90,18 @@ fn is_grouped_by(text: &str, separator: char) -> bool {
     let integer = text.split(|ch| ch != separator && ".,".contains(ch)).next().unwrap_or_default();
     let Some((head, rest)) = integer.split_once(separator) else { return false };
     let is_group = |group: &str| group.len() == 3 && is_digits(group);
-    (1..=3).contains(&head.len()) && is_digits(head) && !head.starts_with('0') && rest.split(separator).all(is_group)
+    (1..=3).contains(&head.len())
+        && is_digits(head)
+        && !head.starts_with('0')
+        && rest.split(separator).all(is_group)
 }
 
 /// Removes thousands separators. Spaces and apostrophes are always removed; a comma or point only if a time such as `1,200.5` proves its role.
 fn ungroup(cells: &mut [&mut Cell]) {
     for separator in [' ', '\u{a0}', '\u{202f}', '\'', ',', '.'] {
-        let proves =
-            |cell: &&mut Cell| is_grouped_by(&cell.text, separator) && cell.text.matches(['.', ',']).count() > 1;
+        let proves = |cell: &&mut Cell| {
+            is_grouped_by(&cell.text, separator) && cell.text.matches(['.', ',']).count() > 1
+        };
         if !".,".contains(separator) || cells.iter().any(proves) {
             let grouped = cells.iter_mut().filter(|cell| is_grouped_by(&cell.text, separator));
             grouped.for_each(|cell| cell.text.retain(|ch| ch != separator));
@@ -98,11 +112,14 @@ fn ungroup(cells: &mut [&mut Cell]) {
 /// Rejects ambiguous separators. Next to 950, the time 1,020 may have a thousands separator or a decimal comma, and the two readings give different orders.
 fn check_thousands(cells: &[&mut Cell]) -> Result<(), Error> {
     let times = || cells.iter().map(|cell| &**cell);
-    let is_grouped = |cell: &&Cell| ['.', ','].into_iter().any(|separator| is_grouped_by(&cell.text, separator));
+    let is_grouped =
+        |cell: &&Cell| ['.', ','].into_iter().any(|separator| is_grouped_by(&cell.text, separator));
     let is_small = |cell: &Cell| cell.text.len() <= 3 && !cell.text.contains(['.', ',']);
     let could_be_grouped = times().all(|cell| is_grouped(&cell) || is_small(cell));
-    let has_small = times().any(|cell| is_small(cell) && cell.text.parse::<u16>().is_ok_and(|time| time > 0));
-    let has_both_marks = ['.', ','].iter().all(|separator| times().any(|cell| cell.text.contains(*separator)));
+    let has_small =
+        times().any(|cell| is_small(cell) && cell.text.parse::<u16>().is_ok_and(|time| time > 0));
+    let has_both_marks =
+        ['.', ','].iter().all(|separator| times().any(|cell| cell.text.contains(*separator)));
     match times().find(is_grouped).filter(|_| has_both_marks || (could_be_grouped && has_small)) {
         Some(cell) => Err(cell.position.error(format!(
             "{} may be thousands or a fraction: expected no separator, or a fourth decimal",
@@ -114,12 +131,16 @@ fn check_thousands(cells: &[&mut Cell]) -> Result<(), Error> {
 
 /// Converts a number with an optional exponent and unit to a plain decimal.
 fn parse_number(text: &str) -> Option<(Form, String)> {
-    let unit = UNITS.iter().find_map(|(name, power)| Some((text.strip_suffix(name)?.trim_end(), *power)));
+    let unit =
+        UNITS.iter().find_map(|(name, power)| Some((text.strip_suffix(name)?.trim_end(), *power)));
     let (text, power) = unit.unwrap_or((text, 0));
     let (mantissa, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "0"));
     let (sign, mantissa) = mantissa.strip_prefix('-').map_or(("", mantissa), |rest| ("-", rest));
     let (integer, fraction) = mantissa.split_once(['.', ',']).unwrap_or((mantissa, ""));
-    let exponent = exponent.parse::<i32>().ok().filter(|exponent| (-EXPONENT_MAX..=EXPONENT_MAX).contains(exponent))?;
+    let exponent = exponent
+        .parse::<i32>()
+        .ok()
+        .filter(|exponent| (-EXPONENT_MAX..=EXPONENT_MAX).contains(exponent))?;
     let digits = format!("{integer}{fraction}");
     if digits.is_empty() || !is_digits(&digits) {
         return None;
@@ -140,11 +161,13 @@ fn with_point(sign: &str, digits: &str, point: usize) -> String {
 
 /// Parses a clock time or a date. Returns its format, the whole seconds since midnight or since 1970, and the fractional digits.
 fn parse_instant(text: &str) -> Option<(Form, i64, &str)> {
-    let (day, clock) =
-        text[..text.find(':')?].rfind(['T', ' ']).map_or(("", text), |index| (&text[..index], &text[index + 1..]));
+    let (day, clock) = text[..text.find(':')?]
+        .rfind(['T', ' '])
+        .map_or(("", text), |index| (&text[..index], &text[index + 1..]));
     let clock = clock.trim_end_matches("UTC").trim_end_matches(['Z', ' ']);
     let (clock, zone) = clock.split_at(clock.find(['+', '-']).unwrap_or(clock.len()));
-    let (clock, fraction) = clock.trim_end().split_once(['.', ',']).unwrap_or((clock.trim_end(), ""));
+    let (clock, fraction) =
+        clock.trim_end().split_once(['.', ',']).unwrap_or((clock.trim_end(), ""));
     let mut seconds = match (numbers(clock, &[':'])?.as_slice(), day) {
         (&[hours, minutes, seconds], _) => hours * 3_600 + minutes * 60 + seconds,
         (&[minutes, seconds], "") => minutes * 60 + seconds,
@@ -152,10 +175,13 @@ fn parse_instant(text: &str) -> Option<(Form, i64, &str)> {
         _ => return None,
     };
     if let Some(digits) = zone.get(1..) {
-        let offset_hhmm = i64::from(format!("{:0<4}", digits.replace(':', "")).parse::<u16>().ok()?);
-        seconds += (offset_hhmm / 100 * 3_600 + offset_hhmm % 100 * 60) * if zone.starts_with('+') { -1 } else { 1 };
+        let offset_hhmm =
+            i64::from(format!("{:0<4}", digits.replace(':', "")).parse::<u16>().ok()?);
+        seconds += (offset_hhmm / 100 * 3_600 + offset_hhmm % 100 * 60)
+            * if zone.starts_with('+') { -1 } else { 1 };
     }
-    let (form, days) = if day.is_empty() { (Form::Clock, 0) } else { (Form::Date, parse_date(day)?) };
+    let (form, days) =
+        if day.is_empty() { (Form::Clock, 0) } else { (Form::Date, parse_date(day)?) };
     is_digits(fraction).then_some((form, days * DAY + seconds, fraction))
 }
 
@@ -167,7 +193,9 @@ fn numbers(text: &str, separators: &[char]) -> Option<Vec<i64>> {
 fn parse_date(text: &str) -> Option<i64> {
     let (year, month, day) = match *numbers(text, &['-', '/', '.'])? {
         [year @ 1970..=9999, month @ 1..=12, day @ 1..=31] => (year, month, day),
-        [day @ 1..=31, month @ 1..=12, year @ 1970..=9999] if text.contains('.') => (year, month, day),
+        [day @ 1..=31, month @ 1..=12, year @ 1970..=9999] if text.contains('.') => {
+            (year, month, day)
+        }
         _ => return None,
     };
     // Start the year in March, so that the leap day is its last day.

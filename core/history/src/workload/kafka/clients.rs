@@ -15,8 +15,9 @@ pub(super) fn check(steps: &Steps, logs: &Logs, errors: &mut Errors) {
         let (sent, polled) = clients.entry(call.invoke.process).or_default();
         match *step {
             Step::Send { key, offset: Some(offset), .. } => {
-                if let Some((before, earlier)) =
-                    sent.insert(key, (offset, call)).filter(|(previous_offset, _)| *previous_offset > offset)
+                if let Some((before, earlier)) = sent
+                    .insert(key, (offset, call))
+                    .filter(|(previous_offset, _)| *previous_offset > offset)
                 {
                     errors.add("nonmonotonic-send", &[earlier, call], || {
                         let key = format_key(key);
@@ -40,17 +41,31 @@ pub(super) fn check(steps: &Steps, logs: &Logs, errors: &mut Errors) {
     }
 }
 
-fn check_move(logs: &Logs, key: &str, [(from, earlier), (to, call)]: [(i64, &Call); 2], errors: &mut Errors) {
+fn check_move(
+    logs: &Logs,
+    key: &str,
+    [(from, earlier), (to, call)]: [(i64, &Call); 2],
+    errors: &mut Errors,
+) {
     let ([backward_error, skip_error], scope) = if earlier.invoke_index == call.invoke_index {
         (["int-nonmonotonic-poll", "int-poll-skip"], "within a poll")
     } else {
         (["nonmonotonic-poll", "poll-skip"], "between 2 polls of a client")
     };
-    let describe_move =
-        || format!("{scope}, {} went from offset {from} of key {} to {to}", format_call(call), format_key(key));
+    let describe_move = || {
+        format!(
+            "{scope}, {} went from offset {from} of key {} to {to}",
+            format_call(call),
+            format_key(key)
+        )
+    };
     if to <= from {
-        errors.add(backward_error, &[earlier, call], || format!("{}, which is not forward", describe_move()));
+        errors.add(backward_error, &[earlier, call], || {
+            format!("{}, which is not forward", describe_move())
+        });
     } else if let Some(next) = logs.next_offset(key, from).filter(|next| *next < to) {
-        errors.add(skip_error, &[earlier, call], || format!("{}, and skipped {next}", describe_move()));
+        errors.add(skip_error, &[earlier, call], || {
+            format!("{}, and skipped {next}", describe_move())
+        });
     }
 }

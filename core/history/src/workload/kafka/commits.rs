@@ -23,18 +23,24 @@ const RECENT_COMMITS_MAX: usize = 64;
 pub(super) fn check(steps: &Steps, errors: &mut Errors) {
     // A listing can include every commit that began before the listing ended, so it is sorted by its end.
     let mut steps: Vec<_> = steps.iter().collect();
-    steps.sort_by_key(|(call, step)| if matches!(step, Step::Assign(_)) { call.end_index } else { call.invoke_index });
+    steps.sort_by_key(|(call, step)| {
+        if matches!(step, Step::Assign(_)) { call.end_index } else { call.invoke_index }
+    });
     let mut keys: BTreeMap<&str, Commits> = BTreeMap::new();
     for &(call, ref step) in steps {
         match step {
             Step::Poll(polled) => {
                 for (key, records) in polled {
                     let highest = records.iter().map(|(offset, _)| *offset).max();
-                    highest.into_iter().for_each(|offset| keys.entry(key).or_default().add(call, offset));
+                    highest
+                        .into_iter()
+                        .for_each(|offset| keys.entry(key).or_default().add(call, offset));
                 }
             }
             Step::Assign(listed) => {
-                listed.iter().for_each(|&(key, offset)| keys.entry(key).or_default().check(call, key, offset, errors));
+                listed.iter().for_each(|&(key, offset)| {
+                    keys.entry(key).or_default().check(call, key, offset, errors)
+                });
             }
             Step::Send { .. } | Step::Crash => {}
         }
@@ -51,18 +57,27 @@ impl<'c> Commits<'c> {
     fn check(&self, assign: &Call, key: &str, listed: Option<i64>, errors: &mut Errors) {
         let describe_listing = || {
             let offset = listed.map_or("no offset".to_owned(), |offset| format!("offset {offset}"));
-            format!("{} listed {offset} as committed for key {}", format_call(assign), format_key(key))
+            format!(
+                "{} listed {offset} as committed for key {}",
+                format_call(assign),
+                format_key(key)
+            )
         };
         let end = listed.and_then(|offset| self.ends.get(&offset).copied());
         // Many nodes list 0 for a key without a commit, which is where a client would start anyway.
         if end.is_none() && listed.is_some_and(|offset| offset != 0) {
-            return errors
-                .add("unexpected-commit", &[assign], || format!("{}, which no client committed", describe_listing()));
+            return errors.add("unexpected-commit", &[assign], || {
+                format!("{}, which no client committed", describe_listing())
+            });
         }
         let supersedes = |(offset, commit): &&(i64, &Call)| {
-            commit.end_index < assign.invoke_index && Some(*offset) > listed && Some(commit.invoke_index) > end
+            commit.end_index < assign.invoke_index
+                && Some(*offset) > listed
+                && Some(commit.invoke_index) > end
         };
-        if let Some((offset, commit)) = self.acknowledged.iter().rev().take(RECENT_COMMITS_MAX).find(supersedes) {
+        if let Some((offset, commit)) =
+            self.acknowledged.iter().rev().take(RECENT_COMMITS_MAX).find(supersedes)
+        {
             errors.add("lost-commit", &[commit, assign], || {
                 format!(
                     "{}, though {} had acknowledged the commit of {offset}",

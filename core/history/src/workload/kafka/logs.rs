@@ -66,16 +66,19 @@ impl<'c> Logs<'c> {
         for &(send, ref step) in steps {
             let Step::Send { key, message, offset } = *step else { continue };
             let Some(log) = self.0.get(key) else { continue };
-            let describe_message = || format!("message {} of key {}", format_json(message), format_key(key));
+            let describe_message =
+                || format!("message {} of key {}", format_json(message), format_key(key));
             match (log.polled.get(&canonical_value(message)), offset) {
-                (Some((_, poll)), _) if send.outcome() == Kind::Fail => errors.add("G1a", &[send, poll], || {
-                    format!(
-                        "{} was polled from {}, though {} to its send",
-                        describe_message(),
-                        poll.node(),
-                        send.failure_text()
-                    )
-                }),
+                (Some((_, poll)), _) if send.outcome() == Kind::Fail => {
+                    errors.add("G1a", &[send, poll], || {
+                        format!(
+                            "{} was polled from {}, though {} to its send",
+                            describe_message(),
+                            poll.node(),
+                            send.failure_text()
+                        )
+                    })
+                }
                 (None, Some(offset)) => {
                     let never_polled = || {
                         format!(
@@ -85,7 +88,9 @@ impl<'c> Logs<'c> {
                         )
                     };
                     if let Some(later) = log.highest_polled.filter(|later| *later > offset) {
-                        errors.add("lost-write", &[send], || format!("{}, though offset {later} was", never_polled()));
+                        errors.add("lost-write", &[send], || {
+                            format!("{}, though offset {later} was", never_polled())
+                        });
                     }
                     errors.add("unseen", &[send], never_polled);
                 }
@@ -94,7 +99,8 @@ impl<'c> Logs<'c> {
             sent.insert((key, canonical_value(message)));
         }
         for (key, log) in &self.0 {
-            for (_, (message, poll)) in log.polled.iter().filter(|(value, _)| !sent.contains(&(key, (*value).clone())))
+            for (_, (message, poll)) in
+                log.polled.iter().filter(|(value, _)| !sent.contains(&(key, (*value).clone())))
             {
                 errors.add("unexpected", &[poll], || {
                     format!(
@@ -115,29 +121,45 @@ impl<'c> Logs<'c> {
             let Step::Poll(polled) = step else { continue };
             for (key, records) in polled {
                 let highest = records.iter().map(|(offset, _)| *offset).max()?;
-                let later = self.0[key].first_seen_from.range((Excluded(highest), Unbounded)).next();
-                let lag = later.map_or(0, |(_, first_seen)| call.invoke.time.saturating_sub(*first_seen));
+                let later =
+                    self.0[key].first_seen_from.range((Excluded(highest), Unbounded)).next();
+                let lag =
+                    later.map_or(0, |(_, first_seen)| call.invoke.time.saturating_sub(*first_seen));
                 worst = worst.max(Some((lag, call.invoke.time, *key)));
             }
         }
         let seconds = |nanoseconds: u64| Edn::from(nanoseconds as f64 / 1e9);
-        worst.map(|(lag, time, key)| Edn::map([("time", seconds(time)), ("key", key.into()), ("lag", seconds(lag))]))
+        worst.map(|(lag, time, key)| {
+            Edn::map([("time", seconds(time)), ("key", key.into()), ("lag", seconds(lag))])
+        })
     }
 }
 
 impl<'c> Log<'c> {
-    fn add_record(&mut self, call: &'c Call<'c>, key: &str, (offset, message): Record<'c>, errors: &mut Errors) {
+    fn add_record(
+        &mut self,
+        call: &'c Call<'c>,
+        key: &str,
+        (offset, message): Record<'c>,
+        errors: &mut Errors,
+    ) {
         let first_seen = self.first_seen_from.entry(offset).or_insert(u64::MAX);
         *first_seen = call.end.time.min(*first_seen);
         let (other, first) = *self.records.entry(offset).or_insert((message, call));
         if other != message {
             errors.add("inconsistent-offsets", &[first, call], || {
-                let [first_text, second_text] = [(other, first), (message, call)]
-                    .map(|(value, source)| format!("{} by {}", format_json(value), format_call(source)));
-                format!("offset {offset} of key {} has 2 messages: {first_text}, and {second_text}", format_key(key))
+                let [first_text, second_text] =
+                    [(other, first), (message, call)].map(|(value, source)| {
+                        format!("{} by {}", format_json(value), format_call(source))
+                    });
+                format!(
+                    "offset {offset} of key {} has 2 messages: {first_text}, and {second_text}",
+                    format_key(key)
+                )
             });
         }
-        let (other, first) = *self.offsets.entry(canonical_value(message)).or_insert((offset, call));
+        let (other, first) =
+            *self.offsets.entry(canonical_value(message)).or_insert((offset, call));
         if other != offset {
             errors.add("duplicate", &[first, call], || {
                 let [first_text, second_text] = [(other, first), (offset, call)]

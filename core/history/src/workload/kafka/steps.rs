@@ -23,12 +23,17 @@ pub(super) enum Step<'c> {
 
 pub(super) type Steps<'c> = [(&'c Call<'c>, Step<'c>)];
 
-pub(super) fn parse<'c>(calls: &'c [Call<'c>], result: &mut CheckResult) -> Vec<(&'c Call<'c>, Step<'c>)> {
+pub(super) fn parse<'c>(
+    calls: &'c [Call<'c>],
+    result: &mut CheckResult,
+) -> Vec<(&'c Call<'c>, Step<'c>)> {
     let mut steps = Vec::new();
     for call in calls {
         let step = step(call, &call.end.value).or_else(|| {
             result.add_finding("malformed", || {
-                call.malformed_finding("keys that are strings, and offsets that are integers of 64 bits")
+                call.malformed_finding(
+                    "keys that are strings, and offsets that are integers of 64 bits",
+                )
             });
             step(call, &call.invoke.value)
         });
@@ -41,14 +46,16 @@ fn step<'c>(call: &Call<'c>, value: &'c Json) -> Option<Step<'c>> {
     Some(match (call.invoke.f, value) {
         ("send", _) => {
             let [_, key, message] = items(&call.invoke.value[0]) else { return None };
-            let is_acknowledged = call.answer().is_some() && !std::ptr::eq(value, &call.invoke.value);
+            let is_acknowledged =
+                call.answer().is_some() && !std::ptr::eq(value, &call.invoke.value);
             // An acknowledged send has the value `[["send", key, [offset, message]]]`.
             let offset = if is_acknowledged { Some(value[0][2][0].as_i64()?) } else { None };
             Step::Send { key: key.as_str()?, message, offset }
         }
         ("poll", _) => Step::Poll(polled(&value[0][1])?),
         ("assign", Json::Object(offsets)) => {
-            let offset = |json: &Json| if json.is_null() { Some(None) } else { json.as_i64().map(Some) };
+            let offset =
+                |json: &Json| if json.is_null() { Some(None) } else { json.as_i64().map(Some) };
             Step::Assign(
                 offsets
                     .iter()

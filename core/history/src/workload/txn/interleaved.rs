@@ -12,7 +12,9 @@ const READS_MAX: usize = 16;
 
 /// Finds two transactions whose writes interleave. `calls[i]` must be the call of `history.operations[i]`.
 pub(super) fn find(history: &History, calls: &[&Call]) -> Option<Finding> {
-    let committed = || history.operations.iter().enumerate().filter(|(_, operation)| operation.answer().is_some());
+    let committed = || {
+        history.operations.iter().enumerate().filter(|(_, operation)| operation.answer().is_some())
+    };
     let mut writers = BTreeMap::new();
     let mut written = BTreeSet::new();
     for (writer, operation) in committed() {
@@ -29,10 +31,12 @@ pub(super) fn find(history: &History, calls: &[&Call]) -> Option<Finding> {
             let writer = *writers.get(&(key, value))?;
             let write = calls[writer];
             let read = calls[reader];
-            (write.end_index < read.invoke_index && write.invoke.node == read.invoke.node).then_some((key, writer))
+            (write.end_index < read.invoke_index && write.invoke.node == read.invoke.node)
+                .then_some((key, writer))
         });
         let reads: Vec<_> = reads.take(READS_MAX).collect();
-        let mut pairs = reads.iter().flat_map(|read| reads.iter().map(move |other| (*read, *other)));
+        let mut pairs =
+            reads.iter().flat_map(|read| reads.iter().map(move |other| (*read, *other)));
         let ((x, first), (y, second)) = pairs.find(|&((x, first), (y, second))| {
             let overlap = first < second && calls[second].invoke_index < calls[first].end_index;
             overlap && x != y && written.contains(&(first, y)) && written.contains(&(second, x))

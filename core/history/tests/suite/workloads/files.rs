@@ -2,7 +2,9 @@
 
 use super::{history, report};
 use serde_json::json;
-use switchyard_history::workload::{Entry, Kind, Options, Workload, check, history_edn, history_txt, results_edn};
+use switchyard_history::workload::{
+    Entry, Kind, Options, Workload, check, history_edn, history_txt, results_edn,
+};
 use switchyard_history::{Holds, Question, Value, judge, read};
 
 #[test]
@@ -17,7 +19,10 @@ fn a_history_is_written_as_jepsen_writes_it() {
             r#"{:index 2, :time 5, :type :info, :process :nemesis, :f :start-partition, :value {"n0" ["n1"]}}"#,
         ],
     );
-    assert_eq!(history_txt(&history).lines().nth(1), Some("0\t:fail\t:txn\t[[:r 1 nil]]\t[:txn-conflict \"no\"]"));
+    assert_eq!(
+        history_txt(&history).lines().nth(1),
+        Some("0\t:fail\t:txn\t[[:r 1 nil]]\t[:txn-conflict \"no\"]")
+    );
 }
 
 #[test]
@@ -29,7 +34,10 @@ fn both_files_of_a_history_are_read_back() {
         ),
         ("0 write [0,1] => ok; 1 read [0,null] => ok [0,2]", Holds::No),
         (r#"0 txn [["append",1,1]] => ok; 1 txn [["r",1,null]] => ok [["r",1,[1]]]"#, Holds::Yes),
-        (r#"0 txn [["append",1,1]] => error 30; 1 txn [["r",1,null]] => ok [["r",1,[1]]]"#, Holds::No),
+        (
+            r#"0 txn [["append",1,1]] => error 30; 1 txn [["r",1,null]] => ok [["r",1,[1]]]"#,
+            Holds::No,
+        ),
         ("0 add 1 => ok; 1 read null => ok [1]", Holds::Yes),
     ] {
         let mut history = history(script);
@@ -43,7 +51,10 @@ fn both_files_of_a_history_are_read_back() {
 
 #[test]
 fn results_have_a_part_for_each_checker() {
-    let report = report(Workload::GCounter, "0 add 2 => ok; 1 read null => ok 3; final; 0 read null => ok 2");
+    let report = report(
+        Workload::GCounter,
+        "0 add 2 => ok; 1 read null => ok 3; final; 0 read null => ok 2",
+    );
     let results = report.results([("net", true.into())]);
     let field = |part, name| results.get(part).and_then(|part| part.get(name)).unwrap().to_string();
     assert_eq!(field("workload", "acceptable"), "[[2 2]]");
@@ -55,7 +66,14 @@ fn results_have_a_part_for_each_checker() {
 #[test]
 fn report_is_printable_and_parsable_for_arbitrary_values() {
     let deep = (0..127).fold(json!(1), |inner, _| json!([inner]));
-    let atoms = [json!(null), json!(i64::MIN), json!(u64::MAX), json!(-1e308), json!("\u{1b}[2J\n\u{9b}\""), deep];
+    let atoms = [
+        json!(null),
+        json!(i64::MIN),
+        json!(u64::MAX),
+        json!(-1e308),
+        json!("\u{1b}[2J\n\u{9b}\""),
+        deep,
+    ];
     let shapes = |atom: &serde_json::Value| {
         let send = json!([["send", "\u{9b}", [i64::MAX, atom]]]);
         let poll = json!([["poll", {"\n": [[i64::MAX, atom], [0, atom]]}]]);
@@ -73,7 +91,8 @@ fn report_is_printable_and_parsable_for_arbitrary_values() {
         let mut history = Vec::new();
         for f in ["add", "read", "write", "cas", "send", "poll", "assign", "txn"] {
             for (request, response) in values.iter().zip(values.iter().cycle().skip(shift)) {
-                let mut call = Entry::invoke(u64::MAX - shift as u64, 0, "n\u{7}", f, request.clone());
+                let mut call =
+                    Entry::invoke(u64::MAX - shift as u64, 0, "n\u{7}", f, request.clone());
                 call.is_final = shift == 1;
                 history.extend([call.clone(), call.completed(0, Kind::Ok, response.clone())]);
             }
@@ -81,7 +100,10 @@ fn report_is_printable_and_parsable_for_arbitrary_values() {
         for (name, workload) in Workload::ALL {
             let report = check(workload, &history, &Options::default());
             assert_eq!(report.strict == Holds::Yes, name == "echo" && shift == 0, "{name}");
-            assert!(report.findings.iter().all(|finding| !finding.sentence.contains(char::is_control)), "{name}");
+            assert!(
+                report.findings.iter().all(|finding| !finding.sentence.contains(char::is_control)),
+                "{name}"
+            );
             let text = results_edn(&report.results([]));
             assert!(Value::read(&text).is_ok(), "{name}");
             assert!(!text.contains(['\u{1b}', '\u{9b}']), "{name}");

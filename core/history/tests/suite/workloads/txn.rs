@@ -66,6 +66,9 @@ fn a_transaction_reads_its_own_writes() {
 
 #[test]
 fn invented_values_in_a_response_are_reported() {
-    assert_eq!(levels(TxnRwRegister, r#"0 txn [["r",1,null]] => ok [["r",1,9]]"#), ["[unexpected]"; 5]);
+    assert_eq!(
+        levels(TxnRwRegister, r#"0 txn [["r",1,null]] => ok [["r",1,9]]"#),
+        ["[unexpected]"; 5]
+    );
     assert_eq!(levels(TxnRwRegister, r#"0 txn [["w",1,1]] => ok [["w",1,2]]"#), ["[malformed]"; 5]);
 }

@@ -41,50 +41,77 @@ impl Row<'_> {
     fn listed_bursts(&self) -> Result<Option<RowBursts>, ScenarioError> {
         const EXPECTED: &str = "a list of bursts such as 3 (2) 2";
         let cell = self.text("length").filter(|cell| cell.contains(['(', '（']));
-        let Some((cell, (index, column_unit))) = cell.zip(self.columns.position_of("length")) else { return Ok(None) };
+        let Some((cell, (index, column_unit))) = cell.zip(self.columns.position_of("length"))
+        else {
+            return Ok(None);
+        };
         let list = attach_units(cell);
         let heading_unit = self.columns.has_unit(index).then_some(column_unit);
         let texts = list.split(['(', '（', ')', '）']).enumerate().filter_map(|(i, part)| {
-            Some(BurstText { text: part.split_whitespace().last()?, heading_unit, is_cpu: i % 2 == 0 })
+            Some(BurstText {
+                text: part.split_whitespace().last()?,
+                heading_unit,
+                is_cpu: i % 2 == 0,
+            })
         });
         let units = self.burst_units(&texts.collect::<Vec<_>>());
         let unit = heading_unit.or(units.shared).unwrap_or(column_unit);
-        let bursts = parse_burst_list(&list, |text| self.survey.number_format.parse_time(text, unit, MINUTE).ok())
-            .ok_or_else(|| self.number_error("length", cell, NumberError::NoNumber, EXPECTED))?;
+        let bursts = parse_burst_list(&list, |text| {
+            self.survey.number_format.parse_time(text, unit, MINUTE).ok()
+        })
+        .ok_or_else(|| self.number_error("length", cell, NumberError::NoNumber, EXPECTED))?;
         Ok(Some(RowBursts { bursts, units }))
     }
 
     fn column_bursts(&self) -> Result<Option<RowBursts>, ScenarioError> {
-        let cells = self.columns.bursts.iter().filter_map(|column| Some((column, self.record.get(column.index)?)));
+        let cells = self
+            .columns
+            .bursts
+            .iter()
+            .filter_map(|column| Some((column, self.record.get(column.index)?)));
         let cells = cells.filter(|(_, cell)| !is_placeholder(cell));
-        let texts =
-            cells.clone().map(|(column, text)| BurstText { text, heading_unit: column.unit, is_cpu: column.is_cpu() });
+        let texts = cells.clone().map(|(column, text)| BurstText {
+            text,
+            heading_unit: column.unit,
+            is_cpu: column.is_cpu(),
+        });
         let units = self.burst_units(&texts.collect::<Vec<_>>());
         let mut bursts = Bursts::default();
         for (column, cell) in cells {
             let in_column = |error| ScenarioError { column: column.index as u32 + 1, ..error };
-            let length =
-                self.survey.number_format.parse_time(cell, column.unit.or(units.shared).unwrap_or(1.0), MINUTE);
-            let length = length.map_err(|cause| in_column(self.number_error("length", cell, cause, EXPECTED_TIME)))?;
+            let length = self.survey.number_format.parse_time(
+                cell,
+                column.unit.or(units.shared).unwrap_or(1.0),
+                MINUTE,
+            );
+            let length = length.map_err(|cause| {
+                in_column(self.number_error("length", cell, cause, EXPECTED_TIME))
+            })?;
             match &column.device {
                 Some(device) => bursts.push_io(length, device),
                 None => bursts.push_cpu(length),
             }
             if !bursts.is_alternating() {
-                return Err(in_column(self.error("length", "expected a CPU burst between two of I/O".to_owned())));
+                return Err(in_column(
+                    self.error("length", "expected a CPU burst between two of I/O".to_owned()),
+                ));
             }
         }
         Ok((bursts != Bursts::default()).then_some(RowBursts { bursts, units }))
     }
 
     fn burst_units(&self, bursts: &[BurstText]) -> BurstUnits {
-        let unit = |burst: &BurstText| split_unit(burst.text).map(|(_, unit)| unit).or(burst.heading_unit);
-        let is_positive = |text| self.survey.number_format.parse_number(text).is_ok_and(|number| number > 0.0);
+        let unit =
+            |burst: &BurstText| split_unit(burst.text).map(|(_, unit)| unit).or(burst.heading_unit);
+        let is_positive =
+            |text| self.survey.number_format.parse_number(text).is_ok_and(|number| number > 0.0);
         let written: Vec<_> = bursts.iter().filter_map(unit).collect();
         // Only the first CPU burst passes its unit on, because `3 (500ms) 2` means 3 s and 2 s.
         let first = bursts.iter().find(|burst| burst.is_cpu).and_then(unit);
         BurstUnits {
-            has_bare_number: bursts.iter().any(|burst| burst.heading_unit.is_none() && is_positive(burst.text)),
+            has_bare_number: bursts
+                .iter()
+                .any(|burst| burst.heading_unit.is_none() && is_positive(burst.text)),
             shared: first.filter(|first| written.iter().all(|unit| unit == first)),
             written,
         }

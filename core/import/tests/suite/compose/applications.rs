@@ -109,19 +109,38 @@ networks:
 volumes:
   db-data:
 ";
-    let opened = read_all(&[("docker-compose.yml", text), (".env", "DB_PASSWORD='s3cr3t'\nWORKERS=4\n")]);
+    let opened =
+        read_all(&[("docker-compose.yml", text), (".env", "DB_PASSWORD='s3cr3t'\nWORKERS=4\n")]);
     assert_eq!(opened.0.scenario.title, "bookshop");
     opened.expect_no_note("variables");
     opened.expect_no_note("DB_PASSWORD");
     let proxy = ("proxy", 1);
     let web = ("web", 2);
     let adminer = ("adminer", 0);
-    opened.expect_final_containers(&[proxy, web, ("worker", 4), ("migrate", 1), ("db", 1), ("cache", 1), adminer]);
+    opened.expect_final_containers(&[
+        proxy,
+        web,
+        ("worker", 4),
+        ("migrate", 1),
+        ("db", 1),
+        ("cache", 1),
+        adminer,
+    ]);
     let view = opened.run_to_end(&[]);
     let times: Vec<_> = ["db", "migrate", "web"]
-        .map(|name| view.services.iter().find(|service| service.name == name).unwrap().time_to_ready.unwrap())
+        .map(|name| {
+            view.services
+                .iter()
+                .find(|service| service.name == name)
+                .unwrap()
+                .time_to_ready
+                .unwrap()
+        })
         .into();
-    assert!(times.is_sorted_by(|previous, next| previous < next), "one waits for the other: {times:?}");
+    assert!(
+        times.is_sorted_by(|previous, next| previous < next),
+        "one waits for the other: {times:?}"
+    );
 }
 
 #[test]
@@ -172,7 +191,8 @@ volumes:
     );
     assert_eq!(opened.dependencies("wordpress"), vec!["db"]);
     assert_eq!(opened.dependencies("backup"), vec!["db"]);
-    opened.expect_note("variables that are not set, and so empty: DB_MEMORY, WORDPRESS_DB_PASSWORD");
+    opened
+        .expect_note("variables that are not set, and so empty: DB_MEMORY, WORDPRESS_DB_PASSWORD");
     opened.expect_final_containers(&[("wordpress", 1), ("db", 1), ("backup", 1)]);
 }
 
@@ -304,7 +324,9 @@ services:
     );
     assert_eq!(opened.service("topics").depends_on["kafka3"], Condition::Healthy);
     let brokers = [("kafka1", 1), ("kafka2", 1), ("kafka3", 1)];
-    opened.expect_final_containers(&[&[("zookeeper", 1)], &brokers[..], &[("topics", 1), ("consumer", 2)]].concat());
+    opened.expect_final_containers(
+        &[&[("zookeeper", 1)], &brokers[..], &[("topics", 1), ("consumer", 2)]].concat(),
+    );
 }
 
 #[test]

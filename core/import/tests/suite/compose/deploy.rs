@@ -13,7 +13,8 @@ fn limits_reserve_nothing() {
   none: {image: x, cpus: 0, mem_limit: 0}
 ",
     );
-    let requests = |name: &str| [opened.service(name).requests.cpu, opened.service(name).requests.memory];
+    let requests =
+        |name: &str| [opened.service(name).requests.cpu, opened.service(name).requests.memory];
     assert_eq!(requests("web"), [Some(0.0), Some(0.0)]);
     assert_eq!(requests("old"), [Some(0.0), Some(512.0)]);
     assert_eq!(requests("both"), [Some(0.25), Some(64.0)]);
@@ -35,8 +36,9 @@ fn container_nodes(opened: &Opened, overrides: &[(&str, &str)]) -> Vec<Vec<Strin
             .iter()
             .filter(|container| container.service == service)
             .filter_map(|container| container.node);
-        let mut names: Vec<_> =
-            nodes.map(|id| view.workers.iter().find(|node| node.id == id).unwrap().name.clone()).collect();
+        let mut names: Vec<_> = nodes
+            .map(|id| view.workers.iter().find(|node| node.id == id).unwrap().name.clone())
+            .collect();
         names.sort();
         names
     };
@@ -63,7 +65,8 @@ fn generated_machines_satisfy_constraints() {
 
 #[test]
 fn a_global_service_has_one_container_on_each_machine() {
-    let opened = read("services: {agent: {image: agent, deploy: {mode: global}}, web: {image: web}}");
+    let opened =
+        read("services: {agent: {image: agent, deploy: {mode: global}}, web: {image: web}}");
     assert_eq!(opened.service("agent").kind, ServiceKind::Daemon);
     assert_eq!(container_nodes(&opened, &[])[0], ["w1", "w2", "w3"]);
     assert_eq!(container_nodes(&opened, &[("nodes.0.count", "5")])[0].len(), 5);
@@ -92,7 +95,8 @@ fn containers_are_replaced_one_by_one_and_stopped_first() {
   d: {image: x, deploy: {replicas: 8, update_config: {parallelism: 0}}}
 ",
     );
-    let update = |name: &str| (opened.service(name).update.surge, opened.service(name).update.unavailable);
+    let update =
+        |name: &str| (opened.service(name).update.surge, opened.service(name).update.unavailable);
     assert_eq!(update("a"), (Portion::Count(0), Portion::Count(1)));
     assert_eq!(update("b"), (Portion::Count(0), Portion::Count(1)));
     assert_eq!(update("c"), (Portion::Count(2), Portion::Count(0)));
@@ -101,11 +105,19 @@ fn containers_are_replaced_one_by_one_and_stopped_first() {
 
 #[test]
 fn max_replicas_per_node_is_enforced() {
-    let one_per_node = read("services: {db: {image: x, deploy: {replicas: 5, placement: {max_replicas_per_node: 1}}}}");
+    let one_per_node = read(
+        "services: {db: {image: x, deploy: {replicas: 5, placement: {max_replicas_per_node: 1}}}}",
+    );
     assert_eq!(container_nodes(&one_per_node, &[])[0], ["w1", "w2", "w3", "w4", "w5"]);
-    let two_per_node = read("services: {db: {image: x, deploy: {replicas: 6, placement: {max_replicas_per_node: 2}}}}");
-    let crashed = container_nodes(&two_per_node, &[("script", "[{at: 30s, crash: w1}]"), ("until", "600s")]);
-    assert_eq!(crashed[0].iter().filter(|name| *name != "w1").collect::<Vec<_>>(), ["w2", "w2", "w3", "w3"]);
+    let two_per_node = read(
+        "services: {db: {image: x, deploy: {replicas: 6, placement: {max_replicas_per_node: 2}}}}",
+    );
+    let crashed =
+        container_nodes(&two_per_node, &[("script", "[{at: 30s, crash: w1}]"), ("until", "600s")]);
+    assert_eq!(
+        crashed[0].iter().filter(|name| *name != "w1").collect::<Vec<_>>(),
+        ["w2", "w2", "w3", "w3"]
+    );
 }
 
 #[test]

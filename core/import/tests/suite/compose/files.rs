@@ -8,7 +8,10 @@ fn files_that_are_included_are_read() {
     let web = "include:\n  - database.yaml\nservices:\n  web: {image: nginx, depends_on: [db]}\n";
     let opened = read_all(&[
         ("compose.yaml", web),
-        ("database.yaml", "services:\n  db:\n    image: postgres\n    command: [\n      x\n    ]\n"),
+        (
+            "database.yaml",
+            "services:\n  db:\n    image: postgres\n    command: [\n      x\n    ]\n",
+        ),
     ]);
     assert_eq!(opened.dependencies("web"), ["db"]);
     opened.expect_final_containers(&[("web", 1), ("db", 1)]);
@@ -36,11 +39,17 @@ fn an_included_project_has_its_own_folder_and_variables() {
 services: {web: {image: 'web:$TAG'}}",
         ),
         (".env", "TAG=main"),
-        ("../data/compose.yaml", "include: [more/compose.yaml]\nservices: {db: {image: 'db:${TAG}-$KIND'}}"),
+        (
+            "../data/compose.yaml",
+            "include: [more/compose.yaml]\nservices: {db: {image: 'db:${TAG}-$KIND'}}",
+        ),
         ("../data/.env", "TAG=own\nKIND=large"),
         ("../data/more/compose.yaml", "services: {more: {image: 'more:$KIND'}}"),
         ("override.yaml", "services: {db: {restart: always}}"),
-        ("tools/compose.yaml", "services: {tool: {extends: {file: base.yaml, service: base}, hostname: $A$B}}"),
+        (
+            "tools/compose.yaml",
+            "services: {tool: {extends: {file: base.yaml, service: base}, hostname: $A$B}}",
+        ),
         ("tools/a.env", "A=1\nB=1"),
         ("tools/b.env", "B=2"),
         ("other/base.yaml", "services: {base: {image: 'base:$A$B'}}"),
@@ -76,7 +85,8 @@ services:
     opened.expect_note("database.yaml is included but missing: its services are left out");
     opened.expect_note("web depends on db, which is not defined");
     opened.expect_final_containers(&[("web", 1), ("cache", 1)]);
-    read("include: [base.yaml]\nservices: {web: {restart: always}}").expect_final_containers(&[("web", 1)]);
+    read("include: [base.yaml]\nservices: {web: {restart: always}}")
+        .expect_final_containers(&[("web", 1)]);
     assert_rejected(
         &[("compose.yaml", "include: [database.yaml]")],
         "there are no services in this file, and those that it includes are not beside it",
@@ -95,7 +105,9 @@ fn files_that_include_each_other_are_refused() {
 fn the_number_of_included_files_is_limited() {
     // Each file includes the next one twice.
     let name = |level: usize| format!("f{level}.yaml");
-    let text = |level: usize| format!("include: [{0}, {0}]\nservices: {{s{level}: {{image: x}}}}", name(level + 1));
+    let text = |level: usize| {
+        format!("include: [{0}, {0}]\nservices: {{s{level}: {{image: x}}}}", name(level + 1))
+    };
     let files: Vec<_> = (0..15).map(|level| (name(level), text(level))).collect();
     let files: Vec<_> = files.iter().map(|(name, text)| (name.as_str(), text.as_str())).collect();
     assert_eq!(open(&files).unwrap_err().to_string(), "more than 200 files are named here");
@@ -104,10 +116,15 @@ fn the_number_of_included_files_is_limited() {
 #[test]
 fn an_error_in_another_file_names_it() {
     assert_rejected(
-        &[("compose.yaml", "include: [db.yaml]"), ("db.yaml", "services:\n  db:\n    image: x\n    scale: many")],
+        &[
+            ("compose.yaml", "include: [db.yaml]"),
+            ("db.yaml", "services:\n  db:\n    image: x\n    scale: many"),
+        ],
         "db.yaml, line 4, column 12, services.db.scale: the text \"many\" where a whole number from 0 to 5000 was expected",
     );
-    let error = open(&[("compose.yaml", "include: [db.yaml]"), ("db.yaml", "services: {")]).unwrap_err().to_string();
+    let error = open(&[("compose.yaml", "include: [db.yaml]"), ("db.yaml", "services: {")])
+        .unwrap_err()
+        .to_string();
     assert!(error.starts_with("db.yaml, line "), "{error}");
     assert!(error.contains("this is not YAML"), "{error}");
 }
@@ -132,7 +149,10 @@ fn a_service_may_extend_one_of_another_file() {
   web: {extends: {file: deeper/base.yml, service: base}, depends_on: [queue, db], labels: [a=1]}
 ",
         ),
-        ("shared/deeper/base.yml", "services: {base: {image: 'base:1', restart: always, labels: {b: 2}}}"),
+        (
+            "shared/deeper/base.yml",
+            "services: {base: {image: 'base:1', restart: always, labels: {b: 2}}}",
+        ),
     ]);
     let web = opened.service("web");
     assert_eq!(web.image.name.as_str(), "web:2");
@@ -186,14 +206,17 @@ fn reset_and_override_tags_control_merging() {
     assert_eq!(web.restart.policy, Some(RestartPolicy::Never));
     opened.expect_no_note("ports");
     // In a single file, the tags have nothing to override.
-    let single_file = read("services: {web: {image: !override nginx, ports: !reset [], depends_on: !reset [db]}}");
+    let single_file = read(
+        "services: {web: {image: !override nginx, ports: !reset [], depends_on: !reset [db]}}",
+    );
     assert_eq!(single_file.service("web").image.name.as_str(), "nginx");
     assert_eq!(single_file.dependencies("web").len(), 0);
 }
 
 #[test]
 fn an_override_file_applies_to_default_file_names() {
-    let override_file = ("docker-compose.override.yml", "services: {web: {scale: 2}, tool: {image: tool}}");
+    let override_file =
+        ("docker-compose.override.yml", "services: {web: {scale: 2}, tool: {image: tool}}");
     let text = "services: {web: {image: web}}";
     let opened = read_all(&[("docker-compose.yml", text), override_file]);
     opened.expect_note("docker-compose.override.yml was found too");
@@ -203,7 +226,9 @@ fn an_override_file_applies_to_default_file_names() {
 
 #[test]
 fn later_documents_override_earlier_ones() {
-    let opened = read("services: {web: {image: a, scale: 2}}\n---\nservices: {web: {image: b}, db: {image: db}}\n");
+    let opened = read(
+        "services: {web: {image: a, scale: 2}}\n---\nservices: {web: {image: b}, db: {image: db}}\n",
+    );
     assert_eq!(opened.service("web").image.name.as_str(), "b");
     assert_eq!(opened.service("web").replicas, 2);
     assert_eq!(opened.names(), ["web", "db"]);

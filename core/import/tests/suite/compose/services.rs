@@ -21,7 +21,12 @@ fn during_the_start_period_checks_are_made_every_5_s() {
     assert_eq!(check("slow").start_interval, None);
     assert_eq!(check("quick").start_interval, Some(Duration::from_secs(2)));
     assert_eq!(check("db").unhealthy, Unhealthy::Mark);
-    let ready: Vec<_> = opened.run_to_end(&[]).services.iter().map(|service| service.time_to_ready.unwrap()).collect();
+    let ready: Vec<_> = opened
+        .run_to_end(&[])
+        .services
+        .iter()
+        .map(|service| service.time_to_ready.unwrap())
+        .collect();
     assert!(ready[0] < 8.0, "two fetched and started, five to the first check: {ready:?}");
     assert!((41.0..44.0).contains(&ready[1]), "{ready:?}");
     assert!(ready[2] < 5.0, "{ready:?}");
@@ -35,7 +40,8 @@ fn an_unhealthy_container_keeps_running() {
   web: {image: nginx, restart: always, healthcheck: {test: curl, interval: 5s, timeout: 1s, retries: 2}}
 ",
     );
-    let overrides = [("services.0.fails", "{after: {fixed: 20s}, how: hang, times: 1}"), ("until", "120s")];
+    let overrides =
+        [("services.0.fails", "{after: {fixed: 20s}, how: hang, times: 1}"), ("until", "120s")];
     let view = opened.run_to_end(&overrides);
     assert_eq!(view.services[0].ready, 0);
     assert_eq!(view.services[0].restarts, 0);
@@ -44,7 +50,9 @@ fn an_unhealthy_container_keeps_running() {
 
 #[test]
 fn zero_health_check_settings_mean_the_defaults() {
-    let opened = read("services: {web: {image: x, healthcheck: {test: x, interval: 0s, timeout: 0, retries: 0}}}");
+    let opened = read(
+        "services: {web: {image: x, healthcheck: {test: x, interval: 0s, timeout: 0, retries: 0}}}",
+    );
     let check = opened.service("web").health.clone().unwrap();
     assert_eq!(check.interval, Duration::from_secs(30));
     assert_eq!(check.timeout, Duration::from_secs(30));
@@ -83,7 +91,10 @@ fn restart_policies_match_docker() {
         (Never, None),
     ];
     let found: Vec<_> = opened.0.scenario.services.iter().map(|service| &service.restart).collect();
-    assert_eq!(found.iter().map(|restart| (restart.policy.unwrap(), restart.retries)).collect::<Vec<_>>(), expected);
+    assert_eq!(
+        found.iter().map(|restart| (restart.policy.unwrap(), restart.retries)).collect::<Vec<_>>(),
+        expected
+    );
     let waits = [1, 2, 3, 10, 11, 50].map(|failures| found[4].delay(failures).0 / 1_000);
     assert_eq!(waits, [100, 200, 400, 51_200, 60_000, 60_000], "in milliseconds");
     assert_eq!(found[4].reset, Duration::from_secs(10));
@@ -92,7 +103,8 @@ fn restart_policies_match_docker() {
 #[test]
 fn a_failing_container_restarts_quickly() {
     let opened = read("services: {web: {image: x, restart: always}}");
-    let view = opened.run_to_end(&[("services.0.fails", "{after: {fixed: 50ms}, times: 3}"), ("until", "6s")]);
+    let view = opened
+        .run_to_end(&[("services.0.fails", "{after: {fixed: 50ms}, times: 3}"), ("until", "6s")]);
     assert_eq!(view.services[0].ready, 1, "after 0.1, 0.2 and 0.4 s");
     assert_eq!(view.services[0].restarts, 3, "after 0.1, 0.2 and 0.4 s");
 }
@@ -103,7 +115,9 @@ fn long_image_names_and_digests_are_accepted() {
     let image = format!(
         "registry.eu-central-1.example.org:5000/platform/team/some-service/with-a-long-name:2025.11.3@sha256:{digest}"
     );
-    let opened = read(&format!("services:\n  app:\n    image: {image}\n  db: {{image: 'postgres@sha256:{digest}'}}\n"));
+    let opened = read(&format!(
+        "services:\n  app:\n    image: {image}\n  db: {{image: 'postgres@sha256:{digest}'}}\n"
+    ));
     assert_eq!(opened.service("app").image.name, image);
     opened.expect_final_containers(&[("app", 1), ("db", 1)]);
 }
@@ -149,13 +163,22 @@ fn services_of_profiles_start_when_their_profile_is_active_or_another_needs_them
 ",
     );
     opened.expect_note("db belongs to a profile that is not active, and starts as web needs it");
-    opened.expect_note("admin belongs to a profile that is not active (debug, tools), so it is not started");
-    opened.expect_final_containers(&[("web", 1), ("db", 1), ("disk", 1), ("trace", 0), ("admin", 0)]);
+    opened.expect_note(
+        "admin belongs to a profile that is not active (debug, tools), so it is not started",
+    );
+    opened.expect_final_containers(&[
+        ("web", 1),
+        ("db", 1),
+        ("disk", 1),
+        ("trace", 0),
+        ("admin", 0),
+    ]);
 }
 
 #[test]
 fn where_every_service_has_a_profile_the_first_one_starts() {
-    let opened = read("services: {cpu: {image: x, profiles: [cpu]}, gpu: {image: x, profiles: [gpu]}}");
+    let opened =
+        read("services: {cpu: {image: x, profiles: [cpu]}, gpu: {image: x, profiles: [gpu]}}");
     opened.expect_note("every service belongs to a profile: those of \"cpu\" are started");
     opened.expect_final_containers(&[("cpu", 1), ("gpu", 0)]);
 }
@@ -187,7 +210,10 @@ services:
     assert_eq!(opened.dependencies("helper"), vec!["db", "web"]);
     assert_eq!(opened.service("late").depends_on["db"], Condition::Healthy);
     assert_rejected(
-        &[("compose.yaml", "services:\n  web: {image: x, links: [databse]}\n  database: {image: y}")],
+        &[(
+            "compose.yaml",
+            "services:\n  web: {image: x, links: [databse]}\n  database: {image: y}",
+        )],
         "line 2, column 27, services.web.links.0: there is no service \"databse\": they are database, web \
          (did you mean \"database\"?)",
     );
@@ -228,7 +254,12 @@ models: {small: {model: ai/small}}
 volumes: {data: }
 ",
     );
-    for part in ["develop of a service", "models of a service", "secrets of a service", "networks of the file"] {
+    for part in [
+        "develop of a service",
+        "models of a service",
+        "secrets of a service",
+        "networks of the file",
+    ] {
         opened.expect_note(part);
     }
     opened.expect_final_containers(&[("web", 1)]);

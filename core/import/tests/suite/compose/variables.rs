@@ -80,9 +80,12 @@ COMPOSE_PROFILES=data,other
 
 #[test]
 fn an_unset_required_variable_is_reported_with_its_message() {
-    let text = "services: {db: {image: postgres, environment: {PASSWORD: '${PASSWORD:?choose one}'}}}";
+    let text =
+        "services: {db: {image: postgres, environment: {PASSWORD: '${PASSWORD:?choose one}'}}}";
     let opened = read(text);
-    opened.expect_note("PASSWORD must have a value (\"choose one\"), and none is known here: it is empty");
+    opened.expect_note(
+        "PASSWORD must have a value (\"choose one\"), and none is known here: it is empty",
+    );
     opened.expect_final_containers(&[("db", 1)]);
     read_all(&[("compose.yaml", text), (".env", "PASSWORD=x")]).expect_no_note("PASSWORD");
 }
@@ -113,7 +116,10 @@ fn an_invalid_value_is_reported_where_the_variable_is_used() {
 
 #[test]
 fn an_invalid_env_line_is_reported() {
-    let opened = read_all(&[("compose.yaml", "services: {web: {image: x}}"), (".env", "A=1\nwhat is this?\n")]);
+    let opened = read_all(&[
+        ("compose.yaml", "services: {web: {image: x}}"),
+        (".env", "A=1\nwhat is this?\n"),
+    ]);
     opened.expect_note("line 2 of .env is not NAME=value");
 }
 
@@ -140,7 +146,9 @@ fn labels_are_not_interpolated() {
 
 #[test]
 fn an_unrendered_template_is_reported() {
-    let error = open(&[("compose.yaml", "services:\n  web:\n    image: {{ image }}\n")]).unwrap_err().to_string();
+    let error = open(&[("compose.yaml", "services:\n  web:\n    image: {{ image }}\n")])
+        .unwrap_err()
+        .to_string();
     assert!(error.contains("line 3"), "{error}");
     assert!(error.contains("this is a template for a Compose file"), "{error}");
 }

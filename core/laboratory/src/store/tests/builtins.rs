@@ -32,7 +32,11 @@ fn a_log_keeps_compare_and_set_and_transactions_linearizable() {
     let plain = run_builtin("linearizable");
     let transactions = run_builtin("transactions");
     assert_eq!([verdict(&plain), verdict(&transactions)], [Yes, Yes]);
-    assert!(["true", "false"].iter().all(|answer| answers(&plain, "cas").iter().any(|actual| actual == answer)));
+    assert!(
+        ["true", "false"]
+            .iter()
+            .all(|answer| answers(&plain, "cas").iter().any(|actual| actual == answer))
+    );
     assert_eq!(marks(&transactions, "leads").len(), 2);
 }
 
@@ -72,10 +76,16 @@ fn a_sloppy_quorum_reads_stale_until_the_hints_are_handed_over() {
 fn two_clients_write_under_a_lock_unless_the_resource_checks_tokens() {
     let unfenced = run_builtin("lock-without-fencing");
     let fenced = run_builtin("lock-with-fencing");
-    assert_eq!(marks(&unfenced, "takes"), ["resource takes token 3 of B", "resource takes the old token 2 of A"]);
+    assert_eq!(
+        marks(&unfenced, "takes"),
+        ["resource takes token 3 of B", "resource takes the old token 2 of A"]
+    );
     assert_eq!(verdict(&unfenced), No);
     assert_eq!(&unfenced.broken, &None);
-    assert_eq!(marks(&fenced, " of ")[1..], ["resource takes token 3 of B", "resource refuses token 2 of A"]);
+    assert_eq!(
+        marks(&fenced, " of ")[1..],
+        ["resource takes token 3 of B", "resource refuses token 2 of A"]
+    );
     assert_eq!(verdict(&fenced), Yes);
     assert_eq!(answers(&fenced, "write"), vec!["nil".to_owned(), "?".to_owned()]);
 }
@@ -107,7 +117,8 @@ fn the_permit_of_a_crashed_client_passes_on() {
 
 #[test]
 fn all_arrive_at_a_barrier_before_any_passes() {
-    let initials: String = marks(&run_builtin("barrier"), "barrier").iter().map(|mark| &mark[2..3]).collect();
+    let initials: String =
+        marks(&run_builtin("barrier"), "barrier").iter().map(|mark| &mark[2..3]).collect();
     assert_eq!(initials, "aaapppaaappp");
 }
 
@@ -124,7 +135,11 @@ fn a_queue_gives_each_item_once() {
 fn a_paused_watcher_skips_versions_and_ends_with_the_last() {
     let run = run_builtin("configuration");
     let versions = |client| {
-        marks(&run, "version").iter().filter(|mark| mark.starts_with(client)).map(|mark| &mark[15..]).collect()
+        marks(&run, "version")
+            .iter()
+            .filter(|mark| mark.starts_with(client))
+            .map(|mark| &mark[15..])
+            .collect()
     };
     assert_eq!(verdict(&run), Yes);
     assert_eq!(['B', 'C'].map::<_, String>(versions), ["1234", "14"].map(String::from));
@@ -138,9 +153,8 @@ fn recordings_repeat_and_are_in_the_order_of_time() {
         assert!(run.marks.is_sorted_by_key(|mark| mark.at), "{name}");
         assert!(run.messages.is_sorted_by_key(|message| message.sent), "{name}");
         assert!(
-            run.messages
-                .iter()
-                .all(|message| message.arrived.is_none_or(|at| at > message.sent) && message.to < run.lanes.len())
+            run.messages.iter().all(|message| message.arrived.is_none_or(|at| at > message.sent)
+                && message.to < run.lanes.len())
         );
         assert!(run.messages.iter().all(|message| message.label != "KeepAlive"), "{name}");
     }
@@ -150,7 +164,10 @@ fn recordings_repeat_and_are_in_the_order_of_time() {
 fn each_builtin_is_drawn_with_the_expected_verdict() {
     let violating = BUILTINS.iter().map(|builtin| builtin.0).filter(|name| {
         let judged = Judged::new(run_builtin(name), None).unwrap();
-        assert!(judged.draw(&Options { view: judged.views()[0], ..Options::default() }).stops.len() > 3, "{name}");
+        assert!(
+            judged.draw(&Options { view: judged.views()[0], ..Options::default() }).stops.len() > 3,
+            "{name}"
+        );
         judged.caption(Language::En).holds == Some(false)
     });
     let expected = "last-writer-wins sloppy-quorum busy-register lock-without-fencing lock-released-by-another election-two-leaders";

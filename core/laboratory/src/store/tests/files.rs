@@ -6,10 +6,15 @@ use super::{BUILTINS, Store, builtin, from_text, store, summary_contains};
 fn store_round_trips_and_omits_defaults() {
     for (name, ..) in BUILTINS {
         let store = builtin(name).store;
-        assert_eq!(from_text::<Store>(&serde_json::to_string(&store).unwrap()).unwrap(), store, "{name}");
+        assert_eq!(
+            from_text::<Store>(&serde_json::to_string(&store).unwrap()).unwrap(),
+            store,
+            "{name}"
+        );
     }
-    let explicit_defaults =
-        store("{until: 10s, consistency: linearizable, clients: {count: 3, timeout: 500ms}, script: []}");
+    let explicit_defaults = store(
+        "{until: 10s, consistency: linearizable, clients: {count: 3, timeout: 500ms}, script: []}",
+    );
     assert_eq!(serde_json::to_string(&explicit_defaults).unwrap(), "{}");
 }
 
@@ -28,12 +33,18 @@ fn invalid_value_is_reported_with_its_path() {
         ("quorum: {n: 3, r: 2, w: 2, sloppy: true}", "quorum.sloppy:"),
         ("quorum: {n: 3, r: 2, w: 2, ahead: {Z: 1s}}", "quorum.ahead: expected one of A, B, C"),
         ("{quorum: {n: 1, r: 1, w: 1}, control: raft}", "quorum: expected either"),
-        ("{quorum: {n: 1, r: 1, w: 1}, clients: {mix: {cas: 1}}}", "quorum: expected only reads and writes"),
+        (
+            "{quorum: {n: 1, r: 1, w: 1}, clients: {mix: {cas: 1}}}",
+            "quorum: expected only reads and writes",
+        ),
         ("{quorum: {n: 1, r: 1, w: 1}, recipe: {kind: lock}}", "recipe: expected control"),
         ("{consistency: causal, clients: {mix: {cas: 1}}}", "promise: expected linearizable"),
         ("recipe: {kind: queue, rounds: 0}", "recipe.rounds:"),
         ("script: [{at: 1s}]", "script[0]: expected one operation or one fault"),
-        ("script: [{at: 1s, client: A, write: {x: 1, y: 2}}]", "script[0]: expected one operation or one fault"),
+        (
+            "script: [{at: 1s, client: A, write: {x: 1, y: 2}}]",
+            "script[0]: expected one operation or one fault",
+        ),
         ("script: [{at: 11s, crash: n1}]", "script[0].at:"),
         (
             "script: [{at: 1s, crash: leadr}]",
@@ -43,7 +54,10 @@ fn invalid_value_is_reported_with_its_path() {
         ("script: [{at: 1s, client: A, read: x, via: n2}]", "script[0].via:"),
         ("script: [{at: 1s, client: A, read: <b>}]", "script[0]: expected a key"),
         ("script: [{at: 1s, client: A, transaction: {}}]", "script[0].transaction:"),
-        ("script: [{at: 1s, client: A, write: {x: 1}}, {at: 2s, client: B, write: {x: 1}}]", "script[1]: x = 1"),
+        (
+            "script: [{at: 1s, client: A, write: {x: 1}}, {at: 2s, client: B, write: {x: 1}}]",
+            "script[1]: x = 1",
+        ),
         ("script: [{at: 1s, partition: [[A], [A]]}]", "script[0].partition:"),
     ] {
         let store: Store = from_text(text).unwrap();
@@ -59,7 +73,8 @@ fn invalid_value_is_reported_with_its_path() {
 fn a_run_that_would_not_end_is_cut_off() {
     let ticking = "{until: 600s, consistency: bounded_staleness, staleness: 1ms, script: [{at: 600s, heal: all}]}";
     assert!(summary_contains(&store(ticking).run(1), "cut off"));
-    let waiting = store("{until: 2s, recipe: {kind: barrier}, script: [{at: 0s, crash: C}]}").run(1);
+    let waiting =
+        store("{until: 2s, recipe: {kind: barrier}, script: [{at: 0s, crash: C}]}").run(1);
     assert!(summary_contains(&waiting, "The time was over"));
     assert!(summary_contains(&waiting, "barrier: 0"));
 }

@@ -6,7 +6,8 @@ use crate::store::condition::Condition;
 use std::ops::Range;
 use switchyard_history::Holds;
 
-const PROTOCOLS: [&str; 7] = ["none", "raft", "paxos", "multi_paxos", "zab", "{vr: {disk: true}}", "primary_backup"];
+const PROTOCOLS: [&str; 7] =
+    ["none", "raft", "paxos", "multi_paxos", "zab", "{vr: {disk: true}}", "primary_backup"];
 
 fn store_with_protocol(control: &str, rest: &str) -> Store {
     store(&format!("{{control: {control}, {rest}}}"))
@@ -14,8 +15,9 @@ fn store_with_protocol(control: &str, rest: &str) -> Store {
 
 fn assert_guarantee_holds(store: &Store, seeds: Range<u64>) {
     for seed in seeds {
-        let counterexample =
-            store.counterexample(seed, Condition::Guarantee).map(|store| serde_json::to_string(&store).unwrap());
+        let counterexample = store
+            .counterexample(seed, Condition::Guarantee)
+            .map(|store| serde_json::to_string(&store).unwrap());
         assert_eq!(counterexample, None, "seed {seed}");
     }
 }
@@ -24,8 +26,10 @@ fn assert_guarantee_holds(store: &Store, seeds: Range<u64>) {
 fn each_level_holds_under_faults_on_every_protocol() {
     for (control, protocol_index) in PROTOCOLS.into_iter().zip(0..) {
         for (consistency, level_index) in Level::ALL.into_iter().zip(0..) {
-            let base =
-                store_with_protocol(control, "clients: {operations: 20, keys: {count: 2, skew: 1}, timeout: 200ms}");
+            let base = store_with_protocol(
+                control,
+                "clients: {operations: 20, keys: {count: 2, skew: 1}, timeout: 200ms}",
+            );
             let first_seed = (protocol_index * 10 + level_index) * 1_000;
             assert_guarantee_holds(&Store { consistency, ..base }, first_seed..first_seed + 3);
         }
@@ -37,8 +41,10 @@ fn compare_and_set_and_transactions_survive_slow_disks_and_snapshots() {
     for control in ["raft", "paxos", "multi_paxos", "zab", "primary_backup"] {
         for mix in ["{read: 1, cas: 2}", "{read: 1, write: 1, cas: 1, transaction: 2}"] {
             let control = format!("{{{control}: {{sync: 2ms, snapshot_entries: 4}}}}");
-            let store =
-                store_with_protocol(&control, &format!("clients: {{operations: 20, keys: {{count: 2}}, mix: {mix}}}"));
+            let store = store_with_protocol(
+                &control,
+                &format!("clients: {{operations: 20, keys: {{count: 2}}, mix: {mix}}}"),
+            );
             assert_guarantee_holds(&store, 0..4);
             let run = store.run(1);
             assert!(verdict(&run) == Holds::Yes, "{control}");
@@ -50,9 +56,12 @@ fn compare_and_set_and_transactions_survive_slow_disks_and_snapshots() {
 #[test]
 fn each_weaker_model_is_caught_breaking_linearizability() {
     for consistency in Level::ALL.into_iter().skip(1) {
-        let store = Store { consistency, ..store_with_protocol("raft", "clients: {operations: 15}") };
+        let store =
+            Store { consistency, ..store_with_protocol("raft", "clients: {operations: 15}") };
         assert!(
-            (0..20).any(|seed| store.counterexample(seed, Condition::Not(Level::Linearizable)).is_some()),
+            (0..20).any(|seed| store
+                .counterexample(seed, Condition::Not(Level::Linearizable))
+                .is_some()),
             "{consistency:?}"
         );
     }
@@ -60,11 +69,15 @@ fn each_weaker_model_is_caught_breaking_linearizability() {
 
 #[test]
 fn weak_quorums_violate_every_level_but_monotonic_writes() {
-    let weak_store =
-        store("{quorum: {n: 3, r: 1, w: 1, ahead: {A: 50ms}}, clients: {operations: 30}, staleness: 20ms}");
+    let weak_store = store(
+        "{quorum: {n: 3, r: 1, w: 1, ahead: {A: 50ms}}, clients: {operations: 30}, staleness: 20ms}",
+    );
     // Only a read of several keys, or a store that reorders one client's writes, could break monotonic writes.
     for level in Level::ALL.into_iter().filter(|level| *level != Level::MonotonicWrites) {
-        assert!((0..200).any(|seed| weak_store.counterexample(seed, Condition::Not(level)).is_some()), "{level:?}");
+        assert!(
+            (0..200).any(|seed| weak_store.counterexample(seed, Condition::Not(level)).is_some()),
+            "{level:?}"
+        );
     }
 }
 
@@ -77,7 +90,9 @@ fn each_read_can_choose_its_consistency() {
         {at: 120ms, client: A, read: x, via: n3, consistency: read_your_writes},
         {at: 130ms, client: B, read: x, via: n3, consistency: sequential},
         {at: 130ms, client: B, read: x}]";
-    let run = store_with_protocol("raft", &format!("network: {{latency: {{fixed: 1ms}}}}, {script}")).run(1);
+    let run =
+        store_with_protocol("raft", &format!("network: {{latency: {{fixed: 1ms}}}}, {script}"))
+            .run(1);
     assert_eq!(answers(&run, "read"), ["0", "1", "0", "1"]);
 }
 
@@ -96,13 +111,17 @@ fn read_repair_mends_a_replica_that_missed_a_write() {
 
 #[test]
 fn a_session_guarantee_is_judged_in_the_order_of_the_store() {
-    let script =
-        "[{at: 0s, client: A, write: {x: 1}}, {at: 20ms, client: B, read: x}, {at: 40ms, client: B, write: {x: 2}}]";
+    let script = "[{at: 0s, client: A, write: {x: 1}}, {at: 20ms, client: B, read: x}, {at: 40ms, client: B, write: {x: 2}}]";
     let quorum = "{n: 1, r: 1, w: 1, ahead: {A: 1s}}";
-    let run = store(&format!("{{quorum: {quorum}, promise: writes_follow_reads, script: {script}}}")).run(1);
+    let run =
+        store(&format!("{{quorum: {quorum}, promise: writes_follow_reads, script: {script}}}"))
+            .run(1);
     assert_eq!(answers(&run, "read"), vec!["1".to_owned()]);
     assert_eq!(verdict(&run), Holds::Yes);
-    assert_eq!(run.broken.unwrap().text.en, "In the store's own order of writes, writes follow reads is broken.");
+    assert_eq!(
+        run.broken.unwrap().text.en,
+        "In the store's own order of writes, writes follow reads is broken."
+    );
 }
 
 #[test]
@@ -121,9 +140,14 @@ fn each_recipe_is_safe_under_faults_on_etcd_and_zookeeper() {
     let mut controls = PROTOCOLS.into_iter().cycle();
     for kind in ["lock", "election", "semaphore", "barrier", "queue", "configuration"] {
         for (style, control) in ["etcd", "zookeeper"].into_iter().zip(&mut controls) {
-            let recipe = format!("recipe: {{kind: {kind}, style: {style}, rounds: 2, ttl: 200ms, hold: 50ms}}");
+            let recipe = format!(
+                "recipe: {{kind: {kind}, style: {style}, rounds: 2, ttl: 200ms, hold: 50ms}}"
+            );
             assert_guarantee_holds(
-                &store_with_protocol(control, &format!("until: 3s, clients: {{count: 4, timeout: 200ms}}, {recipe}")),
+                &store_with_protocol(
+                    control,
+                    &format!("until: 3s, clients: {{count: 4, timeout: 200ms}}, {recipe}"),
+                ),
                 0..4,
             );
         }
@@ -148,7 +172,12 @@ fn watches_wake_clients_long_before_the_next_poll() {
 #[test]
 fn a_late_write_passes_the_fence_until_the_new_holder_has_written() {
     let script = "script: [{at: 0s, pause: B}, {at: 100ms, resume: B}, {at: 200ms, pause: A}, {at: 700ms, resume: A}]";
-    let run = store(&format!("{{clients: {{count: 2}}, recipe: {{ttl: 300ms, hold: 500ms}}, {script}}}")).run(1);
-    assert_eq!(marks(&run, "token")[1..3], ["B gets the lock with token 3", "resource takes token 2 of A"]);
+    let run =
+        store(&format!("{{clients: {{count: 2}}, recipe: {{ttl: 300ms, hold: 500ms}}, {script}}}"))
+            .run(1);
+    assert_eq!(
+        marks(&run, "token")[1..3],
+        ["B gets the lock with token 3", "resource takes token 2 of A"]
+    );
     assert_eq!(verdict(&run), Holds::Yes);
 }

@@ -10,14 +10,18 @@ fn the_hunter_shrinks_dynamo_to_a_write_and_two_reads() {
     let counterexample = hunt(&dynamo, "not linearizable", 0..500).unwrap();
     let shrunk: Store = from_text(&serde_json::to_string(&counterexample.store).unwrap()).unwrap();
     let run = shrunk.run(counterexample.seed);
-    let mut names: Vec<_> = run.history.as_ref().unwrap().operations.iter().map(|operation| operation.name).collect();
+    let mut names: Vec<_> =
+        run.history.as_ref().unwrap().operations.iter().map(|operation| operation.name).collect();
     names.sort_unstable();
     assert_eq!(counterexample.steps, 3);
     assert_eq!(names, vec!["read", "read", "write"]);
     assert_eq!(verdict(&run), Holds::No);
     assert!(counterexample.steps_before >= 18);
     assert!(counterexample.storyboard.last().unwrap().en == "Result: not linearizable.");
-    assert_eq!(hunt(&dynamo, "不满足线性一致性", counterexample.found_at..500).unwrap(), counterexample);
+    assert_eq!(
+        hunt(&dynamo, "不满足线性一致性", counterexample.found_at..500).unwrap(),
+        counterexample
+    );
 }
 
 #[test]
@@ -34,10 +38,13 @@ fn the_hunter_finds_the_faults_that_break_careless_recipes() {
         ("kind: semaphore, style: zookeeper, hold: 400ms, step_down: false", "too many holders"),
     ] {
         let store = store(&format!("recipe: {{{recipe}, ttl: 200ms}}"));
-        let counterexample = hunt(&store, condition, 0..300).unwrap_or_else(|| panic!("{condition}"));
+        let counterexample =
+            hunt(&store, condition, 0..300).unwrap_or_else(|| panic!("{condition}"));
         assert!(counterexample.store.script.len() <= 2, "{condition}");
         assert_eq!(
-            hunt(&counterexample.store, condition, counterexample.seed..counterexample.seed + 1).unwrap().steps_before,
+            hunt(&counterexample.store, condition, counterexample.seed..counterexample.seed + 1)
+                .unwrap()
+                .steps_before,
             counterexample.steps
         );
     }
@@ -46,7 +53,8 @@ fn the_hunter_finds_the_faults_that_break_careless_recipes() {
 #[test]
 fn releasing_anothers_lock_is_found_from_the_defaults_in_both_styles() {
     for style in ["etcd", "zookeeper"] {
-        let store_with = |mistake: &str| store(&format!("recipe: {{style: {style}, mistake: {mistake}}}"));
+        let store_with =
+            |mistake: &str| store(&format!("recipe: {{style: {style}, mistake: {mistake}}}"));
         let found = hunt(&store_with("release_any"), "", 0..5_000).unwrap();
         assert!(found.storyboard.last().unwrap().en.ends_with("release_any."), "{found:?}");
         let mut shrunk: Store = from_text(&serde_json::to_string(&found.store).unwrap()).unwrap();
@@ -80,7 +88,12 @@ fn a_hunt_can_be_cancelled_and_names_the_nearest_condition() {
     assert_eq!(last, 5);
     let error = store.hunt("not linearisable", 0..1, &mut |_| true).unwrap_err();
     assert!(error.ends_with("(did you mean \"not linearizable\"?)"), "{error}");
-    assert!(store.conditions().iter().all(|condition| store.hunt(&condition.en, 0..0, &mut |_| true).is_ok()));
+    assert!(
+        store
+            .conditions()
+            .iter()
+            .all(|condition| store.hunt(&condition.en, 0..0, &mut |_| true).is_ok())
+    );
 }
 
 #[test]

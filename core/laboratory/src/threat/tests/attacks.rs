@@ -14,11 +14,21 @@ fn violates(threat: &Threat, seed: u64, guarantee: Guarantee) -> bool {
 
 fn attack_outcomes(threat: &Threat) -> Vec<AttackOutcome> {
     threat.check().expect("it is valid");
-    Sim::run(threat, 1).attacker_state.attack_steps.iter().map(|attack_step| attack_step.outcome).collect()
+    Sim::run(threat, 1)
+        .attacker_state
+        .attack_steps
+        .iter()
+        .map(|attack_step| attack_step.outcome)
+        .collect()
 }
 
 /// Asserts that the built-in `name` violates `guarantee`, that enabling `defence` prevents this, and that the last attack then ends with `outcome`.
-fn assert_defence_works(name: &str, guarantee: Guarantee, defence: Defence, outcome: Option<AttackOutcome>) {
+fn assert_defence_works(
+    name: &str,
+    guarantee: Guarantee,
+    defence: Defence,
+    outcome: Option<AttackOutcome>,
+) {
     let unguarded = builtin(name);
     let guarded = builtin(name).with_toggled(defence);
     assert!(!unguarded.has_defence(defence));
@@ -57,25 +67,46 @@ fn a_forged_heartbeat_fails_on_certificates() {
         Defence::Certificates,
         refused(Refusal::NoCertificate),
     );
-    let workers = |threat: Threat| threat.run(1).spans.iter().map(|span| span.lane).collect::<Vec<_>>();
+    let workers =
+        |threat: Threat| threat.run(1).spans.iter().map(|span| span.lane).collect::<Vec<_>>();
     assert_eq!(workers(builtin("forged-heartbeat")), [2]);
     assert_eq!(workers(builtin("forged-heartbeat").with_toggled(Defence::Certificates)), [2, 3]);
 }
 
 #[test]
 fn an_impersonated_client_fails_on_tokens() {
-    assert_defence_works("impersonated-client", Guarantee::Authenticity, Defence::Tokens, refused(Refusal::NoToken));
+    assert_defence_works(
+        "impersonated-client",
+        Guarantee::Authenticity,
+        Defence::Tokens,
+        refused(Refusal::NoToken),
+    );
 }
 
 #[test]
 fn eavesdropping_fails_on_encryption() {
-    assert_defence_works("eavesdropped-token", Guarantee::Authenticity, Defence::Encryption, refused(Refusal::NoToken));
-    assert_defence_works("curious-neighbour", Guarantee::Confidentiality, Defence::Encryption, None);
+    assert_defence_works(
+        "eavesdropped-token",
+        Guarantee::Authenticity,
+        Defence::Encryption,
+        refused(Refusal::NoToken),
+    );
+    assert_defence_works(
+        "curious-neighbour",
+        Guarantee::Confidentiality,
+        Defence::Encryption,
+        None,
+    );
 }
 
 #[test]
 fn a_stolen_token_drains_nothing_beyond_its_role() {
-    assert_defence_works("stolen-token", Guarantee::Availability, Defence::Roles, refused(Refusal::Role));
+    assert_defence_works(
+        "stolen-token",
+        Guarantee::Availability,
+        Defence::Roles,
+        refused(Refusal::Role),
+    );
     let mut operator = builtin("stolen-token").with_toggled(Defence::Roles);
     operator.clients[0].role = Role::Operator;
     assert!(violates(&operator, 1, Guarantee::Availability));
@@ -83,24 +114,38 @@ fn a_stolen_token_drains_nothing_beyond_its_role() {
 
 #[test]
 fn a_flood_fails_on_quotas() {
-    assert_defence_works("stolen-token-flood", Guarantee::Availability, Defence::Quotas, refused(Refusal::Quota));
+    assert_defence_works(
+        "stolen-token-flood",
+        Guarantee::Availability,
+        Defence::Quotas,
+        refused(Refusal::Quota),
+    );
 }
 
 #[test]
 fn a_stolen_token_expires() {
     let threat = Threat { token_lifetime: Duration::from_millis(150), ..builtin("stolen-token") };
-    assert_eq!(attack_outcomes(&threat), [AttackOutcome::Succeeded, AttackOutcome::Refused(Refusal::TokenExpired)]);
+    assert_eq!(
+        attack_outcomes(&threat),
+        [AttackOutcome::Succeeded, AttackOutcome::Refused(Refusal::TokenExpired)]
+    );
     assert!(!violates(&threat, 1, Guarantee::Availability));
 }
 
 #[test]
 fn a_stolen_key_serves_until_its_certificate_expires() {
-    let mut threat = builtin("forged-heartbeat").with_toggled(Defence::Certificates).with_toggled(Defence::Rotation);
+    let mut threat = builtin("forged-heartbeat")
+        .with_toggled(Defence::Certificates)
+        .with_toggled(Defence::Rotation);
     threat.attacker.stolen_keys = vec!["w1".to_owned()];
     threat.certificate_lifetime = Duration::from_millis(600);
     assert_eq!(
         attack_outcomes(&threat),
-        [AttackOutcome::Succeeded, AttackOutcome::Succeeded, AttackOutcome::Refused(Refusal::CertificateExpired)]
+        [
+            AttackOutcome::Succeeded,
+            AttackOutcome::Succeeded,
+            AttackOutcome::Refused(Refusal::CertificateExpired)
+        ]
     );
 }
 
@@ -135,7 +180,12 @@ fn an_edit_of_the_audit_log_shows_in_a_hash_chain() {
         Defence::AuditChain,
         Some(AttackOutcome::Succeeded),
     );
-    assert_eq!(Sim::run(&builtin("edited-audit-log").with_toggled(Defence::AuditChain), 1).checker.failed_audits, [1]);
+    assert_eq!(
+        Sim::run(&builtin("edited-audit-log").with_toggled(Defence::AuditChain), 1)
+            .checker
+            .failed_audits,
+        [1]
+    );
 }
 
 #[test]
@@ -150,11 +200,17 @@ fn a_captured_voter_makes_two_leaders_under_every_defence_and_an_outsider_does_n
     let mut outside = captured.clone();
     outside.attacker.captured.clear();
     outside.attacker.links =
-        parsed("attacker: {links: [{between: [all, all], can: [read, drop, forge]}]}").attacker.links;
+        parsed("attacker: {links: [{between: [all, all], can: [read, drop, forge]}]}")
+            .attacker
+            .links;
     let unguarded = Threat { defences: [].into(), ..outside.clone() };
     for seed in 0..10 {
         assert_eq!(
-            [&captured, &outside, &unguarded].map(|threat| violates(threat, seed, Guarantee::ElectionSafety)),
+            [&captured, &outside, &unguarded].map(|threat| violates(
+                threat,
+                seed,
+                Guarantee::ElectionSafety
+            )),
             [true, false, true]
         );
     }
@@ -179,9 +235,11 @@ fn a_captured_worker_gives_away_only_its_own_tasks() {
 
 #[test]
 fn an_attempt_needs_its_power() {
-    for (name, power) in
-        [("replayed-submit", Power::Replay), ("eavesdropped-token", Power::Forge), ("altered-command", Power::Drop)]
-    {
+    for (name, power) in [
+        ("replayed-submit", Power::Replay),
+        ("eavesdropped-token", Power::Forge),
+        ("altered-command", Power::Drop),
+    ] {
         let mut threat = builtin(name);
         threat.attacker.links[0].can.retain(|granted| *granted != power);
         assert_eq!(attack_outcomes(&threat), [AttackOutcome::NotCapable], "{name}");
@@ -200,7 +258,12 @@ fn only_certificate_expiry_causes_a_violation_without_an_attacker() {
 fn a_handshake_delays_a_message_by_one_round_trip() {
     let plain = builtin("altered-command");
     let sent = |threat: &Threat, label| {
-        Sim::run(threat, 1).recording.messages.into_iter().find(|message| message.label == label).expect("it is sent")
+        Sim::run(threat, 1)
+            .recording
+            .messages
+            .into_iter()
+            .find(|message| message.label == label)
+            .expect("it is sent")
     };
     let encrypted = plain.with_toggled(Defence::Encryption);
     let before = sent(&plain, "Drain w1").sent;
@@ -211,7 +274,8 @@ fn a_handshake_delays_a_message_by_one_round_trip() {
 
 #[test]
 fn report_lists_knowledge_attacks_and_the_effect_of_each_defence() {
-    let facts: Vec<_> = builtin("eavesdropped-token").run(1).facts.into_iter().map(|fact| fact.en).collect();
+    let facts: Vec<_> =
+        builtin("eavesdropped-token").run(1).facts.into_iter().map(|fact| fact.en).collect();
     let expected = [
         "The attacker knows: the token of A.",
         "Of the cluster's messages it reads 1 and drops 0.",

@@ -23,7 +23,9 @@ impl Fixpoint {
                 Term::Pair(first, second) | Term::Encrypted(first, second) => {
                     worklist.extend([first, second].map(|part| (**part).clone()))
                 }
-                Term::Signed(_, content) | Term::Hash(content) => worklist.push((**content).clone()),
+                Term::Signed(_, content) | Term::Hash(content) => {
+                    worklist.push((**content).clone())
+                }
                 _ => {}
             }
             derivable.insert(term, false);
@@ -46,7 +48,9 @@ impl Fixpoint {
                 (Term::Pair(first, second), true) => found.extend([&**first, &**second]),
                 (Term::Signed(_, content), true) => found.push(content),
                 (Term::Encrypted(key, plaintext), true) => match **key {
-                    Term::PublicKey(pair) if self.has(&Term::PrivateKey(pair)) => found.push(plaintext),
+                    Term::PublicKey(pair) if self.has(&Term::PrivateKey(pair)) => {
+                        found.push(plaintext)
+                    }
                     Term::PublicKey(_) => {}
                     _ => found.extend(self.has(key).then_some(&**plaintext)),
                 },
@@ -55,13 +59,19 @@ impl Fixpoint {
                     found.extend((self.has(a) && self.has(b)).then_some(term))
                 }
                 (Term::Signed(key, content), false) => {
-                    found.extend((self.has(&Term::PrivateKey(*key)) && self.has(content)).then_some(term));
+                    found.extend(
+                        (self.has(&Term::PrivateKey(*key)) && self.has(content)).then_some(term),
+                    );
                 }
                 (Term::Hash(content), false) => found.extend(self.has(content).then_some(term)),
                 (_, false) => found.push(term),
             }
         }
-        let new: Vec<_> = found.into_iter().filter(|term| !self.has(term)).map(|term| (term.clone(), true)).collect();
+        let new: Vec<_> = found
+            .into_iter()
+            .filter(|term| !self.has(term))
+            .map(|term| (term.clone(), true))
+            .collect();
         let grows = !new.is_empty();
         self.0.extend(new);
         grows
@@ -123,7 +133,10 @@ fn random_threat(seed: u64) -> Threat {
         pick(rng, &["n1", "w1", "w2"]),
         attempts.join(", ")
     );
-    Threat { defences: Defence::ALL.into_iter().filter(|_| rng.below(3) > 0).collect(), ..parsed(&text) }
+    Threat {
+        defences: Defence::ALL.into_iter().filter(|_| rng.below(3) > 0).collect(),
+        ..parsed(&text)
+    }
 }
 
 #[test]
@@ -131,7 +144,8 @@ fn the_closure_equals_a_naive_fixpoint() {
     let mut verdict_counts = [0; 2];
     for seed in 0..500 {
         let rng = &mut Rng::stream(seed, "terms");
-        let [seen, queries] = [6, 4].map(|count| (0..count).map(|_| random_term(rng, 3)).collect::<Vec<_>>());
+        let [seen, queries] =
+            [6, 4].map(|count| (0..count).map(|_| random_term(rng, 3)).collect::<Vec<_>>());
         let mut knowledge = Knowledge::default();
         seen.iter().for_each(|term| _ = knowledge.learn(term.clone()));
         for (term, is_derivable) in Fixpoint::new(&seen, &queries).0 {
@@ -155,9 +169,16 @@ fn attacker_learns_and_sends_only_derivable_terms() {
         assert!(intruder.knowledge.terms().iter().all(|term| fixpoint.has(term)), "seed {seed}");
         assert!(!fixpoint.has(&Term::PrivateKey(Key::Authority)));
         let leaked = fixpoint.has(&Term::Nonce(Nonce::Input { client: 0, serial: 1 }));
-        assert_eq!(leaked, sim.checker.violations.contains_key(&Guarantee::Confidentiality), "seed {seed}");
+        assert_eq!(
+            leaked,
+            sim.checker.violations.contains_key(&Guarantee::Confidentiality),
+            "seed {seed}"
+        );
         if let Some((seen, term)) = intruder.sent_terms.first() {
-            assert!(Fixpoint::new(&intruder.seen_terms[..*seen], std::slice::from_ref(term)).has(term), "seed {seed}");
+            assert!(
+                Fixpoint::new(&intruder.seen_terms[..*seen], std::slice::from_ref(term)).has(term),
+                "seed {seed}"
+            );
             sent += 1;
         }
         leaks += u32::from(leaked);

@@ -21,7 +21,11 @@ fn every_builtin_is_short_deterministic_and_round_trips() {
 #[test]
 fn defaults_are_left_out_and_unknown_fields_refused() {
     assert_eq!(serde_json::to_string(&Threat::default()).expect("it is written"), "{}");
-    for text in ["worker: 2", "attacker: {link: []}", "script: [{at: 0s, who: A, does: {submit: {work: 1s, x: 1}}}]"] {
+    for text in [
+        "worker: 2",
+        "attacker: {link: []}",
+        "script: [{at: 0s, who: A, does: {submit: {work: 1s, x: 1}}}]",
+    ] {
         assert!(from_text::<Threat>(text).is_err(), "{text}");
     }
 }
@@ -31,10 +35,19 @@ fn validation_error_includes_the_field_path() {
     for (text, expected) in [
         ("workers: 0", "threat.workers: expected 1 to 4, not 0"),
         ("until: 6s", "threat.until: expected 1ms to 3s, not 6s"),
-        ("clients: [{name: n1}]", "threat.clients.0.name: expected a name of its own, but `n1` is taken"),
+        (
+            "clients: [{name: n1}]",
+            "threat.clients.0.name: expected a name of its own, but `n1` is taken",
+        ),
         ("clients: [{name: '<b>'}]", "threat.clients.0.name: expected 1 to 12 letters or digits"),
-        ("script: [{at: 0s, who: w1, does: campaign}]", "threat.script.0.who: expected one of n1, not `w1`"),
-        ("attacker: {stolen_tokens: [A]}", "threat.attacker.stolen_tokens.0: expected a name from `clients`, not `A`"),
+        (
+            "script: [{at: 0s, who: w1, does: campaign}]",
+            "threat.script.0.who: expected one of n1, not `w1`",
+        ),
+        (
+            "attacker: {stolen_tokens: [A]}",
+            "threat.attacker.stolen_tokens.0: expected a name from `clients`, not `A`",
+        ),
         (
             "attacker: {links: [{between: [all, w2], can: [read]}]}",
             "threat.attacker.links.0.between.1: expected one of n1, w1, not `w2`",
@@ -48,15 +61,22 @@ fn validation_error_includes_the_field_path() {
             "threat.attacker.script.1: expected at most 32 attempts in all",
         ),
     ] {
-        assert_eq!(parsed(text).check().map_err(|problem| problem.to_string()), Err(expected.to_owned()));
+        assert_eq!(
+            parsed(text).check().map_err(|problem| problem.to_string()),
+            Err(expected.to_owned())
+        );
         assert!(parsed(text).run(1).lanes.is_empty());
     }
 }
 
 #[test]
 fn the_largest_scenario_runs_to_its_end_within_the_bound_on_events() {
-    let submit =
-        |index| format!("{{at: {}ms, who: A, does: {{submit: {{work: 1ms, secret: true}}}}}}", 150 + index * 9);
+    let submit = |index| {
+        format!(
+            "{{at: {}ms, who: A, does: {{submit: {{work: 1ms, secret: true}}}}}}",
+            150 + index * 9
+        )
+    };
     let text = format!(
         "{{until: 3s, latency: 25ms, control_nodes: 5, workers: 4, quota: 255, clients: [{{name: A}}], script: [{}],
           attacker: {{captured: [n1, n2, n3, n4, n5], stolen_keys: [A],

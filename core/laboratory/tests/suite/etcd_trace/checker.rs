@@ -67,7 +67,11 @@ impl Server {
         let message = Message::deserialize(&event["msg"]).ok();
         match event["name"].as_str()? {
             "InitState" => {
-                *self = Self { state: self.durable.clone(), durable: self.durable.clone(), ..Self::default() }
+                *self = Self {
+                    state: self.durable.clone(),
+                    durable: self.durable.clone(),
+                    ..Self::default()
+                }
             }
             "Ready" => {
                 self.durable = self.state.clone();
@@ -93,8 +97,9 @@ impl Server {
                 return require(self.role == Role::Leader);
             }
             "Commit" if self.role == Role::Leader => {
-                let has_quorum =
-                    |index: &usize| self.matched.values().filter(|matched| *matched >= index).count() >= quorum;
+                let has_quorum = |index: &usize| {
+                    self.matched.values().filter(|matched| *matched >= index).count() >= quorum
+                };
                 self.state.commit = (1..=self.state.log.len()).rfind(has_quorum)?;
                 require(self.term_at(self.state.commit)? == self.state.term)?;
             }
@@ -112,7 +117,10 @@ impl Server {
 
     fn check_state(&self, event: &Value) -> Option<()> {
         let State { term, vote, log, commit } = &self.state;
-        require(event["state"] == json!({"term": term, "vote": vote.as_deref().unwrap_or("0"), "commit": commit}))?;
+        require(
+            event["state"]
+                == json!({"term": term, "vote": vote.as_deref().unwrap_or("0"), "commit": commit}),
+        )?;
         require(event["log"] == log.len())?;
         require(event["role"] == format!("State{:?}", self.role))
     }
@@ -129,9 +137,10 @@ impl Server {
         let end = message.index + message.entries;
         require(message.term == self.state.term)?;
         match message.r#type.as_str() {
-            "MsgVote" => {
-                require(self.role == Role::Candidate && (message.log_term, message.index) == self.last_entry())?
-            }
+            "MsgVote" => require(
+                self.role == Role::Candidate
+                    && (message.log_term, message.index) == self.last_entry(),
+            )?,
             "MsgApp" => {
                 require(self.role == Role::Leader)?;
                 require(Some(&message.index) >= self.matched.get(&message.to))?;
@@ -152,8 +161,11 @@ impl Server {
             self.state.vote = None;
             self.role = Role::Follower;
         }
-        let accepted =
-            if message.term < self.state.term || message.reject { None } else { self.accept(&message, entries) };
+        let accepted = if message.term < self.state.term || message.reject {
+            None
+        } else {
+            self.accept(&message, entries)
+        };
         if !message.r#type.ends_with("Resp") {
             let response = Message {
                 r#type: message.r#type + "Resp",

@@ -6,7 +6,8 @@ use switchyard_laboratory::LabInput;
 use switchyard_world::progress::Cause;
 
 /// 1 task, which arrives at 5 s.
-const TASK: &str = "until: 1m\nnodes: [{count: 1}]\nworkload: [{class: work, tasks: [{arrival: 5s, work: 2s}]}]\n";
+const TASK: &str =
+    "until: 1m\nnodes: [{count: 1}]\nworkload: [{class: work, tasks: [{arrival: 5s, work: 2s}]}]\n";
 const TWO_DOWN: &str = "{at: 3s, crash: n1}, {at: 3s, crash: n2}";
 
 #[test]
@@ -15,24 +16,44 @@ fn expected_stall_reports_its_cause_and_no_liveness_violation() {
     let web = "services: [{name: web, replicas: 1, requests: {cpu: 1}";
     let cases = [
         (Cause::NoQuorum, 5, format!("control: raft\nscript: [{TWO_DOWN}]")),
-        (Cause::LogLost, 5, format!("control: {{vr: {{disk: false}}}}\nscript: [{TWO_DOWN}, {restarts}]")),
+        (
+            Cause::LogLost,
+            5,
+            format!("control: {{vr: {{disk: false}}}}\nscript: [{TWO_DOWN}, {restarts}]"),
+        ),
         (Cause::NoPrimary, 5, "control: primary_backup\nscript: [{at: 3s, crash: n3}]".to_owned()),
-        (Cause::DiskFull, 5, "control: raft\nscript: [{at: 3s, fill_disk: n1}, {at: 3s, fill_disk: n2}]".to_owned()),
-        (Cause::Partition, 5, "control: zab\nscript: [{at: 3s, partition: [[n1], [n2], [n3]]}]".to_owned()),
+        (
+            Cause::DiskFull,
+            5,
+            "control: raft\nscript: [{at: 3s, fill_disk: n1}, {at: 3s, fill_disk: n2}]".to_owned(),
+        ),
+        (
+            Cause::Partition,
+            5,
+            "control: zab\nscript: [{at: 3s, partition: [[n1], [n2], [n3]]}]".to_owned(),
+        ),
         (Cause::Partition, 5, "script: [{at: 3s, isolate: w1}]".to_owned()),
-        (Cause::TooSlow, 5, "control: primary_backup\nnetwork: {latency: {fixed: 100ms}}".to_owned()),
+        (
+            Cause::TooSlow,
+            5,
+            "control: primary_backup\nnetwork: {latency: {fixed: 100ms}}".to_owned(),
+        ),
         (Cause::Undetected, 6, "script: [{at: 6s, crash: w1}]".to_owned()),
         (
             Cause::NoWorker,
             5,
-            "policies: {detect: {heartbeat: 100ms, timeout: 1s}}\nscript: [{at: 1s, crash: w1}]".to_owned(),
+            "policies: {detect: {heartbeat: 100ms, timeout: 1s}}\nscript: [{at: 1s, crash: w1}]"
+                .to_owned(),
         ),
         (Cause::NoRoom, 5, format!("{web}}}]")),
     ];
     for (cause, since, extra_yaml) in cases {
-        let unfinished =
-            run(&format!("{TASK}{extra_yaml}")).progress().unfinished.unwrap_or_else(|| panic!("{extra_yaml}"));
-        let found = (unfinished.cause, unfinished.stuck, unfinished.since.0 / 1_000_000, unfinished.broken);
+        let unfinished = run(&format!("{TASK}{extra_yaml}"))
+            .progress()
+            .unfinished
+            .unwrap_or_else(|| panic!("{extra_yaml}"));
+        let found =
+            (unfinished.cause, unfinished.stuck, unfinished.since.0 / 1_000_000, unfinished.broken);
         assert_eq!(found, (cause, 1, since, false), "{extra_yaml}");
     }
 }
@@ -44,10 +65,10 @@ fn a_run_that_is_cut_off_is_not_stuck() {
             "until: 30s\nnodes: [{{count: 1}}]\nworkload: [{{arrivals: {{poisson: {{rate: {rate}}}}}, service: {{fixed: 100ms}}}}]\n{extra_yaml}"
         )
     };
-    let restarts = "until: 2m\nnodes: [{count: 1}]\nworkload: [{tasks: [{work: 20s}]}]\nnetwork: {loss: 0.4}
+    let restarts =
+        "until: 2m\nnodes: [{count: 1}]\nworkload: [{tasks: [{work: 20s}]}]\nnetwork: {loss: 0.4}
 policies: {detect: {heartbeat: 100ms, timeout: 250ms}}";
-    let isolated_worker =
-        "policies: {detect: {heartbeat: 1s, timeout: 2s}}\nscript: [{at: 1s, isolate: w1}, {at: 5.1s, heal: all}]";
+    let isolated_worker = "policies: {detect: {heartbeat: 1s, timeout: 2s}}\nscript: [{at: 1s, isolate: w1}, {at: 5.1s, heal: all}]";
     let cases = [
         (Cause::FalseAlarm, TASK.replace("1m", "5.5s") + isolated_worker),
         (Cause::InProgress, TASK.replace("1m", "6s")),
@@ -68,7 +89,9 @@ policies: {detect: {heartbeat: 100ms, timeout: 250ms}}";
 fn summary_reports_the_unfinished_count_start_time_and_cause() {
     let summary = summary_text(&format!("{TASK}control: raft\nscript: [{TWO_DOWN}]"));
     assert!(
-        summary.contains("\n1 task is unfinished, stuck since 5s: no majority of the control nodes is up.\n"),
+        summary.contains(
+            "\n1 task is unfinished, stuck since 5s: no majority of the control nodes is up.\n"
+        ),
         "{summary}"
     );
     assert!(!summary.contains("liveness violated"), "{summary}");
@@ -88,12 +111,16 @@ script: [{at: 5s, crash: follower}, {at: 6s, crash: follower}]");
 #[test]
 fn a_hunt_finds_no_stall_in_a_healthy_system() {
     let text = format!("version: 1\n{TASK}control: raft");
-    assert!(LabInput::open(&text).unwrap().hunt("no progress", 0..10, &mut |_| true).unwrap().is_none());
+    assert!(
+        LabInput::open(&text).unwrap().hunt("no progress", 0..10, &mut |_| true).unwrap().is_none()
+    );
 }
 
 #[test]
 fn a_hunt_spares_workers_that_join_or_leave() {
     let text = "version: 1\nuntil: 60s\nnodes: [{count: 2}]\nworkload: [{tasks: [{work: 1s}]}]
 script: [{at: 1s, remove_node: w1}, {at: 50s, add_node: {}}]";
-    assert!(LabInput::open(text).unwrap().hunt("no progress", 0..20, &mut |_| true).unwrap().is_none());
+    assert!(
+        LabInput::open(text).unwrap().hunt("no progress", 0..20, &mut |_| true).unwrap().is_none()
+    );
 }

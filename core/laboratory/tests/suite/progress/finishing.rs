@@ -93,7 +93,8 @@ autoscale: {services: [{service: web, class: web, max: 2, target: 50, every: 5s,
 
 #[test]
 fn task_displaced_by_a_container_moves_to_another_node() {
-    let extra_yaml = "script: [{at: 5s, scale: {service: web, replicas: 2}}, {at: 30s, add_node: {cpu: 1}}]";
+    let extra_yaml =
+        "script: [{at: 5s, scale: {service: web, replicas: 2}}, {at: 30s, add_node: {cpu: 1}}]";
     for queue in ["fcfs", "easy", "conservative", "processor_sharing"] {
         let world = run(&crowded("[{cpu: 2}]", queue, extra_yaml));
         assert_eq!(world.tally().completed, 2, "{queue}");
@@ -108,7 +109,10 @@ nodes: [{name: full, cpu: 2}, {name: free, cpu: 1}]
 services: [{name: web, replicas: 1, requests: {cpu: 2}}]
 policies: {binding: late, queue: processor_sharing}
 workload: [{arrivals: {deterministic: {every: 2s}}, service: {fixed: 1s}, limit: 4}]");
-    assert_eq!(world.view().workers.iter().map(|worker| worker.finished).collect::<Vec<_>>(), [0, 4]);
+    assert_eq!(
+        world.view().workers.iter().map(|worker| worker.finished).collect::<Vec<_>>(),
+        [0, 4]
+    );
 }
 
 #[test]
@@ -206,8 +210,11 @@ struct RuledOut(u32);
 
 impl Sink for RuledOut {
     fn emit(&mut self, event: Event, candidates: &[Candidate]) {
-        let is_out = |candidate: &Candidate| candidate.verdict == switchyard_trace::trace::Verdict::Down;
-        self.0 += u32::from(matches!(event.kind, EventKind::TaskAssigned { .. }) && candidates.iter().any(is_out));
+        let is_out =
+            |candidate: &Candidate| candidate.verdict == switchyard_trace::trace::Verdict::Down;
+        self.0 += u32::from(
+            matches!(event.kind, EventKind::TaskAssigned { .. }) && candidates.iter().any(is_out),
+        );
     }
 }
 
@@ -235,6 +242,9 @@ script: [{{at: 2s, crash: w7}}, {{at: 3s, remove_node: w70}}, {{at: 4s, restart:
         run_into(&text, &mut (&mut sinks.0, &mut sinks.1));
         fingerprints.push(sinks.0.to_string());
     }
-    assert_eq!(fingerprints, ["01946f39fefc102e", "276ea67ff2a01f01", "369544c1d1d79cb8", "22b40cef734bf3e6"]);
+    assert_eq!(
+        fingerprints,
+        ["01946f39fefc102e", "276ea67ff2a01f01", "369544c1d1d79cb8", "22b40cef734bf3e6"]
+    );
     assert!(sinks.1.0 > 0);
 }

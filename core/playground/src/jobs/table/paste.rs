@@ -34,7 +34,8 @@ pub struct PastedTable {
 impl PastedTable {
     /// Reads a text with or without a header, as [`super::pasted`] describes.
     pub fn read(text: &str, unit: TimeUnit) -> Self {
-        Self::with_header(text, &ColumnMap::default(), unit).unwrap_or_else(|_| Self::without_header(text))
+        Self::with_header(text, &ColumnMap::default(), unit)
+            .unwrap_or_else(|_| Self::without_header(text))
     }
 
     /// Reads a table whose headings are known or in `map`.
@@ -52,7 +53,8 @@ impl PastedTable {
         for (index, task) in table.tasks.iter().enumerate() {
             let mut job = Job::from_task(task);
             let mut io = additions.io_bursts(0, index).to_vec();
-            let io_times = io.iter_mut().flat_map(|burst| [&mut burst.after.0, &mut burst.length.0]);
+            let io_times =
+                io.iter_mut().flat_map(|burst| [&mut burst.after.0, &mut burst.length.0]);
             let deadline = job.deadline.as_mut().map(|deadline| &mut deadline.0);
             for time in io_times.chain([&mut job.arrival.0, &mut job.burst.0]).chain(deadline) {
                 *time = (*time as f64 / seconds + 0.5) as u64;
@@ -68,15 +70,23 @@ impl PastedTable {
     }
 
     fn without_header(text: &str) -> Self {
-        let attach = |line: &str| if line.contains(SEPARATORS) { line.to_owned() } else { attach_units(line) };
+        let attach = |line: &str| {
+            if line.contains(SEPARATORS) { line.to_owned() } else { attach_units(line) }
+        };
         let lines: Vec<_> = split_lines(text).into_iter().map(attach).collect();
-        let lines: Vec<_> = lines.iter().map(|line| cells(line)).filter(|cells| !cells.is_empty()).collect();
+        let lines: Vec<_> =
+            lines.iter().map(|line| cells(line)).filter(|cells| !cells.is_empty()).collect();
         // Without names the first number is an arrival.
-        let is_time = |cell: &&str| micros(split_unit(cell).map_or(cell, |(number, _)| number)).is_some();
-        let is_nameless = lines.first().is_some_and(|first| first.len() < 3 && first.iter().all(is_time));
+        let is_time =
+            |cell: &&str| micros(split_unit(cell).map_or(cell, |(number, _)| number)).is_some();
+        let is_nameless =
+            lines.first().is_some_and(|first| first.len() < 3 && first.iter().all(is_time));
         let to_row = |cells: &Vec<&str>| {
             let mut row = Row::default();
-            row.iter_mut().skip(usize::from(is_nameless)).zip(cells).for_each(|(target, cell)| target.push_str(cell));
+            row.iter_mut()
+                .skip(usize::from(is_nameless))
+                .zip(cells)
+                .for_each(|(target, cell)| target.push_str(cell));
             row
         };
         let rows: Vec<_> = lines.iter().map(to_row).collect();
@@ -106,14 +116,18 @@ impl PastedTable {
 }
 
 fn unit_note(seconds: f64) -> String {
-    format!("all times are shown in the unit {}, which also applies to the quantum", unit_symbol(seconds))
+    format!(
+        "all times are shown in the unit {}, which also applies to the quantum",
+        unit_symbol(seconds)
+    )
 }
 
 fn split_lines(text: &str) -> Vec<&str> {
     let lines: Vec<_> = text.lines().filter(|line| !line.trim().is_empty()).collect();
     let [line] = lines[..] else { return lines };
     for separator in [';', ','] {
-        let parts: Vec<_> = line.split(separator).map(str::trim).filter(|part| !part.is_empty()).collect();
+        let parts: Vec<_> =
+            line.split(separator).map(str::trim).filter(|part| !part.is_empty()).collect();
         if parts.len() > 1 && parts.iter().all(|part| part.split_whitespace().count() > 1) {
             return parts;
         }
@@ -129,7 +143,9 @@ fn cells(line: &str) -> Vec<&str> {
     }
     let separator = SEPARATORS.into_iter().find(|separator| line.contains(*separator));
     match separator {
-        Some(separator) => line.split(separator).map(|cell| cell.trim().trim_matches('"')).collect(),
+        Some(separator) => {
+            line.split(separator).map(|cell| cell.trim().trim_matches('"')).collect()
+        }
         None => with_bursts(line).unwrap_or_else(|| line.split_whitespace().collect()),
     }
 }

@@ -47,15 +47,17 @@ impl Plan {
         let mut same_machines = true;
         for machine in cluster.machines.iter().filter(|machine| machine.up) {
             let profile = self.profiles.get(capacities.len());
-            same_machines &=
-                profile.is_some_and(|profile| (profile.node, profile.speed) == (machine.node, machine.speed));
+            same_machines &= profile.is_some_and(|profile| {
+                (profile.node, profile.speed) == (machine.node, machine.speed)
+            });
             capacities.push(machine.free.amounts());
         }
         same_machines &= capacities.len() == self.profiles.len();
         if !same_machines {
             let up = cluster.machines.iter().filter(|machine| machine.up);
-            self.profiles =
-                up.map(|machine| AvailabilityProfile::new(machine.node, machine.speed, now, [0; 3])).collect();
+            self.profiles = up
+                .map(|machine| AvailabilityProfile::new(machine.node, machine.speed, now, [0; 3]))
+                .collect();
         }
         let mut held = Vec::with_capacity(cluster.held.len());
         for running in cluster.held {
@@ -130,7 +132,8 @@ impl Plan {
         {
             let max_free = self.profiles[index].add_free(from, to, need);
             let freed = self.max_freed.unwrap_or(max_free);
-            self.max_freed = Some([0, 1, 2].map(|resource| freed[resource].max(max_free[resource])));
+            self.max_freed =
+                Some([0, 1, 2].map(|resource| freed[resource].max(max_free[resource])));
         }
     }
 
@@ -144,14 +147,24 @@ impl Plan {
     }
 
     /// Returns the earliest slot for a task, with ties going to the lowest node, or `None` if no machine is large enough. If the task has a `current` slot, only a slot before it is returned.
-    pub fn earliest_slot(&mut self, item: &Item, current: Option<ReservedSlot>) -> Option<ReservedSlot> {
+    pub fn earliest_slot(
+        &mut self,
+        item: &Item,
+        current: Option<ReservedSlot>,
+    ) -> Option<ReservedSlot> {
         let need = item.demand.amounts();
         let mut best = current;
         for profile in &mut self.profiles {
             let latest = best.map_or(Time::NEVER, |best| best.start);
-            let reserved_from = current.filter(|slot| slot.node == profile.node).map_or(Time::NEVER, |slot| slot.start);
-            if let Some(start) = profile.earliest_start(&need, profile.time_for(item.remaining), latest, reserved_from)
-            {
+            let reserved_from = current
+                .filter(|slot| slot.node == profile.node)
+                .map_or(Time::NEVER, |slot| slot.start);
+            if let Some(start) = profile.earliest_start(
+                &need,
+                profile.time_for(item.remaining),
+                latest,
+                reserved_from,
+            ) {
                 let slot = ReservedSlot { start, node: profile.node };
                 best = Some(best.map_or(slot, |best| best.min(slot)));
             }
@@ -177,10 +190,13 @@ impl Plan {
 
     /// Moves a reservation to an earlier slot. The overlap of the two slots is left unchanged.
     pub fn shift(&mut self, from: ReservedSlot, to: ReservedSlot, item: &Item) {
-        let (Some(old_end), Some(new_end)) = (self.end(from, item), self.end(to, item)) else { return };
+        let (Some(old_end), Some(new_end)) = (self.end(from, item), self.end(to, item)) else {
+            return;
+        };
         let need = item.demand.amounts();
         let overlap = from.node == to.node && from.start < new_end;
-        let (reserve_until, release_from) = if overlap { (from.start, new_end) } else { (new_end, from.start) };
+        let (reserve_until, release_from) =
+            if overlap { (from.start, new_end) } else { (new_end, from.start) };
         self.reserve(to.node, to.start, reserve_until, &need);
         self.release(from.node, release_from, old_end, &need);
     }
@@ -188,14 +204,22 @@ impl Plan {
     /// Records that a task starts running in its reserved slot.
     pub fn start(&mut self, slot: ReservedSlot, item: &Item) {
         if let Some(end) = self.end(slot, item) {
-            self.held.push(RunningTask { task: item.task, node: slot.node, end, need: item.demand.amounts() });
+            self.held.push(RunningTask {
+                task: item.task,
+                node: slot.node,
+                end,
+                need: item.demand.amounts(),
+            });
         }
     }
 
     /// Returns the gaps that begin now on each machine, for tasks that need at least `min_need`.
     pub fn gaps(&self, min_need: &Amounts) -> Gaps<'_> {
         let gaps = self.profiles.iter().map(|profile| (profile, profile.free_span(min_need)));
-        Gaps { now: self.now, gaps: gaps.filter(|(_, span)| span.fits(min_need, self.now + Duration(1))).collect() }
+        Gaps {
+            now: self.now,
+            gaps: gaps.filter(|(_, span)| span.fits(min_need, self.now + Duration(1))).collect(),
+        }
     }
 }
 
@@ -208,8 +232,9 @@ pub(super) struct Gaps<'a> {
 impl Gaps<'_> {
     /// Returns the first machine on which a task with this `need` and `work` can start now.
     pub fn first_fitting_node(&self, need: &Amounts, work: Duration) -> Option<NodeId> {
-        let fits =
-            |(profile, span): &&(&AvailabilityProfile, FreeSpan)| span.fits(need, self.now + profile.time_for(work));
+        let fits = |(profile, span): &&(&AvailabilityProfile, FreeSpan)| {
+            span.fits(need, self.now + profile.time_for(work))
+        };
         self.gaps.iter().find(fits).map(|(profile, _)| profile.node)
     }
 }

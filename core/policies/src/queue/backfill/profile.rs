@@ -75,7 +75,9 @@ impl Block {
     }
 
     fn range(&self) -> &FreeRange {
-        self.range.get_or_init(|| self.steps.iter().fold(FreeRange::EMPTY, |range, step| range.including(&step.free)))
+        self.range.get_or_init(|| {
+            self.steps.iter().fold(FreeRange::EMPTY, |range, step| range.including(&step.free))
+        })
     }
 }
 
@@ -104,7 +106,10 @@ impl AvailabilityProfile {
     #[inline]
     fn index_at(&self, at: Time) -> StepIndex {
         let block = self.begins.partition_point(|begin| *begin <= at) - 1;
-        StepIndex { block, step: self.blocks[block].steps.partition_point(|step| step.at <= at) - 1 }
+        StepIndex {
+            block,
+            step: self.blocks[block].steps.partition_point(|step| step.at <= at) - 1,
+        }
     }
 
     #[inline]
@@ -154,7 +159,10 @@ impl AvailabilityProfile {
                 next.step += 1;
             }
             block.range.take();
-            let raised_range = FreeRange { max: zip_with(&before.max, change, |free, change| free + change), ..before };
+            let raised_range = FreeRange {
+                max: zip_with(&before.max, change, |free, change| free + change),
+                ..before
+            };
             max_free = zip_with(&max_free, &raised_range.max, i64::max);
             if is_release {
                 self.bounds.invalidate(next.block, &raised_range);
@@ -187,7 +195,8 @@ impl AvailabilityProfile {
     fn end_change(&mut self, last: StepIndex, to: Time, change: &Amounts) {
         let steps = &mut self.blocks[last.block].steps;
         let after = StepIndex { step: last.step + 1, ..last };
-        let end = steps.get(after.step).map(|step| step.at).or(self.begins.get(last.block + 1).copied());
+        let end =
+            steps.get(after.step).map(|step| step.at).or(self.begins.get(last.block + 1).copied());
         if end.unwrap_or(Time::NEVER) == to {
             return self.join(after);
         }
@@ -198,7 +207,9 @@ impl AvailabilityProfile {
     /// Removes the step at `index` if it equals its predecessor in the same block.
     fn join(&mut self, index: StepIndex) {
         let steps = &mut self.blocks[index.block].steps;
-        if (1..steps.len()).contains(&index.step) && steps[index.step].free == steps[index.step - 1].free {
+        if (1..steps.len()).contains(&index.step)
+            && steps[index.step].free == steps[index.step - 1].free
+        {
             steps.remove(index.step);
         }
     }
@@ -211,7 +222,11 @@ impl AvailabilityProfile {
             self.begins.insert(block + 1, rest[0].at);
             self.blocks.insert(block + 1, Block::new(rest));
             self.bounds.split(block);
-        } else if self.blocks.get(block + 1).is_some_and(|next| count + next.steps.len() <= BLOCK_MAX / 2) {
+        } else if self
+            .blocks
+            .get(block + 1)
+            .is_some_and(|next| count + next.steps.len() <= BLOCK_MAX / 2)
+        {
             let next = std::mem::take(&mut self.blocks[block + 1].steps);
             self.blocks[block].steps.extend(next);
             self.join(StepIndex { block, step: count });

@@ -62,20 +62,26 @@ impl Plan {
     /// Returns whether a task fits at `slot`.
     pub fn fits(&self, slot: ReservedSlot, item: &Item) -> bool {
         let profile = self.profiles.iter().find(|profile| profile.node == slot.node);
-        profile.is_some_and(|profile| profile.fits(slot.start, &item.demand, profile.time_for(item.remaining)))
+        profile.is_some_and(|profile| {
+            profile.fits(slot.start, &item.demand, profile.time_for(item.remaining))
+        })
     }
 
     /// Adds a reservation, which must fit.
     pub fn insert(&mut self, slot: ReservedSlot, item: &Item) {
         if let Some(profile) = self.profile_mut(slot.node) {
-            profile.change(slot.start, profile.time_for(item.remaining), |free| free.take(&item.demand));
+            profile.change(slot.start, profile.time_for(item.remaining), |free| {
+                free.take(&item.demand)
+            });
         }
     }
 
     /// Releases a reservation.
     pub fn remove(&mut self, slot: ReservedSlot, item: &Item) {
         if let Some(profile) = self.profile_mut(slot.node) {
-            profile.change(slot.start, profile.time_for(item.remaining), |free| free.give(&item.demand));
+            profile.change(slot.start, profile.time_for(item.remaining), |free| {
+                free.give(&item.demand)
+            });
         }
     }
 }
@@ -156,8 +162,11 @@ impl ReferenceBackfill {
     fn plan(&mut self, now: Time, cluster: &Cluster) -> Plan {
         let empty = Plan::new(now, cluster);
         let mut plan = empty.clone();
-        let mut slots: Vec<_> =
-            self.waiting.iter_mut().filter_map(|waiting| Some((waiting.slot.as_mut()?, &waiting.item))).collect();
+        let mut slots: Vec<_> = self
+            .waiting
+            .iter_mut()
+            .filter_map(|waiting| Some((waiting.slot.as_mut()?, &waiting.item)))
+            .collect();
         sort_by_key(&mut slots, |(slot, item)| (slot.start.0, item.task.0));
         for (slot, item) in slots {
             slot.start = slot.start.max(now);
@@ -269,7 +278,8 @@ impl DifferentialHarness {
 
     fn arrive(&mut self, id: u32) {
         let rng = &mut self.rng;
-        let mut item = crate::queue::one_worker::item(id, self.now.0, 1 + rng.below(60) * rng.below(20), 0);
+        let mut item =
+            crate::queue::one_worker::item(id, self.now.0, 1 + rng.below(60) * rng.below(20), 0);
         item.demand.cpu = 1 + (rng.below(4) * rng.below(5)) as u32;
         item.demand.memory = (rng.below(3) * rng.below(8)) as u32;
         // Predictions are right, too long, or too short.
@@ -278,7 +288,9 @@ impl DifferentialHarness {
             3..=4 => item.work.0 + rng.below(200),
             _ => item.work.0 / 2,
         };
-        self.queues.iter_mut().for_each(|queue| queue.enqueue(self.now, item, EnqueueReason::Arrived));
+        self.queues
+            .iter_mut()
+            .for_each(|queue| queue.enqueue(self.now, item, EnqueueReason::Arrived));
     }
 
     /// Advances time, and finishes the tasks that end meanwhile.
@@ -290,7 +302,12 @@ impl DifferentialHarness {
         let machines = &mut self.machines;
         while let Some(index) = self.running.iter().position(|(_, end)| *end <= now) {
             // Vary the order of the running tasks, as workers and dispatchers do.
-            let ended = if now % 3 == 0 { self.running.swap_remove(index) } else { self.running.remove(index) }.0;
+            let ended = if now % 3 == 0 {
+                self.running.swap_remove(index)
+            } else {
+                self.running.remove(index)
+            }
+            .0;
             machines[ended.node.index()].free.give(&ended.item.demand);
         }
     }
@@ -306,7 +323,10 @@ impl DifferentialHarness {
                 self.queues[0].for_each(&mut |item| waiting.push(item.task));
                 if !waiting.is_empty() {
                     let task = waiting[self.rng.below(waiting.len() as u64) as usize];
-                    let [a, b] = self.queues.each_mut().map(|queue| queue.remove(task).map(|item| item.task));
+                    let [a, b] = self
+                        .queues
+                        .each_mut()
+                        .map(|queue| queue.remove(task).map(|item| item.task));
                     assert_eq!(a, Some(task));
                     assert_eq!(b, Some(task));
                 }

@@ -23,8 +23,10 @@ pub(super) struct MinRequest {
 }
 
 /// The minimum over no tasks.
-const EMPTY_MIN: MinRequest =
-    MinRequest { need: Resources { cpu: u32::MAX, memory: u32::MAX, disk: u32::MAX }, work: Duration(u64::MAX) };
+const EMPTY_MIN: MinRequest = MinRequest {
+    need: Resources { cpu: u32::MAX, memory: u32::MAX, disk: u32::MAX },
+    work: Duration(u64::MAX),
+};
 
 impl MinRequest {
     fn from_item(item: &Item) -> Self {
@@ -37,7 +39,11 @@ impl MinRequest {
 
     fn combine(&self, other: &Self) -> Self {
         let (a, b) = (&self.need, &other.need);
-        let need = Resources { cpu: a.cpu.min(b.cpu), memory: a.memory.min(b.memory), disk: a.disk.min(b.disk) };
+        let need = Resources {
+            cpu: a.cpu.min(b.cpu),
+            memory: a.memory.min(b.memory),
+            disk: a.disk.min(b.disk),
+        };
         Self { need, work: self.work.min(other.work) }
     }
 }
@@ -71,7 +77,8 @@ impl WaitList {
 
     /// Returns the index of `task`.
     pub fn index_of(&self, task: TaskId) -> Option<usize> {
-        let is_match = |index: &usize| self.get(*index).is_some_and(|waiting| waiting.item.task == task);
+        let is_match =
+            |index: &usize| self.get(*index).is_some_and(|waiting| waiting.item.task == task);
         (self.first..self.entries.len()).find(is_match)
     }
 

@@ -45,12 +45,15 @@ impl AgingQueue {
     pub fn push(&mut self, priority: i64, tie: i64, item: Item) {
         self.pushes += 1;
         let key = key(item.queued.0 % self.interval.0, self.pushes);
-        let number = i128::from(priority) + i128::from(item.queued.0 / self.interval.0) * i128::from(self.step);
+        let number = i128::from(priority)
+            + i128::from(item.queued.0 / self.interval.0) * i128::from(self.step);
         self.tree.insert(((number, tie, item.task), key));
         let mut index = self.heap.len();
         self.positions.insert(key, index);
         self.heap.push((HeapEntry { key: priority, tie, item }, key));
-        while let Some(parent) = parent(index).filter(|parent| self.heap[index].0 > self.heap[*parent].0) {
+        while let Some(parent) =
+            parent(index).filter(|parent| self.heap[index].0 > self.heap[*parent].0)
+        {
             self.swap(index, parent);
             index = parent;
         }
@@ -88,7 +91,8 @@ impl AgingQueue {
         let (taken, key) = self.heap.pop()?;
         self.positions.remove(&key);
         self.tree.remove(key);
-        std::iter::successors(Some(index), |index| parent(*index)).for_each(|index| self.sift_down(index));
+        std::iter::successors(Some(index), |index| parent(*index))
+            .for_each(|index| self.sift_down(index));
         Some(taken.item)
     }
 
@@ -96,7 +100,9 @@ impl AgingQueue {
         loop {
             let children = 2 * index + 1..self.heap.len().min(2 * index + 3);
             let first = children.max_by_key(|child| &self.heap[*child].0);
-            let Some(child) = first.filter(|child| self.heap[*child].0 > self.heap[index].0) else { return };
+            let Some(child) = first.filter(|child| self.heap[*child].0 > self.heap[index].0) else {
+                return;
+            };
             self.swap(index, child);
             index = child;
         }
@@ -130,7 +136,8 @@ mod tests {
                 now.0 += rng.below(20) * rng.below(2);
                 match rng.below(if id < 1_500 { 5 } else { 8 }) {
                     0..=2 => {
-                        let new_item = Item { queued: now, ..item(id, now.0, 1, rng.below(20) as i32) };
+                        let new_item =
+                            Item { queued: now, ..item(id, now.0, 1, rng.below(20) as i32) };
                         let tie = rng.below(50) as i64;
                         queue.push(new_item.priority.into(), tie, new_item);
                         reference.push(new_item.priority.into(), tie, new_item);
@@ -141,14 +148,24 @@ mod tests {
                     }
                     _ => {
                         let rank = |entry: &&HeapEntry| {
-                            (entry.key - queue.aging_credit(now, &entry.item), entry.tie, entry.item.task)
+                            (
+                                entry.key - queue.aging_credit(now, &entry.item),
+                                entry.tie,
+                                entry.item.task,
+                            )
                         };
                         let first = reference.iter().min_by_key(rank).map(|waiting| waiting.item);
                         assert_eq!(queue.first(now), first.as_ref());
-                        assert_eq!(queue.pop(now), first.and_then(|first| reference.remove(first.task)));
+                        assert_eq!(
+                            queue.pop(now),
+                            first.and_then(|first| reference.remove(first.task))
+                        );
                     }
                 }
-                assert!(queue.iter().eq(reference.iter()), "step {id} with an interval of {interval}");
+                assert!(
+                    queue.iter().eq(reference.iter()),
+                    "step {id} with an interval of {interval}"
+                );
             }
         }
     }

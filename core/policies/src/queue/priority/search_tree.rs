@@ -54,7 +54,10 @@ impl<R: Copy + Ord> SearchTree<R> {
         let mut min = None;
         while let Some(node) = link {
             // A subtree left of the bound's path lies entirely within the bound, and its root is its minimum.
-            let within = [point(link), point(&node.children[0])].into_iter().flatten().filter(|(_, key)| *key <= bound);
+            let within = [point(link), point(&node.children[0])]
+                .into_iter()
+                .flatten()
+                .filter(|(_, key)| *key <= bound);
             min = within.chain(min).min();
             link = &node.children[side(bound, bit)];
             bit >>= 1;

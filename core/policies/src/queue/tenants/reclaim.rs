@@ -9,17 +9,28 @@ impl TenantQueues {
     /// Returns the indices in `cluster.held` of the tasks to preempt for `head`, or `None` if it cannot reclaim enough.
     pub(super) fn victims(&self, head: &Item, cluster: &Cluster) -> Option<Vec<usize>> {
         let tenant = head.tenant.index();
-        let final_share = self.share_with(tenant, &add(&self.tenants[tenant].held, &head.demand.amounts()));
+        let final_share =
+            self.share_with(tenant, &add(&self.tenants[tenant].held, &head.demand.amounts()));
         let share = |held: &Held| self.share(&held.item);
-        let mut by_node = vec![Vec::new(); cluster.machines.iter().map(|machine| machine.node.index() + 1).max()?];
-        for (index, held) in cluster.held.iter().enumerate().filter(|(_, held)| final_share.is_less_than(&share(held)))
+        let mut by_node =
+            vec![
+                Vec::new();
+                cluster.machines.iter().map(|machine| machine.node.index() + 1).max()?
+            ];
+        for (index, held) in cluster
+            .held
+            .iter()
+            .enumerate()
+            .filter(|(_, held)| final_share.is_less_than(&share(held)))
         {
             by_node[held.node.index()].push(index);
         }
         let mut best: Option<Vec<usize>> = None;
         for machine in cluster.machines.iter().filter(|machine| machine.up) {
             let candidates = std::mem::take(&mut by_node[machine.node.index()]);
-            let Some(victims) = self.victims_on_machine(machine, candidates, (head, final_share), cluster.held) else {
+            let Some(victims) =
+                self.victims_on_machine(machine, candidates, (head, final_share), cluster.held)
+            else {
                 continue;
             };
             let is_better = |best: &Vec<usize>| {
@@ -56,14 +67,16 @@ impl TenantQueues {
                     .iter()
                     .map(|&index: &usize| &held[index].item)
                     .filter(|victim| victim.tenant == item.tenant);
-                let holdings =
-                    preempted.fold(self.tenants[tenant].held, |holdings, victim| subtract_demand(&holdings, victim));
+                let holdings = preempted.fold(self.tenants[tenant].held, |holdings, victim| {
+                    subtract_demand(&holdings, victim)
+                });
                 let share = self.share_with(tenant, &holdings);
                 let share_after = self.share_with(tenant, &subtract_demand(&holdings, item));
                 // If the victim's tenant ended up tied with the waiting one, it could win the freed capacity back.
-                let keeps_enough =
-                    !share_after.is_less_than(&final_share) && self.share(head).is_less_than(&share_after);
-                if keeps_enough && next.is_none_or(|(_, max_share)| max_share.is_less_than(&share)) {
+                let keeps_enough = !share_after.is_less_than(&final_share)
+                    && self.share(head).is_less_than(&share_after);
+                if keeps_enough && next.is_none_or(|(_, max_share)| max_share.is_less_than(&share))
+                {
                     next = Some((position, share));
                 }
             }

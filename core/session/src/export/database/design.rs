@@ -89,7 +89,13 @@ impl Design {
 
     /// Returns the key under which a sweep is first stored: a hash of the scenario and of the design without its number of seeds.
     pub fn key(&self, scenario: &str) -> String {
-        let hashed_fields = serde_json::json!([self.version, scenario, self.settings, self.figures, self.first_seed]);
+        let hashed_fields = serde_json::json!([
+            self.version,
+            scenario,
+            self.settings,
+            self.figures,
+            self.first_seed
+        ]);
         format!("{:016x}", xxhash_rust::xxh64::xxh64(hashed_fields.to_string().as_bytes(), 0))
     }
 }

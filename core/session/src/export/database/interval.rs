@@ -35,9 +35,15 @@ pub struct Axis {
 impl Axis {
     /// Creates an axis that covers `estimates`. Returns `None` if none is finite.
     pub fn from_estimates(estimates: impl Iterator<Item = Option<Estimate>>) -> Option<Self> {
-        let ends = estimates.flat_map(numbers).flatten().filter(|end| end.is_finite()).map(|end| (end, end));
+        let ends = estimates
+            .flat_map(numbers)
+            .flatten()
+            .filter(|end| end.is_finite())
+            .map(|end| (end, end));
         let (low, high) = ends.reduce(|(low, high), (end, _)| (low.min(end), high.max(end)))?;
-        let min_step = if high - low > 1e-9 * high.abs().max(1e-9) { high - low } else { high.abs().max(1.0) } / 5.0;
+        let min_step =
+            if high - low > 1e-9 * high.abs().max(1e-9) { high - low } else { high.abs().max(1.0) }
+                / 5.0;
         let power = libm::floor(libm::log10(min_step));
         let steps = [1.0, 2.0, 5.0, 10.0].map(|factor| factor * libm::pow(10.0, power));
         let step = steps.into_iter().find(|step| *step >= min_step).unwrap_or(min_step);

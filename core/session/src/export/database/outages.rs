@@ -37,7 +37,9 @@ impl Outages {
             (EventKind::NodeCrashed { node, .. }, _) => (Site::Worker(*node), Some("crashed")),
             (EventKind::NodePaused { node }, _) => (Site::Worker(*node), Some("paused")),
             (
-                EventKind::NodeRestarted { node } | EventKind::NodeResumed { node } | EventKind::NodeRemoved { node },
+                EventKind::NodeRestarted { node }
+                | EventKind::NodeResumed { node }
+                | EventKind::NodeRemoved { node },
                 _,
             ) => (Site::Worker(*node), None),
             (EventKind::ReplicaPaused, site) => (site, Some("paused")),
@@ -63,7 +65,10 @@ impl Outages {
     }
 
     fn check_leader(&mut self, at: Time) {
-        let has_leader = self.leaders.iter().any(|replica| !self.ongoing.contains_key(&Some(Site::Control(*replica))));
+        let has_leader = self
+            .leaders
+            .iter()
+            .any(|replica| !self.ongoing.contains_key(&Some(Site::Control(*replica))));
         self.set(None, (!has_leader).then_some("no_leader"), at);
     }
 
@@ -71,7 +76,8 @@ impl Outages {
         if self.ongoing.get(&site).map(|outage| outage.cause) == cause {
             return;
         }
-        self.unwritten_changes.extend(self.ongoing.remove(&site).map(|outage| Outage { to: Some(at), ..outage }));
+        self.unwritten_changes
+            .extend(self.ongoing.remove(&site).map(|outage| Outage { to: Some(at), ..outage }));
         if let Some(cause) = cause {
             let outage = Outage { number: self.count, site, cause, from: at, to: None };
             self.count += 1;

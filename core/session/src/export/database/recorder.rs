@@ -71,12 +71,16 @@ impl Origin<'_> {
     /// Returns a batch like [`Self::batch`], including the scenario keys added after 0.1.0.
     pub fn batch_with(&self, additions: &Additions, progress: &Reached) -> Batch {
         let Self { source, overrides, scenario, all_events } = *self;
-        let [overrides, policies] = [serde_json::to_string(overrides), serde_json::to_string(&scenario.policies)]
-            .map(|json| json.expect("both are plain data"));
+        let [overrides, policies] =
+            [serde_json::to_string(overrides), serde_json::to_string(&scenario.policies)]
+                .map(|json| json.expect("both are plain data"));
         let seed = scenario.seed.to_string();
         let version = env!("CARGO_PKG_VERSION");
         let mut batch = Batch::default();
-        batch.add(Table::Runs, &row![&scenario.title, source, &overrides, &policies, &seed, version, all_events]);
+        batch.add(
+            Table::Runs,
+            &row![&scenario.title, source, &overrides, &policies, &seed, version, all_events],
+        );
         batch.add(Table::Runs, &progress.cells());
         batch.add(Table::Documents, &row!["scenario", &to_yaml(&additions.merged_with(scenario))]);
         batch
@@ -92,7 +96,12 @@ impl Reached {
 
     /// Returns the progress of the unfinished run in `world`.
     pub fn from_world(world: &World, fingerprint: Fingerprint) -> Self {
-        Self { now: world.now(), events: world.next_seq().0, fingerprint: fingerprint.to_string(), ..Self::start() }
+        Self {
+            now: world.now(),
+            events: world.next_seq().0,
+            fingerprint: fingerprint.to_string(),
+            ..Self::start()
+        }
     }
 
     /// The older name of [`Self::from_world`].
@@ -113,7 +122,11 @@ impl Recorder {
             batch: Batch::default(),
             all_events: origin.all_events,
             lifecycles: Lives::default(),
-            outages: if origin.scenario.is_replicated() { Outages::without_leader() } else { Outages::default() },
+            outages: if origin.scenario.is_replicated() {
+                Outages::without_leader()
+            } else {
+                Outages::default()
+            },
             classes: BTreeSet::new(),
             nodes: BTreeSet::new(),
             roles: Vec::new(),
@@ -135,10 +148,15 @@ impl Recorder {
             return Reached { state: "stopped", ..Reached::from_world(world, fingerprint) };
         }
         for claim in &end.report.claims {
-            let cells = row![&claim.name, claim.bounds.min, claim.bounds.max, claim.value, claim.is_met()];
+            let cells =
+                row![&claim.name, claim.bounds.min, claim.bounds.max, claim.value, claim.is_met()];
             self.batch.add(Table::Claims, &cells);
         }
-        Reached { state: "finished", claims_met: Some(end.report.is_met()), ..Reached::from_world(world, fingerprint) }
+        Reached {
+            state: "finished",
+            claims_met: Some(end.report.is_met()),
+            ..Reached::from_world(world, fingerprint)
+        }
     }
 
     /// Adds the pending rows that need names from `world`. Call this between steps, at least once every thousand steps.
@@ -153,11 +171,15 @@ impl Recorder {
         for outage in std::mem::take(&mut self.outages.unwritten_changes) {
             let (kind, node) = match outage.site {
                 Some(Site::Worker(node)) => ("worker", Some(world.node_name(node))),
-                Some(Site::Control(replica)) => ("control", Some(self.replica_name(world, replica))),
+                Some(Site::Control(replica)) => {
+                    ("control", Some(self.replica_name(world, replica)))
+                }
                 _ => ("leader", None),
             };
-            self.batch
-                .add(Table::Outages, &row![outage.number, kind, node.as_ref(), outage.cause, outage.from, outage.to]);
+            self.batch.add(
+                Table::Outages,
+                &row![outage.number, kind, node.as_ref(), outage.cause, outage.from, outage.to],
+            );
         }
     }
 
@@ -169,7 +191,9 @@ impl Recorder {
     }
 
     fn add_task(&mut self, world: &World, lifecycle: &Life) {
-        let Life { task, class, priority, arrival, work, first_run, ran, end, outcome, late, .. } = *lifecycle;
+        let Life {
+            task, class, priority, arrival, work, first_run, ran, end, outcome, late, ..
+        } = *lifecycle;
         if self.classes.insert(class) {
             self.batch.add(Table::Names, &row!["class", class.0, &world.class_name(class)]);
         }
@@ -178,9 +202,22 @@ impl Recorder {
                 self.batch.add(Table::Names, &row!["node", node.0, &world.node_name(node)]);
             }
         }
-        let cells = row![task.0, &lifecycle.name, class.0, priority, arrival, work, first_run, ran, end, outcome, late];
+        let cells = row![
+            task.0,
+            &lifecycle.name,
+            class.0,
+            priority,
+            arrival,
+            work,
+            first_run,
+            ran,
+            end,
+            outcome,
+            late
+        ];
         self.batch.add(Table::Tasks, &cells);
-        self.batch.add(Table::Tasks, &lifecycle.last.as_ref().map_or([Cell::Null; 9], attempt_cells));
+        self.batch
+            .add(Table::Tasks, &lifecycle.last.as_ref().map_or([Cell::Null; 9], attempt_cells));
         for (index, earlier) in (0_u32..).zip(&lifecycle.earlier) {
             self.batch.add(Table::EarlierAttempts, &row![task.0, index]);
             self.batch.add(Table::EarlierAttempts, &attempt_cells(earlier));
@@ -190,10 +227,14 @@ impl Recorder {
     /// Adds the rows of [`metrics::write`], with the same rounding. Call this at most once per batch.
     pub fn add_metrics(&mut self, world: &World) {
         let mut table = Vec::new();
-        metrics::write(&world.metrics().series, world.now(), &mut table).expect("memory takes every write");
+        metrics::write(&world.metrics().series, world.now(), &mut table)
+            .expect("memory takes every write");
         for line in String::from_utf8_lossy(&table).lines().skip(1) {
-            let [from, to, metric, value] = line.split(',').collect::<Vec<_>>()[..] else { continue };
-            let [from, to, value] = [from, to, value].map(|text| text.parse::<f64>().expect("a float reads back"));
+            let [from, to, metric, value] = line.split(',').collect::<Vec<_>>()[..] else {
+                continue;
+            };
+            let [from, to, value] =
+                [from, to, value].map(|text| text.parse::<f64>().expect("a float reads back"));
             let [from, to] = [from, to].map(|seconds| (seconds * 1e6).round() as u64);
             self.batch.add(Table::Metrics, &row![metric, from, to, value]);
         }
@@ -207,7 +248,9 @@ impl Sink for Recorder {
             return;
         }
         self.outages.on_event(&event);
-        if let (Some(Milestone::Became(role, term)), Site::Control(replica)) = (event.kind.milestone(), event.site) {
+        if let (Some(Milestone::Became(role, term)), Site::Control(replica)) =
+            (event.kind.milestone(), event.site)
+        {
             let role = match role {
                 Role::Follower => "follower",
                 Role::PreCandidate => "pre_candidate",
@@ -217,7 +260,10 @@ impl Sink for Recorder {
             self.roles.push((event.seq, event.at, replica, role, term.0));
         }
         let json = Line { event: &event, candidates }.json();
-        self.batch.add(Table::Events, &row![event.seq.0, event.at, event.kind.task().map(|task| task.0), &json]);
+        self.batch.add(
+            Table::Events,
+            &row![event.seq.0, event.at, event.kind.task().map(|task| task.0), &json],
+        );
     }
 }
 
@@ -243,7 +289,10 @@ fn is_routine(kind: &EventKind) -> bool {
         EventKind::Consensus { .. } | EventKind::Protocol { .. } => {
             matches!(kind.milestone(), Some(Milestone::Committed | Milestone::Other))
         }
-        _ => matches!(kind.incident(), Some(Incident::RequestStarted { .. } | Incident::RequestAnswered { .. })),
+        _ => matches!(
+            kind.incident(),
+            Some(Incident::RequestStarted { .. } | Incident::RequestAnswered { .. })
+        ),
     }
 }
 

@@ -16,7 +16,8 @@ fn two_gangs(base: &Scenario, seed: u64, gangs: GangAdmission) -> Scenario {
     let cpu = 2 + rng.below(3);
     scenario.nodes[0].count = nodes as u16;
     scenario.nodes[0].cpu = cpu as f64;
-    scenario.network.latency = (rng.below(2) == 0).then_some(Distribution::Exponential { mean: Duration(50_000) });
+    scenario.network.latency =
+        (rng.below(2) == 0).then_some(Distribution::Exponential { mean: Duration(50_000) });
     let mut batch = Batch { gangs, ..(**base.batch.as_ref().unwrap()).clone() };
     batch.jobs.truncate(2);
     for job in &mut batch.jobs {
@@ -34,7 +35,8 @@ fn two_gangs(base: &Scenario, seed: u64, gangs: GangAdmission) -> Scenario {
 fn count_deadlocks(gangs: &[GangAdmission], seeds: u64) -> usize {
     let base = built_in("gang-deadlock", &[("until", "null"), ("expect", "{}")]);
     let is_blocked = |seed: &u64| {
-        let mut world = World::new(&two_gangs(&base, *seed, gangs[*seed as usize % gangs.len()])).unwrap();
+        let mut world =
+            World::new(&two_gangs(&base, *seed, gangs[*seed as usize % gangs.len()])).unwrap();
         world.run(Time::NEVER, &mut ());
         world.tally().completed < world.tally().arrived
     };
@@ -44,7 +46,13 @@ fn count_deadlocks(gangs: &[GangAdmission], seeds: u64) -> usize {
 #[test]
 fn two_gangs_that_fit_alone_never_block_one_another() {
     let seeds = std::env::var("GANG_SEEDS").map_or(3_000, |seeds| seeds.parse().unwrap());
-    assert_eq!(count_deadlocks(&[GangAdmission::Backfill, GangAdmission::Strict, GangAdmission::Skip], seeds), 0);
+    assert_eq!(
+        count_deadlocks(
+            &[GangAdmission::Backfill, GangAdmission::Strict, GangAdmission::Skip],
+            seeds
+        ),
+        0
+    );
     let one_by_one = count_deadlocks(&[GangAdmission::OneByOne], seeds / 10);
     println!("blocked: 0 of {seeds}; placed one by one, {one_by_one} of {}", seeds / 10);
     assert!(one_by_one > 0);
@@ -67,8 +75,9 @@ fn gang_start_times_match_the_standalone_algorithm() {
         };
         let jobs = gangs.iter().enumerate().map(job).collect::<Vec<_>>().join(", ");
         for (key, admission) in [("strict", Admission::Strict), ("skip", Admission::Skip)] {
-            let run =
-                Run::to_end(&parse(&format!("nodes: [{{count: 3, cpu: 2}}]\nbatch: {{gangs: {key}, jobs: [{jobs}]}}")));
+            let run = Run::to_end(&parse(&format!(
+                "nodes: [{{count: 3, cpu: 2}}]\nbatch: {{gangs: {key}, jobs: [{jobs}]}}"
+            )));
             let waits = starts(6, &gangs, admission)
                 .into_iter()
                 .zip(gangs)
@@ -95,14 +104,17 @@ fn a_gang_that_loses_a_member_stops_and_goes_on_from_its_checkpoint() {
 script: [{at: 25s, remove_node: w2}]
 batch: {jobs: [{name: a, stages: [{tasks: 4, gang: 4, service: {fixed: 60s}, checkpoint: {every: 10s}}]}]}",
     ));
-    assert!(run.events().any(|event| event == (25.0, JobEvent::GangStopped { job: 0, members: 3 })));
+    assert!(
+        run.events().any(|event| event == (25.0, JobEvent::GangStopped { job: 0, members: 3 }))
+    );
     assert_eq!([run.metric("jobs.a.turnaround"), run.metric("batch.wasted")], [65.0, 4.0 * 5.0]);
 }
 
 #[test]
 fn members_beyond_the_minimum_start_as_capacity_frees_up() {
-    let scenario =
-        parse("nodes: [{cpu: 5}]\nbatch: {jobs: [{name: a, stages: [{tasks: 8, gang: 4, service: {fixed: 10s}}]}]}");
+    let scenario = parse(
+        "nodes: [{cpu: 5}]\nbatch: {jobs: [{name: a, stages: [{tasks: 8, gang: 4, service: {fixed: 10s}}]}]}",
+    );
     assert_eq!(Run::until(&scenario, Time(SECOND)).batch().jobs[0].stages[0].running, 5);
     assert_eq!(Run::to_end(&scenario).metric("jobs.a.turnaround"), 20.0);
 }

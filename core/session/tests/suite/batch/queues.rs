@@ -9,7 +9,8 @@ fn shares(run: &Run) -> Vec<f64> {
 
 #[test]
 fn shares_are_reclaimed_at_each_level_of_the_hierarchy() {
-    let shares_at = |seconds| shares(&Run::until(&built_in("team-queues", &[]), Time(seconds * SECOND)));
+    let shares_at =
+        |seconds| shares(&Run::until(&built_in("team-queues", &[]), Time(seconds * SECOND)));
     // The queues are production, research, and the two children of research.
     assert_eq!(shares_at(39), [0.0, 1.0, 1.0, 0.0]);
     assert_eq!(shares_at(41), [0.5, 0.5, 0.5, 0.0]);
@@ -18,14 +19,18 @@ fn shares_are_reclaimed_at_each_level_of_the_hierarchy() {
 
 #[test]
 fn wasted_work_is_the_work_since_the_last_checkpoint() {
-    let wasted = |overrides| Run::to_end(&built_in("team-queues", overrides)).metric("batch.wasted");
+    let wasted =
+        |overrides| Run::to_end(&built_in("team-queues", overrides)).metric("batch.wasted");
     // Eight tasks are preempted at 40 s and four at 80 s. A checkpoint is written every 31 s.
     assert_eq!(wasted(&[]), 8.0 * 9.0 + 4.0 * 18.0);
     assert_eq!(wasted(&[("batch.jobs.0.stages.0.checkpoint", "null")]), 8.0 * 40.0 + 4.0 * 80.0);
     let without_reclaim = Run::to_end(&built_in("team-queues", &[("batch.reclaim", "false")]));
     // The borrower's tasks end after 300 s of work and nine checkpoints.
     assert_eq!(
-        [without_reclaim.metric("batch.wasted"), without_reclaim.metric("queues.production.starved")],
+        [
+            without_reclaim.metric("batch.wasted"),
+            without_reclaim.metric("queues.production.starved")
+        ],
         [0.0, 309.0 - 40.0]
     );
 }
@@ -60,7 +65,10 @@ batch:
     )));
     let waited = run.metric("queues.b.starved");
     let wasted = run.metric("batch.wasted");
-    println!("queues: its half after {waited:.3} s, {} preempted, {wasted:.0} s wasted", run.batch().preempted);
+    println!(
+        "queues: its half after {waited:.3} s, {} preempted, {wasted:.0} s wasted",
+        run.batch().preempted
+    );
     assert!(waited < 1.0);
     assert!((1_100.0..1_220.0).contains(&wasted));
     assert_eq!(shares(&run), vec![0.5, 0.5]);
@@ -81,14 +89,19 @@ batch:
 }
 
 fn job(name: &str, arrival: u32, stage: &str) -> String {
-    format!("{{name: {name}, queue: a, arrival: {arrival}s, stages: [{{{stage}, service: {{fixed: 1h}}}}]}}")
+    format!(
+        "{{name: {name}, queue: a, arrival: {arrival}s, stages: [{{{stage}, service: {{fixed: 1h}}}}]}}"
+    )
 }
 
 #[test]
 fn preemption_picks_the_cheapest_victims_and_no_more_than_needed() {
-    let running = |run: &Run| run.batch().jobs.iter().map(|job| job.stages[0].running).collect::<Vec<_>>();
-    let run =
-        run_competing_queues(&format!("{}, {}", job("old", 0, "tasks: 6"), job("new", 8, "tasks: 4")), "tasks: 3");
+    let running =
+        |run: &Run| run.batch().jobs.iter().map(|job| job.stages[0].running).collect::<Vec<_>>();
+    let run = run_competing_queues(
+        &format!("{}, {}", job("old", 0, "tasks: 6"), job("new", 8, "tasks: 4")),
+        "tasks: 3",
+    );
     assert_eq!(running(&run), vec![6, 1, 3]);
     assert_eq!(run.metric("batch.wasted"), 3.0 * 2.0);
     // Preempting the small task frees too little, and is unnecessary once the gang is preempted.

@@ -35,7 +35,9 @@ fn delay_scheduling_improves_data_locality() {
             "nodes: [{{count: 20}}]\nnetwork: {{bandwidth: 25}}\nbatch: {{locality_wait: {wait}, jobs: [{jobs}]}}"
         );
         let run = Run::to_end(&parse(&text));
-        let fetches = run.events().filter(|event| matches!(event.1, JobEvent::InputFetching { shuffle: false, .. }));
+        let fetches = run
+            .events()
+            .filter(|event| matches!(event.1, JobEvent::InputFetching { shuffle: false, .. }));
         assert_eq!(fetches.count() as f64, (160.0 * (1.0 - run.metric("batch.locality"))).round());
         run.metric("batch.locality")
     };
@@ -46,24 +48,39 @@ fn delay_scheduling_improves_data_locality() {
 #[test]
 fn speculative_copies_cut_the_makespan() {
     // The scenario's summary quotes this makespan for the run without speculation.
-    assert_eq!(Run::to_end(&built_in("mapreduce", &[("batch.speculate", "false")])).metric("makespan").round(), 362.0);
+    assert_eq!(
+        Run::to_end(&built_in("mapreduce", &[("batch.speculate", "false")]))
+            .metric("makespan")
+            .round(),
+        362.0
+    );
     let mut ratios = Vec::new();
     for seed in 1..=20 {
         let seed = seed.to_string();
         let run = |speculate| {
-            Run::to_end(&built_in("mapreduce", &[("seed", &seed), ("until", "1h"), ("batch.speculate", speculate)]))
+            Run::to_end(&built_in(
+                "mapreduce",
+                &[("seed", &seed), ("until", "1h"), ("batch.speculate", speculate)],
+            ))
         };
         let with_copies = run("true");
         let without_copies = run("false");
         // Each of the 76 tasks counts once, whichever copy did it.
         assert_eq!(with_copies.view.tally.completed, 76, "seed {seed}");
-        assert_eq!(with_copies.view.tally.rejected, u64::from(with_copies.batch().copies), "seed {seed}");
+        assert_eq!(
+            with_copies.view.tally.rejected,
+            u64::from(with_copies.batch().copies),
+            "seed {seed}"
+        );
         assert_eq!(without_copies.batch().copies, 0);
         assert_eq!(without_copies.batch().wasted, 0.0);
         ratios.push(with_copies.metric("makespan") / without_copies.metric("makespan"));
     }
     ratios.sort_by(f64::total_cmp);
-    println!("makespan with copies over that without: {:.2} ({:.2} to {:.2})", ratios[10], ratios[0], ratios[19]);
+    println!(
+        "makespan with copies over that without: {:.2} ({:.2} to {:.2})",
+        ratios[10], ratios[0], ratios[19]
+    );
     assert!(ratios[10] < 0.65);
     assert!(ratios[19] < 1.05);
 }
@@ -95,7 +112,8 @@ fn speculation_helps_with_faulty_nodes_but_not_with_skewed_data() {
 #[test]
 fn lanes_of_a_race_may_differ_in_rules_but_not_in_jobs() {
     let scenario = built_in("mapreduce", &[]);
-    let race = |other| Race::new(&scenario, &["as-is", other].map(|lane| setting(lane).unwrap()), 1);
+    let race =
+        |other| Race::new(&scenario, &["as-is", other].map(|lane| setting(lane).unwrap()), 1);
     let mut copies = race("batch.speculate=false").unwrap();
     while !copies.advance(10_000).unwrap() {}
     assert_eq!(race("batch.jobs.0.stages.0.tasks=3").err().unwrap().problem.path, "batch.jobs");

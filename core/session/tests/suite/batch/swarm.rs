@@ -12,8 +12,13 @@ fn random_scenario_yaml(seed: u64) -> String {
     let mut jobs = String::new();
     for job in 0..5 {
         let mut stage = || {
-            let size =
-                pick(&["tasks: 1", "tasks: 9", "tasks: 4, gang: 4", "tasks: 6, gang: 3", "tasks: 2, gang: 2, cpu: 2"]);
+            let size = pick(&[
+                "tasks: 1",
+                "tasks: 9",
+                "tasks: 4, gang: 4",
+                "tasks: 6, gang: 3",
+                "tasks: 2, gang: 2, cpu: 2",
+            ]);
             let extra_keys = pick(&[
                 "",
                 "input: {size: 5, replicas: 1},",
@@ -25,15 +30,28 @@ fn random_scenario_yaml(seed: u64) -> String {
         let stages = [stage(), stage()].join(", ");
         let queue = pick(&["a", "b1", "b2"]);
         let arrival = pick(&["0s", "1s", "2500ms", "6s"]);
-        jobs += &format!("    - {{name: j{job}, queue: {queue}, arrival: {arrival}, stages: [{stages}]}}\n");
+        jobs += &format!(
+            "    - {{name: j{job}, queue: {queue}, arrival: {arrival}, stages: [{stages}]}}\n"
+        );
     }
-    let queue = pick(&["fcfs", "srtf", "round_robin", "easy", "{drf: {reclaim: true}}", "processor_sharing"]);
+    let queue = pick(&[
+        "fcfs",
+        "srtf",
+        "round_robin",
+        "easy",
+        "{drf: {reclaim: true}}",
+        "processor_sharing",
+    ]);
     let gangs = pick(&["backfill", "strict", "skip"]);
     let faults = match seed % 4 {
         0 => "",
-        1 => "script: [{at: 3s, pause: w1}, {at: 4s, crash: w2}, {at: 9s, resume: w1}, {at: 12s, restart: w2}]",
+        1 => {
+            "script: [{at: 3s, pause: w1}, {at: 4s, crash: w2}, {at: 9s, resume: w1}, {at: 12s, restart: w2}]"
+        }
         2 => "faults: {random: {crash: 0.2, pause: 0.1, partition: 0.1}, until: 20s, length: 2s}",
-        _ => "control: raft\nfaults: {random: {crash: 0.3, pause: 0.1, partition: 0.1}, until: 20s, length: 2s}",
+        _ => {
+            "control: raft\nfaults: {random: {crash: 0.3, pause: 0.1, partition: 0.1}, until: 20s, length: 2s}"
+        }
     };
     let latency = if seed.is_multiple_of(8) { "" } else { ", latency: {exponential: {mean: 3ms}}" };
     format!(
@@ -69,13 +87,20 @@ fn every_job_ends_and_every_task_ends_once() {
         let run = Run::to_end(&parse(&random_scenario_yaml(seed)));
         let tally = run.view.tally;
         assert_eq!(run.batch().done, 5, "{}", random_scenario_yaml(seed));
-        assert_eq!(tally.completed + tally.rejected, tally.arrived, "{}", random_scenario_yaml(seed));
+        assert_eq!(
+            tally.completed + tally.rejected,
+            tally.arrived,
+            "{}",
+            random_scenario_yaml(seed)
+        );
         assert_eq!(run.view.central.length, 0, "seed {seed}");
         assert_eq!(tally.running, 0, "seed {seed}");
         assert!(tally.rejected <= run.batch().copies.into(), "seed {seed}");
         let mut ends = BTreeMap::new();
         for event in run.trace.iter() {
-            if let EventKind::TaskCompleted { task, .. } | EventKind::TaskRejected { task, .. } = event.kind {
+            if let EventKind::TaskCompleted { task, .. } | EventKind::TaskRejected { task, .. } =
+                event.kind
+            {
                 assert_eq!(ends.insert(task, event.at), None, "seed {seed}");
             }
         }

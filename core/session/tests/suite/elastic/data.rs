@@ -34,9 +34,13 @@ script: [{{at: 1s, add_node: {{}}}}]"
 
 #[test]
 fn consistent_partitioners_move_only_the_shards_of_the_changed_node() {
-    for partitioner in [Partitioner::Ring, Partitioner::Rendezvous, Partitioner::Jump, Partitioner::Ranges] {
-        let (mut layout, mut rng) = (Layout::new(partitioner, [200, 16], 1, vec![NodeId(0)]), Rng::stream(1, "layout"));
-        let primaries = |layout: &Layout| (0..200).map(|shard| layout.holders(shard, 1)[0]).collect::<Vec<_>>();
+    for partitioner in
+        [Partitioner::Ring, Partitioner::Rendezvous, Partitioner::Jump, Partitioner::Ranges]
+    {
+        let (mut layout, mut rng) =
+            (Layout::new(partitioner, [200, 16], 1, vec![NodeId(0)]), Rng::stream(1, "layout"));
+        let primaries =
+            |layout: &Layout| (0..200).map(|shard| layout.holders(shard, 1)[0]).collect::<Vec<_>>();
         for new in (1..40).map(NodeId) {
             let before = primaries(&layout);
             let members = layout.members().to_vec();
@@ -51,9 +55,13 @@ fn consistent_partitioners_move_only_the_shards_of_the_changed_node() {
             } else {
                 layout.join(new)
             }
-            for (before, after) in before.into_iter().zip(primaries(&layout)).filter(|(before, after)| before != after)
+            for (before, after) in
+                before.into_iter().zip(primaries(&layout)).filter(|(before, after)| before != after)
             {
-                assert!(if leaves { before == members[index] } else { after == new }, "{partitioner:?}");
+                assert!(
+                    if leaves { before == members[index] } else { after == new },
+                    "{partitioner:?}"
+                );
             }
             let mut holders = layout.holders(7, 3);
             holders.sort();
@@ -103,14 +111,25 @@ script: [{{at: 1s, add_node: {{}}}}, {script}]"
 
 #[track_caller]
 fn assert_data_intact(run: &Run, seed: u64) {
-    let names = ["tally.completed", "data.failed_reads", "data.lost", "data.under_replicated", "data.pending"];
+    let names = [
+        "tally.completed",
+        "data.failed_reads",
+        "data.lost",
+        "data.under_replicated",
+        "data.pending",
+    ];
     assert_eq!(names.map(|name| run.metric(name)), [60.0, 0.0, 0.0, 0.0, 0.0], "seed {seed}");
 }
 
 #[test]
 fn a_join_and_a_drain_fail_no_read_even_with_one_copy() {
     for seed in 0..20 {
-        let run = run_with_joining_node(seed, "none", 1, "{at: 2s, drain: w2}, {at: 14s, remove_node: w2}");
+        let run = run_with_joining_node(
+            seed,
+            "none",
+            1,
+            "{at: 2s, drain: w2}, {at: 14s, remove_node: w2}",
+        );
         assert_data_intact(&run, seed);
         assert_eq!(run.metric("data.misdirected"), 0.0, "seed {seed}");
     }
@@ -125,11 +144,18 @@ fn a_crash_during_a_move_loses_nothing_that_has_a_second_copy() {
         let at = 1_050 + rng.below(1_500);
         let node = 1 + rng.below(5);
         let restart = format!("{{at: {}ms, restart: w{node}}}", at + 1 + rng.below(4_000));
-        let script = format!("{{at: {at}ms, crash: w{node}}}, {}", if seed % 2 == 0 { &restart } else { "" });
+        let script = format!(
+            "{{at: {at}ms, crash: w{node}}}, {}",
+            if seed % 2 == 0 { &restart } else { "" }
+        );
         let run = run_with_joining_node(seed, "none", 2, &script);
         assert_data_intact(&run, seed);
         aborted += run.metric("data.aborted");
-        lost += if seed < 5 { run_with_joining_node(seed, "none", 1, &script).metric("data.lost") } else { 0.0 };
+        lost += if seed < 5 {
+            run_with_joining_node(seed, "none", 1, &script).metric("data.lost")
+        } else {
+            0.0
+        };
     }
     assert!(aborted >= 10.0, "{aborted} aborted, {lost} lost with one copy");
     assert!(lost >= 10.0, "{aborted} aborted, {lost} lost with one copy");
@@ -138,10 +164,17 @@ fn a_crash_during_a_move_loses_nothing_that_has_a_second_copy() {
 #[test]
 fn the_shard_map_outlives_its_leader() {
     for (seed, control) in [(1, "raft"), (2, "multi_paxos"), (3, "zab")] {
-        let run = run_with_joining_node(seed, control, 2, "{at: 2400ms, crash: leader}, {at: 2500ms, crash: w3}");
+        let run = run_with_joining_node(
+            seed,
+            control,
+            2,
+            "{at: 2400ms, crash: leader}, {at: 2500ms, crash: w3}",
+        );
         assert_data_intact(&run, seed);
-        let recorded =
-            run.adjustments().filter(|(_, adjustment)| matches!(adjustment, Adjustment::ShardMoved { .. })).count();
+        let recorded = run
+            .adjustments()
+            .filter(|(_, adjustment)| matches!(adjustment, Adjustment::ShardMoved { .. }))
+            .count();
         assert!(recorded >= 16, "{control}: {recorded}");
         assert!(run.metric("control.offices") >= 2.0, "{control}: {recorded}");
     }
@@ -167,7 +200,10 @@ autoscale:
   pools: [{name: more, node: {}, max: 2}]
   nodes: {every: 1s, unneeded: 1s, delay_after_add: 1s}",
     ));
-    assert_eq!(["pools.removed", "data.lost", "data.under_replicated"].map(|name| run.metric(name)), [2.0, 0.0, 0.0]);
+    assert_eq!(
+        ["pools.removed", "data.lost", "data.under_replicated"].map(|name| run.metric(name)),
+        [2.0, 0.0, 0.0]
+    );
     assert!(run.metric("data.moved") >= 30.0);
 }
 

@@ -22,7 +22,8 @@ fn scenario_for_case(case: &Value) -> String {
     let missing = pods.iter().filter(|pod| pod["usage"].is_null()).count() as u64;
     let ready = replicas - unready - missing;
     let (metric, target, requests) = if pods.is_empty() {
-        let sum: f64 = case["values"].as_array().unwrap().iter().map(|value| value.as_f64().unwrap()).sum();
+        let sum: f64 =
+            case["values"].as_array().unwrap().iter().map(|value| value.as_f64().unwrap()).sum();
         let metric = match case["metric"].as_str().unwrap() {
             "pods value" => "concurrency",
             "object value" => "total_backlog",
@@ -30,7 +31,10 @@ fn scenario_for_case(case: &Value) -> String {
         };
         (metric, case["target"].as_f64().unwrap() * 100.0 / sum + 0.001, 100)
     } else {
-        let used = pods.iter().filter(|pod| pod["state"] == "ready").filter_map(|pod| pod["usage"].as_u64());
+        let used = pods
+            .iter()
+            .filter(|pod| pod["state"] == "ready")
+            .filter_map(|pod| pod["usage"].as_u64());
         ("cpu", case["target_percent"].as_f64().unwrap(), used.sum::<u64>() / 100)
     };
     let late_nodes = "{at: 14s, add_node: {cpu: 10, containers: 1}},".repeat(missing as usize);
@@ -50,8 +54,10 @@ autoscale: {{services: [{{service: web, class: requests, max: 20, metric: {metri
 #[test]
 fn simulated_autoscaler_reproduces_the_published_hpa_cases() {
     let documents =
-        serde_json::Deserializer::from_str(include_str!("../../../../../tests/oracles/kube.json")).into_iter::<Value>();
-    let hpa = documents.map(Result::unwrap).find(|document| document["kind"] == "kube/hpa").unwrap();
+        serde_json::Deserializer::from_str(include_str!("../../../../../tests/oracles/kube.json"))
+            .into_iter::<Value>();
+    let hpa =
+        documents.map(Result::unwrap).find(|document| document["kind"] == "kube/hpa").unwrap();
     let cases = hpa["cases"].as_array().unwrap();
     assert_eq!(cases.len(), 6);
     for case in cases {
@@ -76,11 +82,18 @@ autoscale: {{services: [{{service: web, class: requests, metric: backlog, target
 fn policies_and_bounds_limit_scale_up() {
     use ScaleLimit::{Bounds, Policy};
     let steps = |scaler| {
-        decisions(&flooded(50, scaler)).into_iter().map(|(_, replicas, _, limit)| (replicas, limit)).collect::<Vec<_>>()
+        decisions(&flooded(50, scaler))
+            .into_iter()
+            .map(|(_, replicas, _, limit)| (replicas, limit))
+            .collect::<Vec<_>>()
     };
-    let doubling = [(5, Some(Policy)), (10, Some(Policy)), (20, Some(Policy)), (40, Some(Policy)), (50, None)];
+    let doubling =
+        [(5, Some(Policy)), (10, Some(Policy)), (20, Some(Policy)), (40, Some(Policy)), (50, None)];
     assert_eq!(steps("max: 100"), doubling);
-    assert_eq!(steps("max: 6, up: {policies: [{by: 3, per: 1m}]}"), [(4, Some(Policy)), (6, Some(Bounds))]);
+    assert_eq!(
+        steps("max: 6, up: {policies: [{by: 3, per: 1m}]}"),
+        [(4, Some(Policy)), (6, Some(Bounds))]
+    );
     let fast = [(3, Some(Policy)), (8, Some(Policy)), (20, Some(Policy)), (50, None)];
     assert_eq!(steps("max: 100, up: {policies: [{by: 150%, per: 15s}]}"), fast);
 }
@@ -91,9 +104,10 @@ fn only_scale_up_policies_may_exceed_100_percent() {
         let scaler = format!(
             "{{service: web, class: c, max: 9, metric: backlog, target: 1, {direction}: {{policies: [{{by: {by}, per: 15s}}]}}}}"
         );
-        let rest =
-            "version: 1\nuntil: 1s\nnodes: [{}]\nworkload: [{class: c, tasks: [{work: 1s}]}]\nservices: [{name: web}]";
-        Scenario::parse(&format!("{rest}\nautoscale: {{services: [{scaler}]}}")).err().map(|error| error.message)
+        let rest = "version: 1\nuntil: 1s\nnodes: [{}]\nworkload: [{class: c, tasks: [{work: 1s}]}]\nservices: [{name: web}]";
+        Scenario::parse(&format!("{rest}\nautoscale: {{services: [{scaler}]}}"))
+            .err()
+            .map(|error| error.message)
     };
     assert_eq!(error("up", "255%"), None);
     assert_eq!(error("down", "100%"), None);
@@ -105,8 +119,12 @@ fn only_scale_up_policies_may_exceed_100_percent() {
 #[test]
 fn schedule_raises_replicas_and_the_stabilization_window_holds_them() {
     use ScaleBasis::{Metric, Schedule};
-    let run = flooded(1, "max: 9, down: {window: 30s}, schedule: [{at: 10s, for: 10s, every: 1m, min: 4}]");
-    let expected = [(15, 4, Schedule, None), (30, 4, Metric, Some(ScaleLimit::Window)), (45, 1, Metric, None)];
+    let run = flooded(
+        1,
+        "max: 9, down: {window: 30s}, schedule: [{at: 10s, for: 10s, every: 1m, min: 4}]",
+    );
+    let expected =
+        [(15, 4, Schedule, None), (30, 4, Metric, Some(ScaleLimit::Window)), (45, 1, Metric, None)];
     assert_eq!(decisions(&run), [&expected[..], &[(75, 4, Schedule, None)]].concat());
 }
 
@@ -121,7 +139,9 @@ fn a_window_ends_the_oscillation_and_an_initialization_period_the_stampede() {
 
 #[test]
 fn a_forecast_has_containers_ready_before_the_wave() {
-    let p99 = |overrides: &[_]| Run::to_end(&built_in("predictive-scaling", overrides)).metric("all.turnaround.p99");
+    let p99 = |overrides: &[_]| {
+        Run::to_end(&built_in("predictive-scaling", overrides)).metric("all.turnaround.p99")
+    };
     assert!(2.0 * p99(&[]) < p99(&[("autoscale.services.0.predict", "null")]));
 }
 

@@ -83,15 +83,24 @@ fn disruption_budget_or_anti_affinity_prevents_node_removal() {
 #[test]
 fn consolidation_replaces_several_nodes_by_one_that_costs_less() {
     let run = cluster(6, "", "consolidate: true, at_once: 1", "");
-    assert_eq!(["pools.replaced", "pools.nodes", "services.web.ready"].map(|name| run.metric(name)), [3.0, 1.0, 6.0]);
-    assert_eq!(cluster(4, "", "consolidate: true, at_once: 1", "").metric("pools.replaced"), 0.0, "6 is less than 7");
+    assert_eq!(
+        ["pools.replaced", "pools.nodes", "services.web.ready"].map(|name| run.metric(name)),
+        [3.0, 1.0, 6.0]
+    );
+    assert_eq!(
+        cluster(4, "", "consolidate: true, at_once: 1", "").metric("pools.replaced"),
+        0.0,
+        "6 is less than 7"
+    );
 }
 
 #[test]
 fn spot_nodes_and_consolidation_keep_the_budget() {
     let mut reclaimed = 0.0;
     for seed in 0..6 {
-        let mut world = World::new(&built_in("spot-and-consolidation", &[("seed", &seed.to_string())])).unwrap();
+        let mut world =
+            World::new(&built_in("spot-and-consolidation", &[("seed", &seed.to_string())]))
+                .unwrap();
         let mut was_fully_ready = false;
         while world.step(&mut ()) {
             let ready = world.view().container_tally.ready;
@@ -118,7 +127,8 @@ autoscale:
   nodes: {{every: 1s, threshold: 0.6, unneeded: 1s, delay_after_add: 1s}}",
             "{work: 4s},".repeat(7)
         )));
-        let metrics = ["tally.completed", "tally.requeued", "pools.added", "pools.nodes"].map(|name| run.metric(name));
+        let metrics = ["tally.completed", "tally.requeued", "pools.added", "pools.nodes"]
+            .map(|name| run.metric(name));
         assert_eq!(metrics, [7.0, 0.0, 2.0, 0.0], "{control}");
     }
 }
@@ -128,9 +138,13 @@ fn a_script_may_name_a_node_of_a_pool() {
     let script = "{at: 1s, crash: small-1}, {at: 2m, add_node: {cpu: 0.1}}, {at: 3m, remove_node: w3}, {at: 4m, remove_node: small-1}";
     let run = cluster(2, "", "", script);
     let in_service = run.view.workers.iter().filter(|worker| worker.health != Health::Removed);
-    assert_eq!(in_service.map(|worker| worker.name.as_str()).collect::<Vec<_>>(), ["w1", "small-2"]);
-    let mistyped =
-        switchyard_session::builtin::scenario("node-pools").unwrap().with(&[("script", "[{at: 0, crash: smal-1}]")]);
+    assert_eq!(
+        in_service.map(|worker| worker.name.as_str()).collect::<Vec<_>>(),
+        ["w1", "small-2"]
+    );
+    let mistyped = switchyard_session::builtin::scenario("node-pools")
+        .unwrap()
+        .with(&[("script", "[{at: 0, crash: smal-1}]")]);
     assert_eq!(mistyped.unwrap_err().path, "script.0.crash");
 }
 
@@ -151,8 +165,10 @@ script: [{at: 0, add_node: {}}, {at: 0, remove_node: w2}]",
 fn the_bill_is_node_hours_times_price_to_the_cent() {
     for seed in 0..6 {
         let seed = seed.to_string();
-        let paths = ["nodes.0.price", "autoscale.pools.0.node.price", "autoscale.pools.1.node.price"];
-        let overrides = [("seed", &*seed), (paths[0], "1000.01"), (paths[1], "2345.67"), (paths[2], "612.34")];
+        let paths =
+            ["nodes.0.price", "autoscale.pools.0.node.price", "autoscale.pools.1.node.price"];
+        let overrides =
+            [("seed", &*seed), (paths[0], "1000.01"), (paths[1], "2345.67"), (paths[2], "612.34")];
         let run = Run::to_end(&built_in("spot-and-consolidation", &overrides));
         let mut lifetimes = vec![0..run.view.now.0; run.view.workers.len()];
         for event in run.trace.iter() {
@@ -178,7 +194,8 @@ fn the_bill_is_node_hours_times_price_to_the_cent() {
         let bill = &run.view.metrics.elastic.as_ref().unwrap().bill;
         let sum_of_lines = bill.lines.iter().map(|line| line.hours * line.price).sum();
         assert_eq!(
-            [bill.total, sum_of_lines, run.view.metrics.cost].map(|total| (total * 100.0).round() as u64),
+            [bill.total, sum_of_lines, run.view.metrics.cost]
+                .map(|total| (total * 100.0).round() as u64),
             [expected; 3]
         );
     }
@@ -187,9 +204,14 @@ fn the_bill_is_node_hours_times_price_to_the_cent() {
 #[test]
 fn race_reports_the_pareto_frontier_of_cost_and_p99() {
     let scenario = built_in("node-pools", &[]);
-    let lanes =
-        ["as-is", "autoscale.services.0.target=85", "autoscale.services.0.target=55", "autoscale.nodes.unneeded=10m"];
-    let mut race = Race::new(&scenario, &lanes.map(|lane| race::setting(lane).unwrap()), 1).unwrap();
+    let lanes = [
+        "as-is",
+        "autoscale.services.0.target=85",
+        "autoscale.services.0.target=55",
+        "autoscale.nodes.unneeded=10m",
+    ];
+    let mut race =
+        Race::new(&scenario, &lanes.map(|lane| race::setting(lane).unwrap()), 1).unwrap();
     while !race.advance(10_000).unwrap() {}
     let json = switchyard_session::export::race::json(&scenario, &race.table());
     assert_eq!(json["frontier"], serde_json::json!(["as-is", "target=85", "target=55"]));

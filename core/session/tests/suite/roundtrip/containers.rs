@@ -7,10 +7,11 @@ use proptest::prelude::*;
 use proptest::sample::select;
 use std::collections::BTreeMap;
 use switchyard_scenario::{
-    Affinity, All, Amounts, Budget, Condition, EvictionDelay, Expression, Fails, Failure, Health, Image, Input, Match,
-    NodeAffinity, NodeAffinityPolicy, NodePreference, NodeTaintsPolicy, Operator, PodAffinity, PodPreference, PodTerm,
-    Portion, Restart, RestartPolicy, Rollout, ServiceKind, ServiceSpec, Spread, Taint, TaintEffect, Toleration,
-    TolerationOperator, Unhealthy, Unsatisfied, UpdateStrategy,
+    Affinity, All, Amounts, Budget, Condition, EvictionDelay, Expression, Fails, Failure, Health,
+    Image, Input, Match, NodeAffinity, NodeAffinityPolicy, NodePreference, NodeTaintsPolicy,
+    Operator, PodAffinity, PodPreference, PodTerm, Portion, Restart, RestartPolicy, Rollout,
+    ServiceKind, ServiceSpec, Spread, Taint, TaintEffect, Toleration, TolerationOperator,
+    Unhealthy, Unsatisfied, UpdateStrategy,
 };
 
 pub fn labels() -> impl Strategy<Value = BTreeMap<String, String>> {
@@ -40,7 +41,14 @@ fn toleration() -> impl Strategy<Value = Toleration> {
 }
 
 fn matching() -> impl Strategy<Value = Match> {
-    let all = [Operator::In, Operator::NotIn, Operator::Exists, Operator::DoesNotExist, Operator::Gt, Operator::Lt];
+    let all = [
+        Operator::In,
+        Operator::NotIn,
+        Operator::Exists,
+        Operator::DoesNotExist,
+        Operator::Gt,
+        Operator::Lt,
+    ];
     let expression = (text(), select(all.to_vec()), vec(text(), 0..3));
     vec(expression.prop_map(|(key, operator, values)| Expression { key, operator, values }), 0..3)
 }
@@ -62,14 +70,18 @@ fn pod_affinity() -> impl Strategy<Value = PodAffinity> {
         let PodTerm { labels, topology, match_label_keys, mismatch_label_keys } = term;
         PodPreference { weight, labels, topology, match_label_keys, mismatch_label_keys }
     });
-    (vec(term(), 0..2), vec(preference, 0..2)).prop_map(|(required, preferred)| PodAffinity { required, preferred })
+    (vec(term(), 0..2), vec(preference, 0..2))
+        .prop_map(|(required, preferred)| PodAffinity { required, preferred })
 }
 
 fn affinity() -> BoxedStrategy<Affinity> {
-    let preference = (any::<u8>(), matching()).prop_map(|(weight, labels)| NodePreference { weight, labels });
+    let preference =
+        (any::<u8>(), matching()).prop_map(|(weight, labels)| NodePreference { weight, labels });
     let node = (vec(matching(), 0..2), vec(preference, 0..2));
     let node = node.prop_map(|(required, preferred)| NodeAffinity { required, preferred });
-    (node, pod_affinity(), pod_affinity()).prop_map(|(node, pod, anti)| Affinity { node, pod, anti }).boxed()
+    (node, pod_affinity(), pod_affinity())
+        .prop_map(|(node, pod, anti)| Affinity { node, pod, anti })
+        .boxed()
 }
 
 fn spread() -> BoxedStrategy<Spread> {
@@ -109,16 +121,13 @@ fn fails() -> impl Strategy<Value = Fails> {
 }
 
 fn amounts() -> impl Strategy<Value = Amounts> {
-    ([of(real()), of(real()), of(real())], extended()).prop_map(|([cpu, memory, disk], extended)| Amounts {
-        cpu,
-        memory,
-        disk,
-        extended,
-    })
+    ([of(real()), of(real()), of(real())], extended())
+        .prop_map(|([cpu, memory, disk], extended)| Amounts { cpu, memory, disk, extended })
 }
 
 fn restart() -> BoxedStrategy<Restart> {
-    let policy = select(vec![RestartPolicy::Always, RestartPolicy::OnFailure, RestartPolicy::Never]);
+    let policy =
+        select(vec![RestartPolicy::Always, RestartPolicy::OnFailure, RestartPolicy::Never]);
     (of(policy), of(duration()), duration(), duration(), duration(), of(any::<u32>()))
         .prop_map(|(policy, first, backoff, max, reset, retries)| Restart {
             policy,
@@ -137,7 +146,16 @@ fn health() -> BoxedStrategy<Health> {
     (times, any::<u32>(), any::<u32>(), unhealthy)
         .prop_map(|(times, retries, successes, unhealthy)| {
             let (interval, timeout, start_period, delay, start_interval) = times;
-            Health { interval, timeout, retries, start_period, delay, start_interval, successes, unhealthy }
+            Health {
+                interval,
+                timeout,
+                retries,
+                start_period,
+                delay,
+                start_interval,
+                successes,
+                unhealthy,
+            }
         })
         .boxed()
 }
@@ -147,20 +165,33 @@ pub fn service() -> impl Strategy<Value = ServiceSpec> {
     let conditions = select(vec![Condition::Started, Condition::Healthy, Condition::Completed]);
     let kind = select(vec![ServiceKind::Service, ServiceKind::Job, ServiceKind::Daemon]);
     let names = (text(), kind, image(), btree_map(text(), conditions, 0..3), labels());
-    let counts = (any::<u16>(), of(any::<u16>()), of(duration()), any::<bool>(), duration(), duration());
-    let update = (portion(), portion()).prop_map(|(surge, unavailable)| UpdateStrategy { surge, unavailable });
+    let counts =
+        (any::<u16>(), of(any::<u16>()), of(duration()), any::<bool>(), duration(), duration());
+    let update = (portion(), portion())
+        .prop_map(|(surge, unavailable)| UpdateStrategy { surge, unavailable });
     let budget = (of(portion()), of(portion()));
-    let budget = budget.prop_map(|(min_available, max_unavailable)| Budget { min_available, max_unavailable });
+    let budget = budget
+        .prop_map(|(min_available, max_unavailable)| Budget { min_available, max_unavailable });
     let checks = [of(health()), of(health()), of(health()), of(health())];
     let delay = prop_oneof![Just(EvictionDelay::Never), duration().prop_map(EvictionDelay::After)];
     let loss = (delay, any::<bool>(), vec(text(), 0..2), of(any::<u32>()));
     let lifecycle = (checks, of(fails()), restart(), update, of(budget), any::<i32>(), loss);
-    let placement = (amounts(), amounts(), labels(), affinity(), vec(toleration(), 0..2), vec(spread(), 0..2)).boxed();
+    let placement =
+        (amounts(), amounts(), labels(), affinity(), vec(toleration(), 0..2), vec(spread(), 0..2))
+            .boxed();
     let lifecycle = lifecycle.boxed();
     (names, counts, lifecycle, placement).prop_map(|(names, counts, lifecycle, placement)| {
         let (name, kind, image, depends_on, labels) = names;
         let (replicas, parallelism, work, ordered, start, stop) = counts;
-        let ([health, startup, liveness, readiness], fails, restart, update, budget, priority, loss) = lifecycle;
+        let (
+            [health, startup, liveness, readiness],
+            fails,
+            restart,
+            update,
+            budget,
+            priority,
+            loss,
+        ) = lifecycle;
         let (eviction_delay, preempts, placed_on, backoff_limit) = loss;
         let (requests, limits, node_selector, affinity, tolerations, spread) = placement;
         ServiceSpec {

@@ -25,7 +25,10 @@ impl ProcessGroup {
     /// Registers the process group led by the child with PID `leader`.
     pub fn from_leader(leader: u32) -> Self {
         let id = leader.cast_signed();
-        Self { id, slot: GROUPS.iter().find(|slot| slot.compare_exchange(0, id, SeqCst, SeqCst).is_ok()) }
+        Self {
+            id,
+            slot: GROUPS.iter().find(|slot| slot.compare_exchange(0, id, SeqCst, SeqCst).is_ok()),
+        }
     }
 
     pub fn signal(&self, signal: c_int) {
@@ -55,7 +58,8 @@ pub fn supervise() {
             libc::atexit(on_exit);
         }
         let children_file =
-            CString::new(format!("/proc/self/task/{}/children", std::process::id())).expect("it has no NUL");
+            CString::new(format!("/proc/self/task/{}/children", std::process::id()))
+                .expect("it has no NUL");
         let inherited_pids = read_pids(&children_file, &mut [0; _]).collect();
         (children_file, inherited_pids)
     });
@@ -67,7 +71,9 @@ pub fn kill_groups() {
     let Some((children_file, inherited_pids)) = ADOPTION.get() else { return };
     for _ in 0..ROUNDS_MAX {
         let mut buffer = [0; _];
-        let mut orphans = read_pids(children_file, &mut buffer).filter(|id| !inherited_pids.contains(id)).peekable();
+        let mut orphans = read_pids(children_file, &mut buffer)
+            .filter(|id| !inherited_pids.contains(id))
+            .peekable();
         if orphans.peek().is_none() {
             return;
         }
@@ -78,7 +84,12 @@ pub fn kill_groups() {
 /// Kills the process `id`, or the group `-id` if `id` is negative, and reaps those killed processes that are our children.
 fn kill(id: i32) {
     // SAFETY: `waitpid` accepts a null status pointer.
-    unsafe { while libc::kill(id, libc::SIGKILL) == 0 && libc::waitpid(id, ptr::null_mut(), 0) > 0 && id < 0 {} }
+    unsafe {
+        while libc::kill(id, libc::SIGKILL) == 0
+            && libc::waitpid(id, ptr::null_mut(), 0) > 0
+            && id < 0
+        {}
+    }
 }
 
 /// Reads as many PIDs from `file` as fit in `buffer`, without allocating. A PID without a trailing space was truncated and is skipped.

@@ -40,16 +40,22 @@ impl Submitted {
 /// Returns the number of parts that are pending or running. The array is matched by ID, because a cluster may rename jobs, or by name, because a user may have submitted the script manually.
 pub fn count_queued_parts(name: &str, submitted: Option<&Submitted>) -> Result<usize> {
     let job = submitted.map_or("", |submitted| &submitted.job);
-    let (id, cluster) = job.split_once(';').map_or((job, None), |(id, cluster)| (id, Some(cluster)));
+    let (id, cluster) =
+        job.split_once(';').map_or((job, None), |(id, cluster)| (id, Some(cluster)));
     let mut squeue = Command::new("squeue");
     // `--all` shows hidden partitions. `--jobs` would fail for a job that Slurm has forgotten.
     squeue.args(["--noheader", "--all", "--array", "--me", "--format=%F %j"]);
     squeue.args(cluster.map(|cluster| format!("--clusters={cluster}")));
-    for (variable, _) in env::vars_os().filter(|(variable, _)| variable.as_encoded_bytes().starts_with(b"SQUEUE_")) {
+    for (variable, _) in
+        env::vars_os().filter(|(variable, _)| variable.as_encoded_bytes().starts_with(b"SQUEUE_"))
+    {
         squeue.env_remove(variable);
     }
-    let is_ours =
-        |line: &&str| line.trim().split_once(' ').is_some_and(|(job_id, job_name)| job_id == id || job_name == name);
+    let is_ours = |line: &&str| {
+        line.trim()
+            .split_once(' ')
+            .is_some_and(|(job_id, job_name)| job_id == id || job_name == name)
+    };
     Ok(call(&mut squeue)?.lines().filter(is_ours).count())
 }
 
@@ -73,7 +79,13 @@ pub fn submit(script: &Path, folder: &Path) -> Result<String> {
 
 fn call(command: &mut Command) -> Result<String> {
     let program = command.get_program().display().to_string();
-    let output = command.output().with_context(|| format!("{program} cannot be started (--dry-run needs no Slurm)"))?;
-    ensure!(output.status.success(), "{program}: {}", String::from_utf8_lossy(&output.stderr).trim());
+    let output = command
+        .output()
+        .with_context(|| format!("{program} cannot be started (--dry-run needs no Slurm)"))?;
+    ensure!(
+        output.status.success(),
+        "{program}: {}",
+        String::from_utf8_lossy(&output.stderr).trim()
+    );
     Ok(String::from_utf8_lossy(&output.stdout).trim().to_owned())
 }

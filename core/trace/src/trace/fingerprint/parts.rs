@@ -34,7 +34,9 @@ impl Fingerprint {
     pub fn hash_kind(&mut self, kind: EventKind) {
         let tag = discriminant(&kind);
         match kind {
-            EventKind::TaskArrived { task, class, work, priority } => fold!(self: tag, task, class, work, priority),
+            EventKind::TaskArrived { task, class, work, priority } => {
+                fold!(self: tag, task, class, work, priority)
+            }
             EventKind::TaskSubmitted { task } => fold!(self: tag, task),
             EventKind::TaskAssigned { task, node, attempt, why: reason } => {
                 fold!(self: tag, task, node, attempt, reason)
@@ -43,7 +45,9 @@ impl Fingerprint {
             EventKind::TaskStarted { task, node, attempt, remaining, why: reason } => {
                 fold!(self: tag, task, node, attempt, remaining, reason);
             }
-            EventKind::TaskFinished { task, node, attempt } => fold!(self: tag, task, node, attempt),
+            EventKind::TaskFinished { task, node, attempt } => {
+                fold!(self: tag, task, node, attempt)
+            }
             EventKind::TaskCompleted { task, node, attempt, turnaround, late } => {
                 fold!(self: tag, task, node, attempt, turnaround, late);
             }

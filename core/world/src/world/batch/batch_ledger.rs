@@ -74,7 +74,9 @@ impl Assignment {
 impl JobLedger {
     /// Returns the assignments of `stage`, excluding speculative copies.
     pub fn placed_originals(&self, stage: usize) -> impl Iterator<Item = &Assignment> {
-        self.assignments.iter().filter(move |assignment| assignment.stage == stage && !assignment.is_copy)
+        self.assignments
+            .iter()
+            .filter(move |assignment| assignment.stage == stage && !assignment.is_copy)
     }
 }
 
@@ -114,7 +116,10 @@ impl World {
         if batch_task.is_copy {
             batch_ledger.copies.push(task)
         } else {
-            waiting.insert(waiting.partition_point(|(other, _)| *other < task), (task, batch_task.index))
+            waiting.insert(
+                waiting.partition_point(|(other, _)| *other < task),
+                (task, batch_task.index),
+            )
         }
         let length = waiting.len() as u32 + u32::from(batch_task.is_copy);
         self.control_nodes[control.index()].dispatcher.needs_decision = true;
@@ -146,7 +151,9 @@ impl World {
             expected_end,
             recall: None,
         });
-        job_ledger.used = std::array::from_fn(|resource| job_ledger.used[resource] + need.amounts::<i64>()[resource]);
+        job_ledger.used = std::array::from_fn(|resource| {
+            job_ledger.used[resource] + need.amounts::<i64>()[resource]
+        });
     }
 
     /// Removes the assignment of a task that has left its node.
@@ -155,9 +162,12 @@ impl World {
         let Some(batch_task) = self.batch().batch_task(task) else { return };
         let BatchLedger { jobs, claim, .. } = self.batch_mut().batch_ledger_mut(control);
         let job_ledger = &mut jobs[batch_task.job];
-        if let Some(index) = job_ledger.assignments.iter().position(|assignment| assignment.task == task) {
+        if let Some(index) =
+            job_ledger.assignments.iter().position(|assignment| assignment.task == task)
+        {
             let need: Amounts = job_ledger.assignments.remove(index).need.amounts();
-            job_ledger.used = std::array::from_fn(|resource| job_ledger.used[resource] - need[resource]);
+            job_ledger.used =
+                std::array::from_fn(|resource| job_ledger.used[resource] - need[resource]);
         }
         if let Some(claim) = claim {
             claim.victims.retain(|victim| *victim != task);
@@ -177,7 +187,8 @@ impl World {
                 .for_each(|assignment| assignment.request_recall(cause));
             let index = job_ledger.waiting.binary_search_by_key(&task, |(task, _)| *task).ok();
             let original = index.and_then(|index| job_ledger.waiting.remove(index));
-            let copy = copies.iter().position(|copy| *copy == task).map(|index| copies.remove(index));
+            let copy =
+                copies.iter().position(|copy| *copy == task).map(|index| copies.remove(index));
             if original.is_some() || copy.is_some() {
                 self.reject(control, task, RejectReason::Dropped, cause, sink);
             }
@@ -192,11 +203,15 @@ impl World {
             let job_ledger = &batch.ledgers[control.index()].jobs[job];
             let stage = progress.stage;
             let gang_size = batch.plan.stages[job][progress.stage].gang_size;
-            if gang_size == 1 || job_ledger.placed_originals(stage).count() + progress.done >= gang_size {
+            if gang_size == 1
+                || job_ledger.placed_originals(stage).count() + progress.done >= gang_size
+            {
                 continue;
             }
-            let members =
-                job_ledger.placed_originals(stage).filter(|assignment| assignment.recall.is_none()).count() as u32;
+            let members = job_ledger
+                .placed_originals(stage)
+                .filter(|assignment| assignment.recall.is_none())
+                .count() as u32;
             if members > 0 {
                 let stopped = JobEvent::GangStopped { job: job as u16, members };
                 let cause = self.emit_job_event(sink, Site::Control(control), None, stopped);
@@ -221,11 +236,15 @@ impl World {
             .iter_mut()
             .flat_map(|job| &mut job.assignments)
         {
-            let Some(recall) = assignment.recall.as_mut().filter(|recall| recall.sent < MAX_RECALL_SENDS) else {
+            let Some(recall) =
+                assignment.recall.as_mut().filter(|recall| recall.sent < MAX_RECALL_SENDS)
+            else {
                 continue;
             };
             if recall.due <= now {
-                let Some(attempt) = node.recallable(assignment.task, assignment.node) else { continue };
+                let Some(attempt) = node.recallable(assignment.task, assignment.node) else {
+                    continue;
+                };
                 recall.sent += 1;
                 recall.due = now + RECALL_RETRY_DELAY;
                 due.push((assignment.node, assignment.task, attempt, recall.cause));
@@ -243,9 +262,11 @@ impl World {
     pub(in crate::world) fn show_batch_tasks(&self, view: &mut QueueView) {
         let Some(batch_ledger) = self.serving_batch_ledger() else { return };
         let originals = batch_ledger.jobs.iter().flat_map(|job| &job.waiting).map(|(task, _)| task);
-        let shown = originals.chain(&batch_ledger.copies).take(SHOWN.saturating_sub(view.tasks.len()));
+        let shown =
+            originals.chain(&batch_ledger.copies).take(SHOWN.saturating_sub(view.tasks.len()));
         view.tasks.extend(shown.filter_map(|task| Some(self.task_detail(*task)?.task)));
-        view.length += batch_ledger.jobs.iter().map(|job| job.waiting.len()).sum::<usize>() + batch_ledger.copies.len();
+        view.length += batch_ledger.jobs.iter().map(|job| job.waiting.len()).sum::<usize>()
+            + batch_ledger.copies.len();
     }
 
     pub(super) fn serving_batch_ledger(&self) -> Option<&BatchLedger> {

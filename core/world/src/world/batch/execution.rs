@@ -44,7 +44,10 @@ impl World {
             batch.counts.remote_starts += u64::from(!is_local);
             if is_local { 0.0 } else { input.size * weight }
         });
-        let output = batch_task.stage.checked_sub(1).map_or(0.0, |previous_stage| specs[previous_stage].output);
+        let output = batch_task
+            .stage
+            .checked_sub(1)
+            .map_or(0.0, |previous_stage| specs[previous_stage].output);
         let shuffled = output * progress.remote_share(node) * weight / stage.tasks.len() as f64;
         let time = self
             .setup
@@ -88,8 +91,12 @@ impl World {
     /// Records the last checkpoint that `item` has reached, and returns the work that it saves.
     fn save_checkpoint(&mut self, item: &Item) -> Duration {
         let batch = self.batch_mut();
-        let Some(batch_task) = batch.index_of(item.task).map(|index| &mut batch.tasks[index]) else { return item.done };
-        let saved = batch.plan.stages[batch_task.job][batch_task.stage].checkpointed_work(item.done);
+        let Some(batch_task) = batch.index_of(item.task).map(|index| &mut batch.tasks[index])
+        else {
+            return item.done;
+        };
+        let saved =
+            batch.plan.stages[batch_task.job][batch_task.stage].checkpointed_work(item.done);
         batch_task.checkpointed_work = batch_task.checkpointed_work.max(saved);
         saved
     }
@@ -99,17 +106,27 @@ impl World {
     pub(in crate::world) fn resume_from_checkpoint(&mut self, item: Item) -> Item {
         if self.tasks.get(item.task).is_some_and(|task| task.running_count > 0) {
             let orphan = self.workers.iter().find_map(|worker| {
-                let running = worker.host_server.running.iter().find(|running| running.item.task == item.task)?;
+                let running = worker
+                    .host_server
+                    .running
+                    .iter()
+                    .find(|running| running.item.task == item.task)?;
                 Some(worker.host_server.current_item(running, self.now))
             });
             orphan.map(|orphan| self.save_checkpoint(&orphan));
         }
-        let (Some(batch_task), Some(task)) = (self.batch().batch_task(item.task), self.tasks.get(item.task)) else {
+        let (Some(batch_task), Some(task)) =
+            (self.batch().batch_task(item.task), self.tasks.get(item.task))
+        else {
             return item;
         };
         Item {
             queued: item.queued,
-            ..task.item(item.task, task.work.saturating_sub(batch_task.checkpointed_work), item.attempt)
+            ..task.item(
+                item.task,
+                task.work.saturating_sub(batch_task.checkpointed_work),
+                item.attempt,
+            )
         }
     }
 

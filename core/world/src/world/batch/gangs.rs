@@ -9,7 +9,9 @@ use switchyard_scenario::GangAdmission;
 impl World {
     /// Returns the capacity requests of the first [`SHOWN`] waiting jobs, in scheduling order.
     pub fn waiting_gangs(&self) -> Vec<GangView> {
-        let (Some(batch), Some((control, dispatcher))) = (self.batch.as_deref(), self.acting_dispatcher()) else {
+        let (Some(batch), Some((control, dispatcher))) =
+            (self.batch.as_deref(), self.acting_dispatcher())
+        else {
             return Vec::new();
         };
         let Some(batch_ledger) =
@@ -20,8 +22,12 @@ impl World {
         let scheduler = BatchScheduler::new(batch, batch_ledger, dispatcher, self.now);
         let mut may_reserve = batch.plan.spec.gangs == GangAdmission::Backfill;
         let view = |request: TaskRequest| {
-            let is_blocked = may_reserve && scheduler.free_capacity.count(&request.need) < request.count as u64;
-            let reservation = is_blocked.then(|| scheduler.reserve(&[request])).flatten().map(|reserved| reserved.at);
+            let is_blocked =
+                may_reserve && scheduler.free_capacity.count(&request.need) < request.count as u64;
+            let reservation = is_blocked
+                .then(|| scheduler.reserve(&[request]))
+                .flatten()
+                .map(|reserved| reserved.at);
             may_reserve &= reservation.is_none();
             let held_nodes = batch_ledger.jobs[request.job].held_nodes.clone();
             GangView {

@@ -43,7 +43,9 @@ impl World {
                 is_starved[queue] |= scheduler.usage.is_owed(queue, request.total());
             }
         }
-        for ((since, longest), is_starved) in self.batch_mut().counts.starved.iter_mut().zip(is_starved) {
+        for ((since, longest), is_starved) in
+            self.batch_mut().counts.starved.iter_mut().zip(is_starved)
+        {
             *longest = (*longest).max(now.since(since.unwrap_or(now)));
             *since = is_starved.then_some(since.unwrap_or(now));
         }
@@ -55,14 +57,19 @@ impl World {
         let counts = &self.batch().counts;
         let mut jobs: Vec<_> = (0..plan.stages.len()).map(|job| self.job_view(job)).collect();
         let usage = self.count_running(&mut jobs);
-        let queue = |(index, (since, longest)): (usize, &(Option<Time>, Duration))| BatchQueueView {
-            name: plan.spec.queues[index].name.clone(),
-            depth: plan.queues.path(index).count() as u32 - 1,
-            guaranteed: plan.queues.guaranteed(index),
-            share: usage.share(index),
-            starved: (*longest).max(self.now.since(since.unwrap_or(self.now))).as_secs_f64(),
+        let queue =
+            |(index, (since, longest)): (usize, &(Option<Time>, Duration))| BatchQueueView {
+                name: plan.spec.queues[index].name.clone(),
+                depth: plan.queues.path(index).count() as u32 - 1,
+                guaranteed: plan.queues.guaranteed(index),
+                share: usage.share(index),
+                starved: (*longest).max(self.now.since(since.unwrap_or(self.now))).as_secs_f64(),
+            };
+        let turnarounds = || {
+            jobs.iter()
+                .filter(|job| job.status == BatchStatus::Done)
+                .filter_map(|job| job.turnaround)
         };
-        let turnarounds = || jobs.iter().filter(|job| job.status == BatchStatus::Done).filter_map(|job| job.turnaround);
         let ratio = |part: f64, total: f64| (total > 0.0).then(|| part / total);
         let remote_starts = counts.remote_starts as f64;
         let local_starts = counts.local_starts as f64;
@@ -86,8 +93,11 @@ impl World {
         let progress = &batch.jobs[job];
         let stage = |(index, stage): (usize, &super::plan::StagePlan)| {
             let tasks = stage.tasks.len() as u32;
-            let done =
-                if index < progress.stage { tasks } else { progress.done as u32 * u32::from(index == progress.stage) };
+            let done = if index < progress.stage {
+                tasks
+            } else {
+                progress.done as u32 * u32::from(index == progress.stage)
+            };
             BatchStageView { class: stage.class, tasks, done, running: 0, fetching: 0, copies: 0 }
         };
         BatchJobView {
@@ -129,10 +139,9 @@ impl World {
         for running in self.workers.iter().flat_map(|worker| &worker.host_server.running) {
             let Some(batch_task) = batch.batch_task(running.item.task) else { continue };
             usage.add(batch.plan.queue_of[batch_task.job], running.item.demand.amounts(), 1);
-            let is_current = self
-                .tasks
-                .get(batch_task.task)
-                .is_some_and(|task| task.attempt == running.item.attempt && task.ended_at.is_none());
+            let is_current = self.tasks.get(batch_task.task).is_some_and(|task| {
+                task.attempt == running.item.attempt && task.ended_at.is_none()
+            });
             if !is_current || batch.cancellation(batch_task.task).is_some() {
                 continue;
             }

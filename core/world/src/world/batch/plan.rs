@@ -56,22 +56,33 @@ impl Split {
 
 impl BatchPlan {
     /// Builds the plan. Input blocks are placed on the first `node_count` nodes.
-    pub fn new(spec: Shared<Batch>, setup: &Setup, node_count: usize, seed: u64) -> Result<Self, String> {
+    pub fn new(
+        spec: Shared<Batch>,
+        setup: &Setup,
+        node_count: usize,
+        seed: u64,
+    ) -> Result<Self, String> {
         let mut queues = Vec::new();
         for queue in &spec.queues {
-            queues.push(Queue { parent: spec.queue(queue.parent.as_deref()), weight: queue.weight, max: queue.max });
+            queues.push(Queue {
+                parent: spec.queue(queue.parent.as_deref()),
+                weight: queue.weight,
+                max: queue.max,
+            });
         }
         if queues.is_empty() {
             queues.push(Queue { parent: None, weight: 1, max: 1.0 });
         }
-        let queue_of: Vec<_> = spec.jobs.iter().map(|job| spec.queue(job.queue.as_deref()).unwrap_or(0)).collect();
+        let queue_of: Vec<_> =
+            spec.jobs.iter().map(|job| spec.queue(job.queue.as_deref()).unwrap_or(0)).collect();
         let mut order: Vec<_> = (0..spec.jobs.len()).collect();
         order.order_by_key(|job| (spec.jobs[*job].priority, spec.jobs[*job].arrival));
         let mut jobs_by_queue = vec![Vec::new(); queues.len()];
         order.into_iter().for_each(|job| jobs_by_queue[queue_of[job]].push(job));
         let mut stages = Vec::new();
         for job in &spec.jobs {
-            let stage = |stage_index| StagePlan::new(&spec, (job, stage_index), setup, node_count, seed);
+            let stage =
+                |stage_index| StagePlan::new(&spec, (job, stage_index), setup, node_count, seed);
             stages.push((0..job.stages.len()).map(stage).collect::<Result<_, _>>()?);
         }
         Ok(Self { queues: Hierarchy::new(queues), queue_of, jobs_by_queue, stages, spec })
@@ -87,8 +98,9 @@ impl StagePlan {
         seed: u64,
     ) -> Result<Self, String> {
         let spec = &job.stages[stage_index];
-        let [mut service_rng, mut straggler_rng, mut block_rng] = ["service", "stragglers", "blocks"]
-            .map(|stream| Rng::stream(seed, &format!("{stream}/{}/{stage_index}", job.name)));
+        let [mut service_rng, mut straggler_rng, mut block_rng] =
+            ["service", "stragglers", "blocks"]
+                .map(|stream| Rng::stream(seed, &format!("{stream}/{}/{stage_index}", job.name)));
         let sampler = Sampler::new(&spec.service)?;
         let zipf = |rank: u32| libm::pow(rank.into(), -spec.skew);
         let mean = (1..=spec.tasks).map(zipf).sum::<f64>() / f64::from(spec.tasks);
@@ -96,8 +108,12 @@ impl StagePlan {
         for rank in 1..=spec.tasks {
             let weight = zipf(rank) / mean;
             let base_work = sampler.sample(&mut service_rng).0 as f64 * weight;
-            let work =
-                |slowdown: f64| with_checkpoints(((base_work * slowdown + 0.5) as u64).min(LONGEST), spec.checkpoint);
+            let work = |slowdown: f64| {
+                with_checkpoints(
+                    ((base_work * slowdown + 0.5) as u64).min(LONGEST),
+                    spec.checkpoint,
+                )
+            };
             let mut draw_slowdown = || {
                 batch
                     .stragglers
@@ -138,12 +154,14 @@ impl StagePlan {
 
     /// Returns the part of the work `done` that the last completed checkpoint has saved.
     pub fn checkpointed_work(&self, done: Duration) -> Duration {
-        self.checkpoint_period.map_or(Duration::ZERO, |period| Duration(done.0 / period.0 * period.0))
+        self.checkpoint_period
+            .map_or(Duration::ZERO, |period| Duration(done.0 / period.0 * period.0))
     }
 }
 
 /// Returns `work` plus the cost of the checkpoints within it. No checkpoint is taken at its end.
 fn with_checkpoints(work: u64, checkpoints: Option<Checkpoints>) -> Duration {
-    let cost = checkpoints.map_or(0, |checkpoint| work.saturating_sub(1) / checkpoint.every.0 * checkpoint.cost.0);
+    let cost = checkpoints
+        .map_or(0, |checkpoint| work.saturating_sub(1) / checkpoint.every.0 * checkpoint.cost.0);
     Duration((work + cost).min(LONGEST))
 }

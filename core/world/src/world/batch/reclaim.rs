@@ -21,7 +21,8 @@ impl BatchScheduler<'_> {
         let mut capacity = self.free_capacity.clone();
         let mut usage = self.usage.clone();
         let mut taken = Vec::new();
-        let mut candidates: Vec<Option<Vec<Victims>>> = vec![None; self.batch.plan.jobs_by_queue.len()];
+        let mut candidates: Vec<Option<Vec<Victims>>> =
+            vec![None; self.batch.plan.jobs_by_queue.len()];
         let mut fitting_tasks = capacity.count(&request.need);
         while fitting_tasks < count {
             let mut donor_queues = usage
@@ -30,7 +31,10 @@ impl BatchScheduler<'_> {
                 .rev()
                 .filter(|queue| usage.may_take(requesting_queue, request.total(), *queue));
             let (queue, victims) = donor_queues.find_map(|queue| {
-                Some((queue, candidates[queue].get_or_insert_with(|| self.candidates(queue)).pop()?.1))
+                Some((
+                    queue,
+                    candidates[queue].get_or_insert_with(|| self.candidates(queue)).pop()?.1,
+                ))
             })?;
             for assignment in &victims {
                 fitting_tasks += capacity.give(assignment.node, &assignment.need, &request.need);
@@ -49,7 +53,9 @@ impl BatchScheduler<'_> {
             if fitting_tasks < count {
                 fitting_tasks += group
                     .iter()
-                    .map(|assignment| capacity.give(assignment.node, &assignment.need, &request.need))
+                    .map(|assignment| {
+                        capacity.give(assignment.node, &assignment.need, &request.need)
+                    })
                     .sum::<u64>();
                 victims.extend(group.iter().map(|assignment| assignment.task));
             }
@@ -84,10 +90,16 @@ impl BatchScheduler<'_> {
             running.order_by_key(loss);
             let gang_loss = running.iter().map(loss).sum::<u128>() + 1;
             let minimum = stage.gang_size.saturating_sub(progress.done);
-            let gang_members =
-                if minimum > 1 { running.split_off(running.len().saturating_sub(minimum)) } else { Vec::new() };
+            let gang_members = if minimum > 1 {
+                running.split_off(running.len().saturating_sub(minimum))
+            } else {
+                Vec::new()
+            };
             groups.extend(running.iter().map(|assignment| (loss(assignment), vec![*assignment])));
-            groups.extend(Some((gang_loss, gang_members)).filter(|(_, gang_members)| !gang_members.is_empty()));
+            groups.extend(
+                Some((gang_loss, gang_members))
+                    .filter(|(_, gang_members)| !gang_members.is_empty()),
+            );
         }
         // On ties the job that is served last goes first.
         groups.order_by_key(|(loss, _)| !*loss);
@@ -97,8 +109,14 @@ impl BatchScheduler<'_> {
 
 impl World {
     /// Marks the victims of `claim` for recall and stores the claim.
-    pub(super) fn mark_victims(&mut self, control: ReplicaId, mut claim: Claim, sink: &mut AnySink<'_>) {
-        let reclaimed = JobEvent::ShareReclaimed { job: claim.job as u16, tasks: claim.victims.len() as u32 };
+    pub(super) fn mark_victims(
+        &mut self,
+        control: ReplicaId,
+        mut claim: Claim,
+        sink: &mut AnySink<'_>,
+    ) {
+        let reclaimed =
+            JobEvent::ShareReclaimed { job: claim.job as u16, tasks: claim.victims.len() as u32 };
         let cause = self.emit_job_event(sink, Site::Control(control), None, reclaimed);
         let batch = self.batch_mut();
         batch.counts.preempted += claim.victims.len() as u64;

@@ -66,7 +66,10 @@ impl Batch {
         let remaining = self.plan.stages[batch_task.job][batch_task.stage].tasks[batch_task.index]
             .expected_work
             .saturating_sub(batch_task.checkpointed_work);
-        now + Duration((remaining.0 as f64 * 1_000.0 / f64::from(speed)).min(Duration::LONGEST.0 as f64) as u64)
+        now + Duration(
+            (remaining.0 as f64 * 1_000.0 / f64::from(speed)).min(Duration::LONGEST.0 as f64)
+                as u64,
+        )
     }
 }
 
@@ -79,20 +82,35 @@ impl Dispatcher {
 }
 
 impl<'a> BatchScheduler<'a> {
-    pub fn new(batch: &'a Batch, ledger: &'a BatchLedger, dispatcher: &'a Dispatcher, now: Time) -> Self {
-        let capacities = dispatcher.nodes.iter().filter(|node| node.up).map(|node| node.capacity.amounts::<i64>());
-        let total = capacities
-            .fold([0; 3], |sum: Amounts, node| std::array::from_fn(|resource| sum[resource] + node[resource]));
+    pub fn new(
+        batch: &'a Batch,
+        ledger: &'a BatchLedger,
+        dispatcher: &'a Dispatcher,
+        now: Time,
+    ) -> Self {
+        let capacities = dispatcher
+            .nodes
+            .iter()
+            .filter(|node| node.up)
+            .map(|node| node.capacity.amounts::<i64>());
+        let total = capacities.fold([0; 3], |sum: Amounts, node| {
+            std::array::from_fn(|resource| sum[resource] + node[resource])
+        });
         let free_capacity = dispatcher.free_capacity();
         let usage = batch.plan.queues.usage(total);
-        let mut scheduler =
-            Self { batch, ledger, dispatcher, now, free_capacity, usage, skipping: Vec::new(), wake_at: Time::NEVER };
-        for (job, ledger) in ledger
-            .jobs
-            .iter()
-            .enumerate()
-            .filter(|(_, job_ledger)| job_ledger.assignments.len() + job_ledger.held_nodes.len() > 0)
-        {
+        let mut scheduler = Self {
+            batch,
+            ledger,
+            dispatcher,
+            now,
+            free_capacity,
+            usage,
+            skipping: Vec::new(),
+            wake_at: Time::NEVER,
+        };
+        for (job, ledger) in ledger.jobs.iter().enumerate().filter(|(_, job_ledger)| {
+            job_ledger.assignments.len() + job_ledger.held_nodes.len() > 0
+        }) {
             scheduler.usage.add(batch.plan.queue_of[job], ledger.used, 1);
             let need = scheduler.need(job);
             for node in &ledger.held_nodes {
@@ -116,12 +134,20 @@ impl<'a> BatchScheduler<'a> {
         let progress = &self.batch.jobs[job];
         job_ledger.waiting.front()?;
         let missing = self.stage(job).gang_size.saturating_sub(progress.done);
-        let count = match if missing > 1 { job_ledger.placed_originals(progress.stage).count() } else { missing } {
+        let count = match if missing > 1 {
+            job_ledger.placed_originals(progress.stage).count()
+        } else {
+            missing
+        } {
             placed if placed >= missing => 1,
             0 => missing,
             _ => return None, // an incomplete gang, whose remaining members are being recalled
         };
-        (job_ledger.waiting.len() >= count).then(|| TaskRequest { job, count, need: self.need(job) })
+        (job_ledger.waiting.len() >= count).then(|| TaskRequest {
+            job,
+            count,
+            need: self.need(job),
+        })
     }
 
     /// Returns the jobs' requests that their queues' limits admit, in scheduling order. A job that waits for its queue to fall below its `max` blocks the later jobs of that queue, except with `GangAdmission::Skip`.
@@ -132,7 +158,9 @@ impl<'a> BatchScheduler<'a> {
             for request in plan.jobs_by_queue[queue].iter().filter_map(|job| self.request(*job)) {
                 if self.usage.admits(queue, request.total()) {
                     requests.push(request);
-                } else if plan.spec.gangs != GangAdmission::Skip && self.usage.could_admit(queue, request.total()) {
+                } else if plan.spec.gangs != GangAdmission::Skip
+                    && self.usage.could_admit(queue, request.total())
+                {
                     break;
                 }
             }
@@ -148,14 +176,17 @@ impl<'a> BatchScheduler<'a> {
         let requests = self.requests();
         if let Some(claim) = &self.ledger.claim {
             let claimant = requests.iter().find(|request| request.job == claim.job);
-            if let Some(placements) = claimant.and_then(|request| self.choose(*request, None, false)) {
+            if let Some(placements) =
+                claimant.and_then(|request| self.choose(*request, None, false))
+            {
                 return Some(Step::Place(claim.job, placements));
             }
             if !claim.victims.is_empty() {
                 claim.nodes.iter().for_each(|node| self.free_capacity.0[node.index()] = None);
             }
         }
-        let may_claim = spec.reclaim && self.ledger.claim.as_ref().is_none_or(|claim| claim.victims.is_empty());
+        let may_claim =
+            spec.reclaim && self.ledger.claim.as_ref().is_none_or(|claim| claim.victims.is_empty());
         let mut blocked = Vec::new();
         let mut reservation = None;
         let mut claimed = Vec::new();
@@ -207,7 +238,9 @@ impl<'a> BatchScheduler<'a> {
         blocked.iter().find_map(|request| {
             let assignments = self.ledger.jobs.iter().flat_map(|job| &job.assignments);
             let ending = assignments
-                .map(|assignment| (assignment.expected_end.max(self.now), assignment.node, assignment.need))
+                .map(|assignment| {
+                    (assignment.expected_end.max(self.now), assignment.node, assignment.need)
+                })
                 .collect();
             Reservation::new(self.free_capacity.clone(), ending, request.need, request.count as u64)
         })
@@ -230,7 +263,8 @@ impl<'a> BatchScheduler<'a> {
     ) -> Option<NodeId> {
         let is_allowed = |node: &NodeId| {
             reservation.is_none_or(|reserved| {
-                capacity.on(*node, need) > 0 && reserved.allows(*node, need, self.expected_end_on(task, *node))
+                capacity.on(*node, need) > 0
+                    && reserved.allows(*node, need, self.expected_end_on(task, *node))
             })
         };
         capacity.widest(&mut candidates.filter(is_allowed), need)
@@ -246,18 +280,27 @@ impl<'a> BatchScheduler<'a> {
         let stage = self.stage(request.job);
         let job_ledger = &self.ledger.jobs[request.job];
         let need = &request.need;
-        let local_node =
-            |(task, index): (TaskId, usize), capacity: &FreeCapacity, reservation: Option<&Reservation>| {
-                self.node_for((task, need), &mut stage.block_holders(index).iter().copied(), capacity, reservation)
-            };
+        let local_node = |(task, index): (TaskId, usize),
+                          capacity: &FreeCapacity,
+                          reservation: Option<&Reservation>| {
+            self.node_for(
+                (task, need),
+                &mut stage.block_holders(index).iter().copied(),
+                capacity,
+                reservation,
+            )
+        };
         if request.count == 1 && !stage.block_holders(0).is_empty() {
             let local_placement = |waiting: &(TaskId, usize)| {
                 Some((waiting.0, local_node(*waiting, &self.free_capacity, reservation.as_ref())?))
             };
-            if let Some(placement) = job_ledger.waiting.iter().take(LOCALITY_WINDOW).find_map(local_placement) {
+            if let Some(placement) =
+                job_ledger.waiting.iter().take(LOCALITY_WINDOW).find_map(local_placement)
+            {
                 return Some(vec![placement]);
             }
-            let until = job_ledger.skipping_since.unwrap_or(self.now) + self.batch.plan.spec.locality_wait;
+            let until =
+                job_ledger.skipping_since.unwrap_or(self.now) + self.batch.plan.spec.locality_wait;
             if may_wait_for_locality && self.now < until {
                 self.skipping.push(request.job);
                 self.wake_at = self.wake_at.min(until);
@@ -267,8 +310,11 @@ impl<'a> BatchScheduler<'a> {
         let mut capacity = self.free_capacity.clone();
         let mut placements = Vec::new();
         for &(task, index) in job_ledger.waiting.iter().take(request.count) {
-            let anywhere = || self.node_for((task, need), &mut capacity.nodes(), &capacity, reservation.as_ref());
-            let node = local_node((task, index), &capacity, reservation.as_ref()).or_else(anywhere)?;
+            let anywhere = || {
+                self.node_for((task, need), &mut capacity.nodes(), &capacity, reservation.as_ref())
+            };
+            let node =
+                local_node((task, index), &capacity, reservation.as_ref()).or_else(anywhere)?;
             capacity.take(node, need);
             if let Some(reservation) = &mut reservation {
                 reservation.pass(node, need, self.expected_end_on(task, node));
@@ -289,7 +335,12 @@ impl<'a> BatchScheduler<'a> {
         }
         Some(Step::Place(
             request.job,
-            job_ledger.waiting.iter().map(|(task, _)| *task).zip(job_ledger.held_nodes.clone()).collect(),
+            job_ledger
+                .waiting
+                .iter()
+                .map(|(task, _)| *task)
+                .zip(job_ledger.held_nodes.clone())
+                .collect(),
         ))
     }
 
@@ -298,21 +349,30 @@ impl<'a> BatchScheduler<'a> {
         self.ledger.copies.iter().filter_map(|copy| self.batch.batch_task(*copy)).find_map(|copy| {
             let need = self.need(copy.job);
             let is_original = |task| {
-                self.batch.batch_task(task).is_some_and(|other| (other.stage, other.index) == (copy.stage, copy.index))
+                self.batch
+                    .batch_task(task)
+                    .is_some_and(|other| (other.stage, other.index) == (copy.stage, copy.index))
             };
             let original_node = self.ledger.jobs[copy.job]
                 .assignments
                 .iter()
                 .find(|assignment| is_original(assignment.task))
                 .map(|assignment| assignment.node);
-            let is_eligible =
-                |node: &NodeId| Some(*node) != original_node && self.batch.slow_nodes.get(node.index()) != Some(&true);
+            let is_eligible = |node: &NodeId| {
+                Some(*node) != original_node
+                    && self.batch.slow_nodes.get(node.index()) != Some(&true)
+            };
             let holders = self.stage(copy.job).block_holders(copy.index);
             let best_node = |candidates: &mut dyn Iterator<Item = NodeId>| {
-                self.node_for((copy.task, &need), &mut candidates.filter(is_eligible), &self.free_capacity, reservation)
+                self.node_for(
+                    (copy.task, &need),
+                    &mut candidates.filter(is_eligible),
+                    &self.free_capacity,
+                    reservation,
+                )
             };
-            let node =
-                best_node(&mut holders.iter().copied()).or_else(|| best_node(&mut self.free_capacity.nodes()))?;
+            let node = best_node(&mut holders.iter().copied())
+                .or_else(|| best_node(&mut self.free_capacity.nodes()))?;
             let is_admitted = self.usage.admits(self.batch.plan.queue_of[copy.job], need.amounts());
             is_admitted.then(|| Step::Place(copy.job, vec![(copy.task, node)]))
         })
@@ -333,13 +393,17 @@ impl World {
     /// Returns the reason why no job can start in an idle cluster, or `None` if one could.
     pub(in crate::world) fn gang_obstacle(&self) -> Option<Cause> {
         let (control, dispatcher) = self.acting_dispatcher()?;
-        let batch_ledger =
-            self.batch().ledgers.get(control.index()).filter(|batch_ledger| !batch_ledger.jobs.is_empty())?;
+        let batch_ledger = self
+            .batch()
+            .ledgers
+            .get(control.index())
+            .filter(|batch_ledger| !batch_ledger.jobs.is_empty())?;
         let scheduler = BatchScheduler::new(self.batch(), batch_ledger, dispatcher, self.now);
         let has_requests = (0..batch_ledger.jobs.len()).any(|job| scheduler.request(job).is_some());
         let lacks_capacity = |request: &TaskRequest| {
             scheduler.free_capacity.count(&request.need)
-                < request.count.saturating_sub(batch_ledger.jobs[request.job].held_nodes.len()) as u64
+                < request.count.saturating_sub(batch_ledger.jobs[request.job].held_nodes.len())
+                    as u64
         };
         let holders = batch_ledger.jobs.iter().filter(|job| !job.held_nodes.is_empty()).count();
         let is_stuck = has_requests
@@ -372,7 +436,9 @@ impl World {
             }
             batch_ledger.claim.take_if(|claim| claim.victims.is_empty());
             match step {
-                Some(Step::Place(job, placements)) => self.place_batch_tasks(control, job, &placements, sink),
+                Some(Step::Place(job, placements)) => {
+                    self.place_batch_tasks(control, job, &placements, sink)
+                }
                 Some(Step::Hold(request, node)) => {
                     let holds = &mut batch_ledger.jobs[request.job].held_nodes;
                     holds.push(node);
@@ -409,12 +475,17 @@ impl World {
         }
         let mut capacity = self.control_nodes[control.index()].dispatcher.free_capacity();
         let scheduler = self.batch_scheduler(control);
-        let requests: Vec<_> = (0..self.batch().jobs.len()).map(|job| scheduler.request(job)).collect();
-        for (job_ledger, request) in self.batch_mut().batch_ledger_mut(control).jobs.iter_mut().zip(requests) {
+        let requests: Vec<_> =
+            (0..self.batch().jobs.len()).map(|job| scheduler.request(job)).collect();
+        for (job_ledger, request) in
+            self.batch_mut().batch_ledger_mut(control).jobs.iter_mut().zip(requests)
+        {
+            job_ledger.held_nodes.truncate(
+                request.filter(|request| request.count > 1).map_or(0, |request| request.count),
+            );
             job_ledger
                 .held_nodes
-                .truncate(request.filter(|request| request.count > 1).map_or(0, |request| request.count));
-            job_ledger.held_nodes.retain(|node| request.is_some_and(|request| capacity.take(*node, &request.need)));
+                .retain(|node| request.is_some_and(|request| capacity.take(*node, &request.need)));
         }
     }
 
@@ -426,12 +497,15 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let admitted = JobEvent::GangAdmitted { job: job as u16, members: placements.len() as u32 };
-        let cause =
-            (placements.len() > 1).then(|| self.emit_job_event(sink, Site::Control(control), None, admitted)).flatten();
+        let cause = (placements.len() > 1)
+            .then(|| self.emit_job_event(sink, Site::Control(control), None, admitted))
+            .flatten();
         for &(task, node) in placements {
             let batch = self.batch_mut();
             let is_local = batch.batch_task(task).is_some_and(|batch_task| {
-                batch.plan.stages[job][batch_task.stage].block_holders(batch_task.index).contains(&node)
+                batch.plan.stages[job][batch_task.stage]
+                    .block_holders(batch_task.index)
+                    .contains(&node)
             });
             let BatchLedger { jobs, copies, claim } = batch.batch_ledger_mut(control);
             let job_ledger = &mut jobs[job];
@@ -442,13 +516,16 @@ impl World {
             job_ledger.held_nodes.clear();
             job_ledger.skipping_since.take_if(|_| is_local || job_ledger.waiting.is_empty());
             claim.take_if(|claim| claim.job == job);
-            let Some(item) = self.queue_item(control, task).map(|item| self.resume_from_checkpoint(item)) else {
+            let Some(item) =
+                self.queue_item(control, task).map(|item| self.resume_from_checkpoint(item))
+            else {
                 continue;
             };
             if sink.on {
                 self.control_nodes[control.index()].dispatcher.mark_eligible(&item.demand);
             }
-            let need = self.control_nodes[control.index()].dispatcher.resources_to_reserve(&item.demand);
+            let need =
+                self.control_nodes[control.index()].dispatcher.resources_to_reserve(&item.demand);
             self.record_batch_assignment(control, task, node, need);
             self.propose_assignment(control, &item, node, Rule::Batch, cause, sink);
         }

@@ -25,16 +25,25 @@ impl World {
             self.set_timer_at(self.now + config.every, Timer::Speculate);
         }
         let Some(control) = self.serving_control() else { return };
-        let progress = |worker: &Worker| worker.finished_count as f64 / f64::from(worker.host_server.capacity.cpu);
+        let progress = |worker: &Worker| {
+            worker.finished_count as f64 / f64::from(worker.host_server.capacity.cpu)
+        };
         let in_service = || self.workers.iter().filter(|worker| !worker.removed);
         let slow_threshold = quantile(in_service().map(progress).collect(), config.slow);
-        let slow: Vec<_> = self.workers.iter().map(|worker| progress(worker) < slow_threshold).collect();
-        let processors: f64 = in_service().map(|worker| f64::from(worker.host_server.capacity.cpu) / 1_000.0).sum();
+        let slow: Vec<_> =
+            self.workers.iter().map(|worker| progress(worker) < slow_threshold).collect();
+        let processors: f64 =
+            in_service().map(|worker| f64::from(worker.host_server.capacity.cpu) / 1_000.0).sum();
         let batch = self.batch_mut();
         batch.slow_nodes = slow;
         let batch_ledger = batch.batch_ledger_mut(control);
         let mut copies = batch_ledger.copies.len()
-            + batch_ledger.jobs.iter().flat_map(|job| &job.assignments).filter(|assignment| assignment.is_copy).count();
+            + batch_ledger
+                .jobs
+                .iter()
+                .flat_map(|job| &job.assignments)
+                .filter(|assignment| assignment.is_copy)
+                .count();
         // The set of slow nodes has been updated, so waiting copies may now be placeable.
         let has_waiting_copies = !batch_ledger.copies.is_empty();
         self.control_nodes[control.index()].dispatcher.needs_decision |= has_waiting_copies;
@@ -55,7 +64,12 @@ impl World {
     }
 
     /// Returns up to `max_copies` tasks of `job` that should be copied, with their progress. Deducts the copies from the free capacity of `scheduler`.
-    fn slow_tasks(&self, scheduler: &mut BatchScheduler, job: usize, max_copies: usize) -> Vec<(BatchTask, f64)> {
+    fn slow_tasks(
+        &self,
+        scheduler: &mut BatchScheduler,
+        job: usize,
+        max_copies: usize,
+    ) -> Vec<(BatchTask, f64)> {
         let batch = scheduler.batch;
         let need = scheduler.need(job);
         let job_ledger = &scheduler.ledger.jobs[job];
@@ -74,24 +88,37 @@ impl World {
             .placed_originals(progress.stage)
             .filter(|assignment| assignment.recall.is_none() && assignment.since < self.now)
         {
-            let (Some(batch_task), Some(task)) = (batch.batch_task(assignment.task), self.tasks.get(assignment.task))
+            let (Some(batch_task), Some(task)) =
+                (batch.batch_task(assignment.task), self.tasks.get(assignment.task))
             else {
                 continue;
             };
             // A task on a node that has crashed shows no progress.
             let worker = &self.workers[assignment.node.index()];
-            let on_worker = worker.host_server.running.iter().find(|running| running.item.task == assignment.task);
+            let on_worker = worker
+                .host_server
+                .running
+                .iter()
+                .find(|running| running.item.task == assignment.task);
             let done = on_worker.map_or(batch_task.checkpointed_work, |running| {
                 worker.host_server.current_item(running, self.now).done
             });
             let share = done.saturating_sub(batch_task.checkpointed_work).0 as f64
                 / task.work.saturating_sub(batch_task.checkpointed_work).0.max(1) as f64;
-            let copied = progress.slots[batch_task.index].is_copied || batch.cancellation(assignment.task).is_some();
-            running.push(Running { age: self.now.since(assignment.since).as_secs_f64(), progress: share, copied });
+            let copied = progress.slots[batch_task.index].is_copied
+                || batch.cancellation(assignment.task).is_some();
+            running.push(Running {
+                age: self.now.since(assignment.since).as_secs_f64(),
+                progress: share,
+                copied,
+            });
             originals.push((batch_task, assignment.node));
         }
-        let rates: Vec<_> =
-            running.iter().map(|task| task.progress / task.age).chain(progress.rates.iter().copied()).collect();
+        let rates: Vec<_> = running
+            .iter()
+            .map(|task| task.progress / task.age)
+            .chain(progress.rates.iter().copied())
+            .collect();
         let median_duration = 1.0 / quantile(rates.clone(), 0.5);
         running.iter_mut().for_each(|task| task.copied |= task.left() <= median_duration);
         let rule = Late {
@@ -103,9 +130,11 @@ impl World {
         while let Some(index) = rule.copy(&running, chosen.len() as u32) {
             running[index].copied = true;
             let (batch_task, original_node) = originals[index];
-            let is_eligible = |node: &NodeId| *node != original_node && !batch.slow_nodes[node.index()];
-            if let Some(node) =
-                scheduler.free_capacity.widest(&mut scheduler.free_capacity.nodes().filter(is_eligible), &need)
+            let is_eligible =
+                |node: &NodeId| *node != original_node && !batch.slow_nodes[node.index()];
+            if let Some(node) = scheduler
+                .free_capacity
+                .widest(&mut scheduler.free_capacity.nodes().filter(is_eligible), &need)
             {
                 scheduler.free_capacity.take(node, &need);
                 chosen.push((batch_task, running[index].progress));

@@ -45,7 +45,8 @@ impl World {
         let class = plan.stages[job][stage].class;
         let tasks = plan.stages[job][stage].tasks.len();
         progress.slots = vec![Slot::default(); tasks];
-        let began = JobEvent::StageBegan { job: job as u16, stage: stage as u8, tasks: tasks as u32 };
+        let began =
+            JobEvent::StageBegan { job: job as u16, stage: stage as u8, tasks: tasks as u32 };
         let cause = self.emit_job_event(sink, Site::Client(class), cause, began);
         for index in 0..tasks {
             self.submit_batch_task(job, index, false, cause, sink);
@@ -103,10 +104,14 @@ impl World {
         let batch = self.batch_mut();
         if batch.cancellation(task).is_some() {
             batch.cancelled.retain(|(cancelled, _)| *cancelled != task);
-            return batch.record_waste(batch_task, if done_on.is_some() { work } else { batch_task.checkpointed_work });
+            return batch.record_waste(
+                batch_task,
+                if done_on.is_some() { work } else { batch_task.checkpointed_work },
+            );
         }
         let progress = &mut batch.jobs[batch_task.job];
-        let slot = progress.slots.get_mut(batch_task.index).filter(|slot| slot.live.contains(&Some(task)));
+        let slot =
+            progress.slots.get_mut(batch_task.index).filter(|slot| slot.live.contains(&Some(task)));
         // If a disk lost writes that it had acknowledged, the end of a task may be recorded twice.
         let Some(slot) = slot else { return };
         slot.live[usize::from(batch_task.is_copy)] = None;
@@ -143,7 +148,8 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let cause = self.emit_job_event(sink, site, cause, JobEvent::TaskCancelled { task, winner });
+        let cause =
+            self.emit_job_event(sink, site, cause, JobEvent::TaskCancelled { task, winner });
         self.batch_mut().cancelled.push((task, cause));
     }
 
@@ -155,20 +161,45 @@ impl World {
         }
         let stage = progress.stage + 1;
         let previous_outputs = std::mem::take(&mut progress.outputs);
-        *progress = JobProgress { stage, previous_outputs, cause, started: progress.started, ..JobProgress::default() };
+        *progress = JobProgress {
+            stage,
+            previous_outputs,
+            cause,
+            started: progress.started,
+            ..JobProgress::default()
+        };
         // Use a timer so that the next stage does not submit tasks while a command is still being applied.
         self.set_timer_at(self.now, Timer::BeginStage(job as u16));
     }
 
-    fn end_job(&mut self, site: Site, job: usize, failed: bool, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    fn end_job(
+        &mut self,
+        site: Site,
+        job: usize,
+        failed: bool,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
         let now = self.now;
         let batch = self.batch_mut();
         let progress = &mut batch.jobs[job];
         let slots = std::mem::take(&mut progress.slots);
         let JobProgress { stage, done, started, .. } = *progress;
-        *progress = JobProgress { stage, done, started, ended: Some(now), failed, ..JobProgress::default() };
+        *progress = JobProgress {
+            stage,
+            done,
+            started,
+            ended: Some(now),
+            failed,
+            ..JobProgress::default()
+        };
         let turnaround = now.since(batch.plan.spec.jobs[job].arrival);
-        let cause = self.emit_job_event(sink, site, cause, JobEvent::JobEnded { job: job as u16, turnaround, failed });
+        let cause = self.emit_job_event(
+            sink,
+            site,
+            cause,
+            JobEvent::JobEnded { job: job as u16, turnaround, failed },
+        );
         for task in slots.into_iter().flat_map(|slot| slot.live).flatten() {
             self.cancel_batch_task(site, task, None, cause, sink);
         }
@@ -184,13 +215,19 @@ impl World {
         let prime = if batch_task.is_copy { "'" } else { "" };
         let stage = &job.stages[batch_task.stage];
         let name = format!("{}-{}{prime}", job.class_of(stage), batch_task.index + 1);
-        Some(if jobs.len() > 1 && stage.name.is_some() { format!("{}/{name}", job.name) } else { name })
+        Some(if jobs.len() > 1 && stage.name.is_some() {
+            format!("{}/{name}", job.name)
+        } else {
+            name
+        })
     }
 }
 
 impl JobProgress {
     /// Returns the amount of the previous stage's output that is not on `node`.
     pub fn remote_share(&self, node: NodeId) -> f64 {
-        (self.previous_outputs.iter().sum::<f64>() - self.previous_outputs.get(node.index()).unwrap_or(&0.0)).max(0.0)
+        (self.previous_outputs.iter().sum::<f64>()
+            - self.previous_outputs.get(node.index()).unwrap_or(&0.0))
+        .max(0.0)
     }
 }

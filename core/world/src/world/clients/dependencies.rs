@@ -63,7 +63,9 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) -> bool {
-        let (Some(graph), Some(vertex)) = (&self.setup.graph, self.vertex(task)) else { return false };
+        let (Some(graph), Some(vertex)) = (&self.setup.graph, self.vertex(task)) else {
+            return false;
+        };
         let has_rejected_dependency =
             graph.before(vertex).iter().any(|other| self.dependencies[*other as usize].rejected);
         if has_rejected_dependency {
@@ -85,7 +87,12 @@ impl World {
         }
         let unfinished = self.unmet_dependencies(control, task);
         if unfinished > 0 {
-            self.emit(sink, Site::Control(control), cause, EventKind::TaskHeldBack { task, unfinished });
+            self.emit(
+                sink,
+                Site::Control(control),
+                cause,
+                EventKind::TaskHeldBack { task, unfinished },
+            );
         }
         unfinished > 0
     }
@@ -122,18 +129,25 @@ impl World {
 
     /// Returns the recorded tasks that depend on `task` and have never been assigned.
     fn dependents(&self, control: ReplicaId, task: TaskId) -> Vec<TaskId> {
-        let (Some(graph), Some(vertex)) = (&self.setup.graph, self.vertex(task)) else { return Vec::new() };
+        let (Some(graph), Some(vertex)) = (&self.setup.graph, self.vertex(task)) else {
+            return Vec::new();
+        };
         let ledger = &self.control_nodes[control.index()].ledger;
         let is_held_back = |task: &TaskId| {
-            ledger.get(*task).is_some_and(|record| record.status == Some(TaskStatus::Waiting) && record.attempt == 0)
+            ledger.get(*task).is_some_and(|record| {
+                record.status == Some(TaskStatus::Waiting) && record.attempt == 0
+            })
         };
-        let arrived = graph.after(vertex).iter().filter_map(|other| self.dependencies[*other as usize].task);
+        let arrived =
+            graph.after(vertex).iter().filter_map(|other| self.dependencies[*other as usize].task);
         arrived.filter(is_held_back).collect()
     }
 
     /// Returns the time that `node` needs to fetch the outputs of those dependencies of `task` that ran elsewhere.
     pub(in crate::world) fn time_to_fetch(&self, task: TaskId, node: NodeId) -> Duration {
-        let (Some(graph), Some(vertex)) = (&self.setup.graph, self.vertex(task)) else { return Duration::ZERO };
+        let (Some(graph), Some(vertex)) = (&self.setup.graph, self.vertex(task)) else {
+            return Duration::ZERO;
+        };
         let remote = graph.before(vertex).iter().filter(|other| {
             let done_on = self.dependencies[**other as usize].done_on;
             done_on.is_some_and(|producer| producer != node)
@@ -145,7 +159,8 @@ impl World {
     pub fn graph(&self) -> Vec<VertexView> {
         let Some(graph) = &self.setup.graph else { return Vec::new() };
         let levels = graph.levels();
-        let work: Vec<u64> = (0..graph.len()).map(|index| self.setup.listed_task(index).1.work.0).collect();
+        let work: Vec<u64> =
+            (0..graph.len()).map(|index| self.setup.listed_task(index).1.work.0).collect();
         let mut critical = vec![false; graph.len()];
         graph.critical_path(&work).iter().for_each(|index| critical[*index as usize] = true);
         let view = |index: usize| {
@@ -182,8 +197,13 @@ impl World {
                 } else {
                     record.and_then(|record| record.status)
                 },
-                running: task.and_then(|task| self.tasks.get(task)).is_some_and(|task| task.running_count > 0),
-                free: graph.before(index).iter().all(|other| self.dependencies[*other as usize].done_on.is_some()),
+                running: task
+                    .and_then(|task| self.tasks.get(task))
+                    .is_some_and(|task| task.running_count > 0),
+                free: graph
+                    .before(index)
+                    .iter()
+                    .all(|other| self.dependencies[*other as usize].done_on.is_some()),
                 node: done_on.or_else(|| record.and_then(|record| record.node)),
             }
         };

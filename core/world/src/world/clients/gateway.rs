@@ -108,7 +108,13 @@ fn key_of(command: &Command) -> Option<RequestKey> {
 
 impl ClientSession {
     fn new(id: u32) -> Self {
-        Self { id: SessionId(id), serial: 0, unanswered: AscendingMap::default(), opening: false, has_turn: false }
+        Self {
+            id: SessionId(id),
+            serial: 0,
+            unanswered: AscendingMap::default(),
+            opening: false,
+            has_turn: false,
+        }
     }
 
     /// Allocates the stamp (session ID and serial number) for the session's next command.
@@ -142,13 +148,16 @@ impl Gateway {
 
     /// Returns the time since which nothing has been recorded, if `task` is pending or there is a backlog.
     pub fn waits_since(&self, task: TaskId) -> Option<Time> {
-        (!self.backlog.is_empty() || self.requests.get((SUBMIT, task.0)).is_some()).then_some(self.answered_at)
+        (!self.backlog.is_empty() || self.requests.get((SUBMIT, task.0)).is_some())
+            .then_some(self.answered_at)
     }
 
     /// Returns whether the window has room for the next command of `class`.
     fn has_capacity(&self, class: ClassId) -> bool {
-        let span = |session: &ClientSession| Some(session.serial + 1 - session.unanswered.first_key()?);
-        self.requests.len() < WINDOW && (self.sessions.get(class.index()).and_then(span).unwrap_or(0) as usize) < WINDOW
+        let span =
+            |session: &ClientSession| Some(session.serial + 1 - session.unanswered.first_key()?);
+        self.requests.len() < WINDOW
+            && (self.sessions.get(class.index()).and_then(span).unwrap_or(0) as usize) < WINDOW
     }
 
     fn on_message_from(&mut self, from: ReplicaId, now: Time) {
@@ -178,7 +187,10 @@ impl Gateway {
             self.unresponsive = self.unresponsive.with(previous);
         }
         let next = |step| ReplicaId((previous.0 + step) % node_count);
-        let next = (1..node_count).map(next).find(|node| !self.unresponsive.contains(*node)).unwrap_or_else(|| next(1));
+        let next = (1..node_count)
+            .map(next)
+            .find(|node| !self.unresponsive.contains(*node))
+            .unwrap_or_else(|| next(1));
         self.search.on_timeout(next, node_count)
     }
 
@@ -203,9 +215,12 @@ impl Gateway {
 
     /// Returns the pending requests of session `id`, ordered by serial number.
     fn requests_in(&self, id: SessionId) -> Vec<RequestKey> {
-        let pending =
-            self.requests.iter().filter(|(_, request)| request.stamp.session == id && request.stamp.serial > 0);
-        let mut pending: Vec<_> = pending.map(|(key, request)| (request.stamp.serial, key)).collect();
+        let pending = self
+            .requests
+            .iter()
+            .filter(|(_, request)| request.stamp.session == id && request.stamp.serial > 0);
+        let mut pending: Vec<_> =
+            pending.map(|(key, request)| (request.stamp.serial, key)).collect();
         sort_by_key(&mut pending, |(serial, _)| (0, *serial));
         pending.into_iter().map(|(_, key)| key).collect()
     }
@@ -228,7 +243,10 @@ impl Gateway {
 
     /// Returns the next session to register, if the ledger has room for it beside the renewed sessions that are still unused.
     fn next_renewal(&mut self) -> Option<SessionId> {
-        let unused = self.sessions.iter().filter(|session| session.has_turn && !session.unanswered.is_empty());
+        let unused = self
+            .sessions
+            .iter()
+            .filter(|session| session.has_turn && !session.unanswered.is_empty());
         let id = self.renewals.pop_front_if(|_| unused.count() < self.sessions_max.max(1))?;
         self.session(id)?.has_turn = true;
         Some(id)
@@ -238,12 +256,19 @@ impl Gateway {
 impl World {
     /// Asks the control plane to record `command`. A submission that does not fit in the window goes to the backlog.
     #[inline(never)]
-    pub(in crate::world) fn send_request(&mut self, command: Command, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn send_request(
+        &mut self,
+        command: Command,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
         let class = match command {
             Command::Submit { task, .. } => self.class_of(task),
             _ => None,
         };
-        let Some(ReplicatedPlane { gateway, .. }) = self.replicated_plane.as_deref_mut() else { return };
+        let Some(ReplicatedPlane { gateway, .. }) = self.replicated_plane.as_deref_mut() else {
+            return;
+        };
         match class.filter(|class| !gateway.backlog.is_empty() || !gateway.has_capacity(*class)) {
             Some(class) => gateway.backlog.push_back((command, class, cause)),
             None => self.open_request(command, class, cause, sink),
@@ -261,7 +286,13 @@ impl World {
         }
     }
 
-    fn open_request(&mut self, command: Command, class: Option<ClassId>, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    fn open_request(
+        &mut self,
+        command: Command,
+        class: Option<ClassId>,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
         let Some(plane) = &mut self.replicated_plane else { return };
         let Some(key) = key_of(&command) else { return };
         let Gateway { requests, sessions, leader, answered_at, .. } = &mut plane.gateway;
@@ -271,8 +302,17 @@ impl World {
         if requests.get(key).is_none() {
             let session = class.and_then(|class| sessions.get_mut(class.index()));
             let stamp = session.map_or_else(Stamp::default, ClientSession::next);
-            requests
-                .insert(key, PendingRequest { command, stamp, target: *leader, hops: 0, timer: TimerId::NONE, cause });
+            requests.insert(
+                key,
+                PendingRequest {
+                    command,
+                    stamp,
+                    target: *leader,
+                    hops: 0,
+                    timer: TimerId::NONE,
+                    cause,
+                },
+            );
         }
         self.resend_request(key, cause, sink);
     }
@@ -290,10 +330,20 @@ impl World {
             }
             stamp.unanswered = session.unanswered.first_key().unwrap_or(stamp.serial);
         }
-        request.timer = self.event_queue.set(self.now + TIMEOUT, Rank::Timer, Timer::GatewayTimeout(key.0, key.1));
+        request.timer = self.event_queue.set(
+            self.now + TIMEOUT,
+            Rank::Timer,
+            Timer::GatewayTimeout(key.0, key.1),
+        );
         request.target = leader;
         let command = request.command;
-        self.send(Site::Gateway, Site::Control(leader), MessageBody::CommandRequest { command, stamp }, cause, sink);
+        self.send(
+            Site::Gateway,
+            Site::Control(leader),
+            MessageBody::CommandRequest { command, stamp },
+            cause,
+            sink,
+        );
     }
 
     /// Resends a request that timed out. It goes to the next control node, unless the believed leader has changed in the meantime.
@@ -325,10 +375,12 @@ impl World {
         gateway.on_message_from(from, self.now);
         match *body {
             MessageBody::Recorded { command: Command::Write { sent, letter: None } } => {
-                let one_way_latency =
-                    self.network.mean_latency + self.region_latency(Site::Control(from), Site::Gateway, || None);
+                let one_way_latency = self.network.mean_latency
+                    + self.region_latency(Site::Control(from), Site::Gateway, || None);
                 let now = self.now;
-                self.probe().into_iter().for_each(|probe| probe.on_answer(sent, one_way_latency, now));
+                self.probe()
+                    .into_iter()
+                    .for_each(|probe| probe.on_answer(sent, one_way_latency, now));
             }
             MessageBody::Recorded { command } => {
                 let key = key_of(&command);
@@ -352,7 +404,13 @@ impl World {
             MessageBody::Reply { task } => {
                 let forwarded = self.resilience.is_some() && self.pass_reply(task, cause, sink);
                 if let Some(class) = self.class_of(task).filter(|_| !forwarded) {
-                    self.send(Site::Gateway, Site::Client(class), MessageBody::Reply { task }, cause, sink);
+                    self.send(
+                        Site::Gateway,
+                        Site::Client(class),
+                        MessageBody::Reply { task },
+                        cause,
+                        sink,
+                    );
                 }
             }
             MessageBody::Announce { term, .. } if term >= gateway.term => {
@@ -370,7 +428,9 @@ impl World {
             MessageBody::Redirect { leader, about: Some(command) } => {
                 let Some(key) = key_of(&command) else { return };
                 let Some(request) = gateway.requests.get_mut(key) else { return };
-                let Some(leader) = leader.filter(|_| request.hops < MAX_REDIRECTS && request.target == from) else {
+                let Some(leader) =
+                    leader.filter(|_| request.hops < MAX_REDIRECTS && request.target == from)
+                else {
                     return;
                 };
                 request.hops += 1;
@@ -384,7 +444,9 @@ impl World {
 
     /// Registers the renewed sessions whose turn has come.
     fn register_sessions(&mut self, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        while let Some(session) = self.replicated_plane.as_mut().and_then(|plane| plane.gateway.next_renewal()) {
+        while let Some(session) =
+            self.replicated_plane.as_mut().and_then(|plane| plane.gateway.next_renewal())
+        {
             self.send_request(Command::Register { session }, cause, sink);
         }
     }
@@ -392,7 +454,9 @@ impl World {
     /// Sends the requests that were waiting for session `id` to open.
     fn on_session_opened(&mut self, id: SessionId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let Some(plane) = &mut self.replicated_plane else { return };
-        let Some(session) = plane.gateway.session(id).filter(|session| session.opening) else { return };
+        let Some(session) = plane.gateway.session(id).filter(|session| session.opening) else {
+            return;
+        };
         session.opening = false;
         for key in plane.gateway.requests_in(id) {
             self.resend_request(key, cause, sink);

@@ -90,7 +90,9 @@ impl Probe {
             self.timely.record(commit_latency);
         }
         self.next_expected_send = sent + self.interval;
-        if let Some((_, failover)) = self.failover.as_mut().filter(|(_, failover)| sent >= failover.fault) {
+        if let Some((_, failover)) =
+            self.failover.as_mut().filter(|(_, failover)| sent >= failover.fault)
+        {
             failover.answered.get_or_insert(now);
         }
     }
@@ -98,8 +100,11 @@ impl Probe {
     /// Updates the failover timeline with the role that `control` has after one of its steps.
     #[inline(never)]
     pub fn on_role(&mut self, control: ReplicaId, Status { role, term, .. }: Status, now: Time) {
-        let phase = [Role::PreCandidate, Role::Candidate, Role::Leader].iter().position(|candidate| *candidate == role);
-        if let Some((((failed_leader, leader_term), failover), phase)) = self.failover.as_mut().zip(phase)
+        let phase = [Role::PreCandidate, Role::Candidate, Role::Leader]
+            .iter()
+            .position(|candidate| *candidate == role);
+        if let Some((((failed_leader, leader_term), failover), phase)) =
+            self.failover.as_mut().zip(phase)
             && (*failed_leader != control || role == Role::Leader && term > *leader_term)
             && failover.answered.is_none()
             && failover.phases[phase..].iter().all(Option::is_none)
@@ -113,7 +118,11 @@ impl Probe {
         // The first election is not an outage, unless the run ends before it does.
         let has_begun = self.answered > 0 || now >= until && !self.interval.is_zero();
         let unavailable = has_begun && now > self.next_expected_send + self.timeout;
-        let outages = if unavailable { self.outages.with(self.next_expected_send, now) } else { self.outages };
+        let outages = if unavailable {
+            self.outages.with(self.next_expected_send, now)
+        } else {
+            self.outages
+        };
         let ratio = |sum: u64, count: u64| if count == 0 { 0.0 } else { sum as f64 / count as f64 };
         let Costs { commands, disk_writes, messages, transit } = self.costs;
         let commit_latency = if self.timely.is_empty() { self.late } else { self.timely };
@@ -141,7 +150,9 @@ impl World {
     }
 
     pub(in crate::world) fn schedule_probe(&mut self) {
-        if let Some(interval) = self.probe().map(|probe| probe.interval).filter(|interval| !interval.is_zero()) {
+        if let Some(interval) =
+            self.probe().map(|probe| probe.interval).filter(|interval| !interval.is_zero())
+        {
             self.event_queue.push(self.now + interval, Rank::Timer, Timer::Probe);
         }
     }
@@ -153,8 +164,14 @@ impl World {
     }
 
     /// Sends a write to the leader that the gateway knows.
-    pub(in crate::world) fn send_probe_write(&mut self, label: Option<char>, sink: &mut AnySink<'_>) {
-        let Some(leader) = self.replicated_plane.as_ref().map(|plane| plane.gateway.leader) else { return };
+    pub(in crate::world) fn send_probe_write(
+        &mut self,
+        label: Option<char>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let Some(leader) = self.replicated_plane.as_ref().map(|plane| plane.gateway.leader) else {
+            return;
+        };
         let body = MessageBody::CommandRequest {
             command: Command::Write { sent: self.now, letter: label },
             stamp: Stamp::default(),
@@ -167,10 +184,18 @@ impl World {
         let fault = self.now;
         let site = Site::Control(leader);
         let leader_term = Term(self.current_term(leader));
-        let is_cut = self.network.cuts().iter().any(|(from, to)| *from == site && matches!(to, Site::Control(_)));
-        let is_down = !self.control_nodes[leader.index()].replica.as_ref().is_some_and(|replica| replica.is_healthy());
+        let is_cut = self
+            .network
+            .cuts()
+            .iter()
+            .any(|(from, to)| *from == site && matches!(to, Site::Control(_)));
+        let is_down = !self.control_nodes[leader.index()]
+            .replica
+            .as_ref()
+            .is_some_and(|replica| replica.is_healthy());
         if let Some(probe) = self.probe().filter(|_| is_cut || is_down) {
-            probe.failover = Some(((leader, leader_term), Failover { fault, ..Failover::default() }));
+            probe.failover =
+                Some(((leader, leader_term), Failover { fault, ..Failover::default() }));
         }
     }
 
@@ -188,9 +213,11 @@ impl World {
     /// Counts the acknowledged writes of earlier terms that the latest leader lacks.
     #[inline(never)]
     pub(in crate::world) fn count_lost_writes(&mut self) {
-        let leader =
-            self.leader().and_then(|leader| self.control_nodes[leader.index()].replica.as_ref()?.process.as_ref());
-        let Some((leader, probe)) = leader.zip(self.replicated_plane.as_mut().and_then(|plane| plane.probe.as_mut()))
+        let leader = self.leader().and_then(|leader| {
+            self.control_nodes[leader.index()].replica.as_ref()?.process.as_ref()
+        });
+        let Some((leader, probe)) =
+            leader.zip(self.replicated_plane.as_mut().and_then(|plane| plane.probe.as_mut()))
         else {
             return;
         };
@@ -213,7 +240,9 @@ mod tests {
         let at = |ms: u64| Time(ms * 1_000);
         let mut probe = Probe::new(&Compare::default(), Time::ZERO);
         // Writes 220 to 490 get no answer; 520 and 530 get theirs late, which prolongs that outage.
-        for (sent, answered) in [(200, 220), (210, 230), (500, 520), (510, 530), (520, 640), (530, 700)] {
+        for (sent, answered) in
+            [(200, 220), (210, 230), (500, 520), (510, 530), (520, 640), (530, 700)]
+        {
             probe.on_answer(at(sent + 1_000), Duration::ZERO, at(answered + 1_000));
         }
         assert_eq!(probe.outages.longest.0, 480_000);

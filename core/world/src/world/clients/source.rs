@@ -76,7 +76,10 @@ impl Task {
             done,
             left: RemainingWork::with_class(left, self.class),
             priority: self.attributes.priority,
-            deadline: self.attributes.deadline.map_or(Time::NEVER, |deadline| self.arrival + deadline),
+            deadline: self
+                .attributes
+                .deadline
+                .map_or(Time::NEVER, |deadline| self.arrival + deadline),
             weight: self.attributes.weight,
             period: self.attributes.period.unwrap_or(Duration::LONGEST),
             tenant: self.attributes.tenant,
@@ -129,7 +132,10 @@ impl Tasks {
 
     /// Returns the tasks that have not ended.
     pub fn open(&self) -> impl Iterator<Item = (TaskId, &Task)> {
-        (self.forgotten..).map(TaskId).zip(&self.retained).filter(|(_, task)| task.ended_at.is_none())
+        (self.forgotten..)
+            .map(TaskId)
+            .zip(&self.retained)
+            .filter(|(_, task)| task.ended_at.is_none())
     }
 
     /// Returns the first retained task ID that satisfies `predicate`.
@@ -168,7 +174,10 @@ impl SourceState {
     pub fn all(setup: &Setup, seed: u64) -> Result<Vec<Self>, String> {
         let source = |(index, source): (usize, &crate::world::setup::SourceSetup)| {
             let stream = |stream_name| {
-                Rng::stream(seed, &format!("{stream_name}/{index}/{}", setup.classes[source.class.index()]))
+                Rng::stream(
+                    seed,
+                    &format!("{stream_name}/{index}/{}", setup.classes[source.class.index()]),
+                )
             };
             Self {
                 arrivals: source.generator.as_ref().map(|generator| generator.arrivals.clone()),
@@ -195,7 +204,10 @@ impl World {
             let at = match (&setup.generator, setup.listed_tasks.first()) {
                 (Some(generator), _) => {
                     let state = &mut self.sources[source as usize];
-                    state.arrivals.as_mut().map(|arrivals| arrivals.next(generator.start, &mut state.arrival_rng))
+                    state
+                        .arrivals
+                        .as_mut()
+                        .map(|arrivals| arrivals.next(generator.start, &mut state.arrival_rng))
                 }
                 (None, first) => first.map(|task| task.arrival),
             };
@@ -204,7 +216,10 @@ impl World {
     }
 
     fn schedule_arrival(&mut self, source: u16, at: Option<Time>) {
-        let end = self.setup.sources[source as usize].generator.as_ref().map_or(Time::NEVER, |generator| generator.end);
+        let end = self.setup.sources[source as usize]
+            .generator
+            .as_ref()
+            .map_or(Time::NEVER, |generator| generator.end);
         if let Some(at) = at.filter(|at| *at <= end && *at < Time::NEVER) {
             self.event_queue.push(at, Rank::Arrival, Timer::Arrival(source));
         }
@@ -309,8 +324,10 @@ impl World {
     /// Returns the display name of a task.
     pub(in crate::world) fn name_of_task(&self, id: TaskId) -> String {
         let listed = self.tasks.get(id).and_then(|task| task.listed_position);
-        let name = listed
-            .and_then(|(source, index)| self.setup.sources[source as usize].listed_tasks[index as usize].name.clone());
-        name.or_else(|| self.batch.as_ref().and_then(|_| self.batch_task_name(id))).unwrap_or_else(|| id.to_string())
+        let name = listed.and_then(|(source, index)| {
+            self.setup.sources[source as usize].listed_tasks[index as usize].name.clone()
+        });
+        name.or_else(|| self.batch.as_ref().and_then(|_| self.batch_task_name(id)))
+            .unwrap_or_else(|| id.to_string())
     }
 }

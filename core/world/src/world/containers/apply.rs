@@ -1,6 +1,8 @@
 //! Effects of committed container commands. The world updates its metrics and emits an event once per command, and the serving leader acts on it by sending orders to workers and running its orchestrator.
 
-use crate::ledger::{Command, ContainerCommand, ContainerRecord, ContainerReport, Outcome, ReportOrder};
+use crate::ledger::{
+    Command, ContainerCommand, ContainerRecord, ContainerReport, Outcome, ReportOrder,
+};
 use crate::view::ContainerStatus;
 use crate::world::World;
 use crate::world::containers::services::ContainerInfo;
@@ -30,26 +32,44 @@ impl World {
                 EventKind::ContainerCreated { container, service, replica, version }
             }
             ContainerCommand::Place { container, node } => match context.decision_reason {
-                Some(reason) => EventKind::ContainerPlaced { container, node, attempt, why: reason },
+                Some(reason) => {
+                    EventKind::ContainerPlaced { container, node, attempt, why: reason }
+                }
                 None => return cause,
             },
-            ContainerCommand::Report { container, .. } if self.ledger().containers().get(container).is_none() => {
+            ContainerCommand::Report { container, .. }
+                if self.ledger().containers().get(container).is_none() =>
+            {
                 EventKind::ContainerRemoved { container }
             }
             ContainerCommand::Report { .. } => return cause,
             ContainerCommand::Displace { container, node, reason, .. } => {
                 EventKind::ContainerDisplaced { container, node, attempt, reason }
             }
-            ContainerCommand::Stop { container, reason } => EventKind::ContainerStopping { container, reason },
-            ContainerCommand::Scale { service, replicas, .. } => EventKind::ServiceScaled { service, replicas },
-            ContainerCommand::Update { service, version, .. } => EventKind::ServiceUpdated { service, version },
-            ContainerCommand::Settle { service, version } => EventKind::ServiceSettled { service, version },
+            ContainerCommand::Stop { container, reason } => {
+                EventKind::ContainerStopping { container, reason }
+            }
+            ContainerCommand::Scale { service, replicas, .. } => {
+                EventKind::ServiceScaled { service, replicas }
+            }
+            ContainerCommand::Update { service, version, .. } => {
+                EventKind::ServiceUpdated { service, version }
+            }
+            ContainerCommand::Settle { service, version } => {
+                EventKind::ServiceSettled { service, version }
+            }
             ContainerCommand::Cordon { node, drain: true, .. } => EventKind::NodeDraining { node },
-            ContainerCommand::Cordon { node, drain: false, .. } => EventKind::NodeUncordoned { node },
+            ContainerCommand::Cordon { node, drain: false, .. } => {
+                EventKind::NodeUncordoned { node }
+            }
             ContainerCommand::Drained { node } => EventKind::NodeDrained { node },
             ContainerCommand::Power { up, .. } => EventKind::ServicesSwitched { up },
-            ContainerCommand::Fit { service, replicas } => EventKind::ServiceScaled { service, replicas },
-            ContainerCommand::Fail { service, failures } => EventKind::ServiceFailed { service, failures },
+            ContainerCommand::Fit { service, replicas } => {
+                EventKind::ServiceScaled { service, replicas }
+            }
+            ContainerCommand::Fail { service, failures } => {
+                EventKind::ServiceFailed { service, failures }
+            }
             ContainerCommand::MoveShard { shard, from, to, .. } => {
                 return self.note_shard_moved(shard, from, to, cause, sink);
             }
@@ -57,7 +77,8 @@ impl World {
         let event = self.emit(sink, site, cause, kind).or(cause);
         match *change {
             // A container that holds no node is removed at once.
-            ContainerCommand::Stop { container, .. } | ContainerCommand::Displace { container, .. }
+            ContainerCommand::Stop { container, .. }
+            | ContainerCommand::Displace { container, .. }
                 if self.ledger().containers().get(container).is_none() =>
             {
                 self.emit(sink, site, event, EventKind::ContainerRemoved { container }).or(event)
@@ -73,7 +94,13 @@ impl World {
         let container = match *change {
             ContainerCommand::Create { container, service, replica, .. } => {
                 let status = ContainerStatus::Pending;
-                services.container_info.push(ContainerInfo { service, replica, status, since: now, restarts: 0 });
+                services.container_info.push(ContainerInfo {
+                    service,
+                    replica,
+                    status,
+                    since: now,
+                    restarts: 0,
+                });
                 container
             }
             ContainerCommand::Report { container, restarts, .. } => {
@@ -117,10 +144,11 @@ impl World {
     pub(in crate::world) fn is_ready(&self, service: ServiceId) -> bool {
         let containers = self.ledger().containers();
         let is_job = self.setup.services[service.index()].is_job();
-        let done = containers
-            .iter()
-            .filter(|(_, record)| record.service == service)
-            .filter(|(_, record)| if is_job { record.status == ContainerStatus::Completed } else { record.is_ready() });
+        let done = containers.iter().filter(|(_, record)| record.service == service).filter(
+            |(_, record)| {
+                if is_job { record.status == ContainerStatus::Completed } else { record.is_ready() }
+            },
+        );
         let desired = containers.services()[service.index()].replicas;
         desired > 0 && done.count() >= usize::from(desired)
     }
@@ -143,13 +171,21 @@ impl World {
         self.request_orchestration(control, cause);
         let Outcome::Applied { .. } = outcome else { return };
         match *change {
-            ContainerCommand::Place { container, .. } | ContainerCommand::Stop { container, .. } => {
+            ContainerCommand::Place { container, .. }
+            | ContainerCommand::Stop { container, .. } => {
                 self.order_container(control, container, cause, sink);
             }
-            ContainerCommand::Displace { container, node, attempt, reason: Displaced::NodeRestarted }
-                if self.is_ordered(node, container, attempt) =>
-            {
-                let body = MessageBody::StopContainer { term: self.serving_term(control), container, attempt };
+            ContainerCommand::Displace {
+                container,
+                node,
+                attempt,
+                reason: Displaced::NodeRestarted,
+            } if self.is_ordered(node, container, attempt) => {
+                let body = MessageBody::StopContainer {
+                    term: self.serving_term(control),
+                    container,
+                    attempt,
+                };
                 self.send(Site::Control(control), Site::Worker(node), body, cause, sink);
             }
             ContainerCommand::MoveShard { .. } => {
@@ -170,7 +206,8 @@ impl World {
     /// Returns whether `node` hosts this attempt of `container`, or the order to run it is in flight. A restarted worker may have been sent the container again before its restart was recorded. In every other case a stop order would have no effect, so none is sent.
     fn is_ordered(&self, node: NodeId, container: ContainerId, attempt: u32) -> bool {
         let worker = &self.workers[node.index()];
-        let mut incoming = self.network.in_flight().map(|flight| &flight.envelope).chain(&worker.inbox);
+        let mut incoming =
+            self.network.in_flight().map(|flight| &flight.envelope).chain(&worker.inbox);
         worker.agent.hosted.iter().any(|hosted| (hosted.id, hosted.attempt) == (container, attempt))
             || incoming.any(|envelope| {
                 matches!(envelope.body, MessageBody::RunContainer { container: id, attempt: n, .. } if (id, n) == (container, attempt))
@@ -185,7 +222,10 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(&record) = self.control_nodes[control.index()].ledger.containers().get(container) else { return };
+        let Some(&record) = self.control_nodes[control.index()].ledger.containers().get(container)
+        else {
+            return;
+        };
         let Some(node) = record.holds() else { return };
         let term = self.serving_term(control);
         let attempt = record.attempt;
@@ -215,12 +255,21 @@ impl World {
         let containers = self.control_nodes[control.index()].ledger.containers();
         let freshness = containers.classify_report(container, node, attempt, state.serial);
         let ContainerReport { status, restarts, serial } = state;
-        let command =
-            Command::Container(ContainerCommand::Report { container, node, attempt, status, restarts, serial });
+        let command = Command::Container(ContainerCommand::Report {
+            container,
+            node,
+            attempt,
+            status,
+            restarts,
+            serial,
+        });
         if freshness == ReportOrder::News {
             return self.propose(control, command, ProposalContext::caused_by(cause), sink);
         }
-        if freshness == ReportOrder::Stale && !state.status.is_over() && state.status != ContainerStatus::Pending {
+        if freshness == ReportOrder::Stale
+            && !state.status.is_over()
+            && state.status != ContainerStatus::Pending
+        {
             let term = self.serving_term(control);
             let body = MessageBody::StopContainer { term, container, attempt };
             self.send(Site::Control(control), Site::Worker(node), body, cause, sink);
@@ -243,11 +292,14 @@ impl World {
         let on_node = containers.iter().filter(|(_, record)| record.holds() == Some(node));
         let stays_bound = |record: &ContainerRecord| match reason {
             Displaced::NodeLost => containers.services()[record.service.index()].stays,
-            Displaced::NodeRestarted => record.stop.is_none() && containers.services()[record.service.index()].stays,
+            Displaced::NodeRestarted => {
+                record.stop.is_none() && containers.services()[record.service.index()].stays
+            }
             Displaced::NodeRemoved => false,
         };
-        let on_node: Vec<_> =
-            on_node.map(|(container, record)| (container, record.attempt, stays_bound(record))).collect();
+        let on_node: Vec<_> = on_node
+            .map(|(container, record)| (container, record.attempt, stays_bound(record)))
+            .collect();
         for (container, attempt, stays_bound) in on_node {
             if stays_bound {
                 if reason == Displaced::NodeRestarted {
@@ -256,10 +308,13 @@ impl World {
                 continue;
             }
             if reason == Displaced::NodeLost {
-                let lost = &mut self.control_nodes[control.index()].dispatcher.liveness[node.index()].lost_containers;
+                let lost = &mut self.control_nodes[control.index()].dispatcher.liveness
+                    [node.index()]
+                .lost_containers;
                 lost.push((container, attempt));
             }
-            let command = Command::Container(ContainerCommand::Displace { container, node, attempt, reason });
+            let command =
+                Command::Container(ContainerCommand::Displace { container, node, attempt, reason });
             self.propose(control, command, ProposalContext::caused_by(cause), sink);
         }
         if reason == Displaced::NodeLost {
@@ -276,8 +331,10 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let lost =
-            std::mem::take(&mut self.control_nodes[control.index()].dispatcher.liveness[node.index()].lost_containers);
+        let lost = std::mem::take(
+            &mut self.control_nodes[control.index()].dispatcher.liveness[node.index()]
+                .lost_containers,
+        );
         let term = self.serving_term(control);
         for (container, attempt) in lost {
             let body = MessageBody::StopContainer { term, container, attempt };

@@ -18,7 +18,12 @@ pub(in crate::world) fn delay(spec: &ServiceSpec) -> EvictionDelay {
 
 impl World {
     /// Sets a timer for the earliest eviction from a dead `node` that is due at or after `from`.
-    pub(in crate::world) fn schedule_evictions(&mut self, control: ReplicaId, node: NodeId, from: Time) {
+    pub(in crate::world) fn schedule_evictions(
+        &mut self,
+        control: ReplicaId,
+        node: NodeId,
+        from: Time,
+    ) {
         let now = self.now;
         let since = *self.services.declared_dead_at.entry(node).or_insert(now);
         let on_node = self.control_nodes[control.index()].ledger.containers().iter();
@@ -47,22 +52,37 @@ impl World {
 
     /// Evicts the containers whose eviction delay on the lost `node` has expired.
     #[inline(never)]
-    pub(in crate::world) fn on_evict(&mut self, control: ReplicaId, node: NodeId, sink: &mut AnySink<'_>) {
-        let is_leader = self.replicated_plane.is_none() || self.control_nodes[control.index()].serving;
-        let Some(&since) = self.services.declared_dead_at.get(&node).filter(|_| is_leader) else { return };
+    pub(in crate::world) fn on_evict(
+        &mut self,
+        control: ReplicaId,
+        node: NodeId,
+        sink: &mut AnySink<'_>,
+    ) {
+        let is_leader =
+            self.replicated_plane.is_none() || self.control_nodes[control.index()].serving;
+        let Some(&since) = self.services.declared_dead_at.get(&node).filter(|_| is_leader) else {
+            return;
+        };
         if !self.control_nodes[control.index()].ledger.node(node).down {
             return;
         }
         let on_node = self.control_nodes[control.index()].ledger.containers().iter();
         let on_node = on_node.filter(|(_, record)| record.holds() == Some(node));
-        let expired =
-            on_node.filter(|(_, record)| self.eviction_time(record.service, since).is_some_and(|due| due <= self.now));
-        let expired: Vec<_> = expired.map(|(container, record)| (container, record.attempt)).collect();
+        let expired = on_node.filter(|(_, record)| {
+            self.eviction_time(record.service, since).is_some_and(|due| due <= self.now)
+        });
+        let expired: Vec<_> =
+            expired.map(|(container, record)| (container, record.attempt)).collect();
         for (container, attempt) in expired {
             self.control_nodes[control.index()].dispatcher.liveness[node.index()]
                 .lost_containers
                 .push((container, attempt));
-            let change = ContainerCommand::Displace { container, node, attempt, reason: Displaced::NodeLost };
+            let change = ContainerCommand::Displace {
+                container,
+                node,
+                attempt,
+                reason: Displaced::NodeLost,
+            };
             self.propose(control, Command::Container(change), ProposalContext::default(), sink);
         }
         self.schedule_evictions(control, node, Time(self.now.0 + 1));

@@ -21,7 +21,9 @@ use plan::{ReconcilePlan, Step};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Resources, Seq};
-use switchyard_trace::trace::{AnySink, CANDIDATES, DecisionReason, EventKind, Rule, Site, Verdict};
+use switchyard_trace::trace::{
+    AnySink, CANDIDATES, DecisionReason, EventKind, Rule, Site, Verdict,
+};
 
 /// The maximum number of reconciliation rounds in one call. It exceeds what the startup waves, versions and nodes of any scenario need.
 const MAX_ROUNDS: u32 = 100_000;
@@ -51,7 +53,11 @@ impl Orchestrator {
 
 impl World {
     /// Schedules a run of the orchestrator, because there may be something to decide.
-    pub(in crate::world) fn request_orchestration(&mut self, control: ReplicaId, cause: Option<Seq>) {
+    pub(in crate::world) fn request_orchestration(
+        &mut self,
+        control: ReplicaId,
+        cause: Option<Seq>,
+    ) {
         if self.services.is_empty() {
             return;
         }
@@ -80,7 +86,8 @@ impl World {
                 return;
             }
             if self.replicated_plane.is_some() {
-                self.control_nodes[control.index()].dispatcher.orchestrator.in_flight = steps.len() as u32;
+                self.control_nodes[control.index()].dispatcher.orchestrator.in_flight =
+                    steps.len() as u32;
             }
             let round = plan.round;
             for Step { change, attempt } in steps {
@@ -90,10 +97,15 @@ impl World {
                     if sink.on
                         && let Some((round, attempt)) = round.as_ref().zip(attempt)
                     {
-                        context.decision_reason =
-                            Some(DecisionReason { rule: Rule::Kube, among: round.nodes().len() as u32 });
+                        context.decision_reason = Some(DecisionReason {
+                            rule: Rule::Kube,
+                            among: round.nodes().len() as u32,
+                        });
                         self.candidates = round.compared_nodes(attempt);
-                        self.decision = Some(PlacementDecision::Container { round: Arc::clone(round), attempt });
+                        self.decision = Some(PlacementDecision::Container {
+                            round: Arc::clone(round),
+                            attempt,
+                        });
                     }
                 }
                 self.propose(control, Command::Container(change), context, sink);
@@ -111,7 +123,9 @@ impl World {
         let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
         let Some(state) = dispatcher.nodes.get_mut(node.index()) else { return };
         // If a corrupted entry made the ledger miss the end of a container, the ledger may have more containers on a node than fit.
-        if !state.free.fits(&demand) && !dispatcher.orchestrator.reservations.contains_key(&container) {
+        if !state.free.fits(&demand)
+            && !dispatcher.orchestrator.reservations.contains_key(&container)
+        {
             return;
         }
         if dispatcher.orchestrator.reservations.insert(container, (node, demand)).is_none() {
@@ -120,7 +134,11 @@ impl World {
     }
 
     /// Updates the resource reservation of `container` to match its record in the ledger.
-    pub(in crate::world) fn sync_reservation(&mut self, control: ReplicaId, container: ContainerId) {
+    pub(in crate::world) fn sync_reservation(
+        &mut self,
+        control: ReplicaId,
+        container: ContainerId,
+    ) {
         let record = self.control_nodes[control.index()].ledger.containers().get(container);
         let recorded_node = record.and_then(|record| record.holds());
         let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
@@ -162,7 +180,12 @@ impl World {
             let previous = std::mem::replace(&mut orchestrator.drain_blockers, blocked.clone());
             for view in blocked.iter().filter(|view| !previous.contains(view)) {
                 let ProtectedView { container, node, ready, must_stay } = *view;
-                self.emit(sink, site, cause, EventKind::DrainBlocked { container, node, ready, must_stay });
+                self.emit(
+                    sink,
+                    site,
+                    cause,
+                    EventKind::DrainBlocked { container, node, ready, must_stay },
+                );
             }
         }
         let Some(unplaced) = plan.unplaced.take() else { return };
@@ -179,7 +202,12 @@ impl World {
                     PlacementDecision::Container { round, attempt: *attempt }
                 });
                 let reason = DecisionReason { rule: Rule::Kube, among: compared.len() as u32 };
-                self.emit(sink, site, cause, EventKind::ContainerUnplaced { container, why: reason });
+                self.emit(
+                    sink,
+                    site,
+                    cause,
+                    EventKind::ContainerUnplaced { container, why: reason },
+                );
             }
             current.insert(container, counts);
         }

@@ -17,8 +17,8 @@ use switchyard_base::dist::Sampler;
 use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Resources, ServiceId};
 use switchyard_base::order::Gather as _;
 use switchyard_scenario::{
-    CONTAINERS, Condition, EvictionDelay, Fails, Failure, Image, Input, RestartPolicy, Rollout, STEPS, Scenario,
-    ServiceKind, ServiceSpec,
+    CONTAINERS, Condition, EvictionDelay, Fails, Failure, Image, Input, RestartPolicy, Rollout,
+    STEPS, Scenario, ServiceKind, ServiceSpec,
 };
 use switchyard_trace::trace::AnySink;
 
@@ -52,9 +52,11 @@ impl ServiceSetup {
     /// Builds the setup of every service of a validated scenario.
     pub fn all(scenario: &Scenario) -> Result<Vec<Self>, String> {
         let waves = scenario.waves().map_err(|(_, message)| message)?;
-        let index_of = |name: &String| scenario.services.iter().position(|service| service.name == *name);
+        let index_of =
+            |name: &String| scenario.services.iter().position(|service| service.name == *name);
         let setup = |(spec, wave): (&ServiceSpec, u16)| {
-            let amount = |request: Option<f64>, limit: Option<f64>| milli(request.or(limit).unwrap_or(0.0));
+            let amount =
+                |request: Option<f64>, limit: Option<f64>| milli(request.or(limit).unwrap_or(0.0));
             let requests = &spec.requests;
             let limits = &spec.limits;
             let depends_on = spec.depends_on.iter();
@@ -68,9 +70,12 @@ impl ServiceSetup {
                 spec: spec.clone(),
                 wave,
                 demand,
-                pod: pod::template(spec, &demand).map_err(|invalid| format!("service {}: {invalid}", spec.name))?,
+                pod: pod::template(spec, &demand)
+                    .map_err(|invalid| format!("service {}: {invalid}", spec.name))?,
                 depends_on: depends_on
-                    .filter_map(|(name, condition)| Some((ServiceId(index_of(name)? as u16), *condition)))
+                    .filter_map(|(name, condition)| {
+                        Some((ServiceId(index_of(name)? as u16), *condition))
+                    })
                     .collect(),
                 restart: spec.restart.policy.unwrap_or(match spec.kind {
                     ServiceKind::Service | ServiceKind::Daemon => RestartPolicy::Always,
@@ -144,7 +149,8 @@ pub(in crate::world) struct Services {
 
 impl Services {
     pub fn new(scenario: &Scenario) -> Result<Self, String> {
-        let mut services = Self { bandwidth: scenario.network.bandwidth, seed: scenario.seed, ..Self::default() };
+        let mut services =
+            Self { bandwidth: scenario.network.bandwidth, seed: scenario.seed, ..Self::default() };
         for spec in &scenario.services {
             let version = services.version(&spec.image, spec.fails.as_ref())?;
             services.versions.push(vec![version]);
@@ -170,10 +176,11 @@ impl Services {
 
     /// Returns the index of the image called `name`, adding it if it is new.
     pub fn intern_image(&mut self, name: &str) -> u16 {
-        let index = self.images.iter().position(|(existing, _)| &**existing == name).unwrap_or_else(|| {
-            self.images.push((name.into(), 0));
-            self.images.len() - 1
-        });
+        let index =
+            self.images.iter().position(|(existing, _)| &**existing == name).unwrap_or_else(|| {
+                self.images.push((name.into(), 0));
+                self.images.len() - 1
+            });
         index as u16
     }
 
@@ -181,7 +188,11 @@ impl Services {
         let seconds = self.bandwidth.map_or(0.0, |rate| image.size / rate);
         let to_model = |fails: &Fails| {
             let times = fails.times.unwrap_or(u32::MAX);
-            Ok::<_, String>(FailureModel { after: Sampler::new(&fails.after)?, how: fails.how, times })
+            Ok::<_, String>(FailureModel {
+                after: Sampler::new(&fails.after)?,
+                how: fails.how,
+                times,
+            })
         };
         let image_index = self.intern_image(&image.name);
         let size = &mut self.images[usize::from(image_index)].1;
@@ -198,8 +209,17 @@ impl Services {
     }
 
     /// Returns the random stream that decides when a container fails.
-    pub fn failure_rng(&self, service: &str, replica: u16, attempt: u32, restarts: u32) -> switchyard_base::rng::Rng {
-        switchyard_base::rng::Rng::stream(self.seed, &format!("fails/{service}/{replica}/{attempt}/{restarts}"))
+    pub fn failure_rng(
+        &self,
+        service: &str,
+        replica: u16,
+        attempt: u32,
+        restarts: u32,
+    ) -> switchyard_base::rng::Rng {
+        switchyard_base::rng::Rng::stream(
+            self.seed,
+            &format!("fails/{service}/{replica}/{attempt}/{restarts}"),
+        )
     }
 }
 
@@ -207,42 +227,52 @@ impl World {
     /// Returns the ID of the service called `name`.
     pub(in crate::world) fn service_by_name(&self, name: &str) -> Result<ServiceId, String> {
         let index = self.setup.services.iter().position(|service| service.spec.name == name);
-        index.map(|index| ServiceId(index as u16)).ok_or_else(|| format!("there is no service {name:?}"))
+        index
+            .map(|index| ServiceId(index as u16))
+            .ok_or_else(|| format!("there is no service {name:?}"))
     }
 
     /// Checks whether a container-related `input` would be accepted. Returns `None` for any other input.
-    pub(in crate::world) fn check_service_input(&self, input: &Input) -> Option<Result<(), String>> {
+    pub(in crate::world) fn check_service_input(
+        &self,
+        input: &Input,
+    ) -> Option<Result<(), String>> {
         let ledger = self.ledger();
         let verdict = match input {
-            Input::Update(rollout) => {
-                self.service_by_name(&rollout.service).and_then(|service| self.check_update(service))
+            Input::Update(rollout) => self
+                .service_by_name(&rollout.service)
+                .and_then(|service| self.check_update(service)),
+            Input::Scale { service, replicas } => {
+                self.service_by_name(service).and_then(|service| {
+                    let others = ledger.containers().services().iter().enumerate();
+                    let others = others.filter(|(index, _)| *index != service.index());
+                    let others: usize = others.map(|(_, other)| usize::from(other.replicas)).sum();
+                    if self.setup.services[service.index()].is_daemon() {
+                        Err("it has one container on each node that takes it".to_owned())
+                    } else if ledger.containers().services()[service.index()].replicas == *replicas
+                    {
+                        Err(format!("it has {replicas} containers already"))
+                    } else if others + usize::from(*replicas) > CONTAINERS {
+                        Err(format!("more than {CONTAINERS} containers in all"))
+                    } else {
+                        Ok(())
+                    }
+                })
             }
-            Input::Scale { service, replicas } => self.service_by_name(service).and_then(|service| {
-                let others = ledger.containers().services().iter().enumerate();
-                let others = others.filter(|(index, _)| *index != service.index());
-                let others: usize = others.map(|(_, other)| usize::from(other.replicas)).sum();
-                if self.setup.services[service.index()].is_daemon() {
-                    Err("it has one container on each node that takes it".to_owned())
-                } else if ledger.containers().services()[service.index()].replicas == *replicas {
-                    Err(format!("it has {replicas} containers already"))
-                } else if others + usize::from(*replicas) > CONTAINERS {
-                    Err(format!("more than {CONTAINERS} containers in all"))
-                } else {
-                    Ok(())
-                }
-            }),
-            Input::Drain(name) | Input::Uncordon(name) => self.node_by_name(name).and_then(|node| {
-                let drain = matches!(input, Input::Drain(_));
-                if self.workers[node.index()].removed {
-                    Err(format!("{name} was taken out of service"))
-                } else if ledger.node(node).cordoned != drain {
-                    Ok(())
-                } else if drain {
-                    Err(format!("{name} is being drained already"))
-                } else {
-                    Err(format!("{name} is not drained"))
-                }
-            }),
+            Input::Drain(name) | Input::Uncordon(name) => {
+                self.node_by_name(name).and_then(|node| {
+                    let drain = matches!(input, Input::Drain(_));
+                    if self.workers[node.index()].removed {
+                        Err(format!("{name} was taken out of service"))
+                    } else if ledger.node(node).cordoned != drain {
+                        Ok(())
+                    } else if drain {
+                        Err(format!("{name} is being drained already"))
+                    } else {
+                        Err(format!("{name} is not drained"))
+                    }
+                })
+            }
             Input::Down(_) | Input::Up(_) => {
                 let up = matches!(input, Input::Up(_));
                 if self.services.is_empty() {
@@ -262,7 +292,8 @@ impl World {
 
     /// Extends `daemon_nodes` with the workers that were added since the last call.
     pub(in crate::world) fn match_daemons(&mut self) {
-        let daemons = (0..).map(ServiceId).zip(&self.setup.services).filter(|(_, setup)| setup.is_daemon());
+        let daemons =
+            (0..).map(ServiceId).zip(&self.setup.services).filter(|(_, setup)| setup.is_daemon());
         for (index, worker) in self.workers.iter().enumerate().skip(self.services.matched_count) {
             let mut kube_node = None;
             for (service, setup) in daemons.clone() {
@@ -307,8 +338,11 @@ impl World {
     /// Puts the initial containers on the nodes that the scenario specifies. A container that does not fit becomes pending.
     fn adopt_all(&mut self) {
         let setup = Arc::clone(&self.setup);
-        let names: BTreeMap<Arc<str>, NodeId> =
-            (0..).map(NodeId).zip(&self.workers).map(|(node, worker)| (worker.name.clone(), node)).gather();
+        let names: BTreeMap<Arc<str>, NodeId> = (0..)
+            .map(NodeId)
+            .zip(&self.workers)
+            .map(|(node, worker)| (worker.name.clone(), node))
+            .gather();
         for (service, service_setup) in (0..).map(ServiceId).zip(&setup.services) {
             for (index, name) in (0..).zip(&service_setup.spec.placed_on) {
                 let node = names.get(name.as_str()).copied();
@@ -319,7 +353,8 @@ impl World {
                 };
                 let node = node.filter(|node| self.has_capacity(*node, service_setup));
                 let container = self.control_nodes[0].ledger.adopt(service, replica, node);
-                let status = if node.is_some() { ContainerStatus::Ready } else { ContainerStatus::Pending };
+                let status =
+                    if node.is_some() { ContainerStatus::Ready } else { ContainerStatus::Pending };
                 self.services.container_info.push(ContainerInfo {
                     service,
                     replica,
@@ -342,13 +377,19 @@ impl World {
     fn has_capacity(&self, node: NodeId, service_setup: &ServiceSetup) -> bool {
         let Worker { attributes, agent, host_server, .. } = &self.workers[node.index()];
         let used = |name: &String| -> u64 {
-            let services = agent.hosted.iter().map(|hosted| &self.setup.services[hosted.service.index()].spec);
+            let services =
+                agent.hosted.iter().map(|hosted| &self.setup.services[hosted.service.index()].spec);
             services.filter_map(|spec| spec.extended().get(name)).sum()
         };
-        let capacity = |name: &String| attributes.extended_resources.get(name).copied().unwrap_or(0);
+        let capacity =
+            |name: &String| attributes.extended_resources.get(name).copied().unwrap_or(0);
         host_server.free.fits(&service_setup.demand)
             && attributes.containers_max.is_none_or(|max| agent.hosted.len() < max as usize)
-            && service_setup.spec.extended().iter().all(|(name, amount)| used(name) + amount <= capacity(name))
+            && service_setup
+                .spec
+                .extended()
+                .iter()
+                .all(|(name, amount)| used(name) + amount <= capacity(name))
     }
 
     fn check_update(&self, service: ServiceId) -> Result<(), String> {
@@ -363,7 +404,11 @@ impl World {
     }
 
     /// Handles a container-related `input`. Returns `false` for any other input.
-    pub(in crate::world) fn on_service_input(&mut self, input: &Input, sink: &mut AnySink<'_>) -> bool {
+    pub(in crate::world) fn on_service_input(
+        &mut self,
+        input: &Input,
+        sink: &mut AnySink<'_>,
+    ) -> bool {
         let order = self.services.orders + 1;
         let change = match input {
             Input::Update(Rollout { service, image, fails }) => {
@@ -381,7 +426,9 @@ impl World {
                 let Ok(node) = self.node_by_name(name) else { return true };
                 ContainerCommand::Cordon { node, drain: matches!(input, Input::Drain(_)), order }
             }
-            Input::Down(_) | Input::Up(_) => ContainerCommand::Power { up: matches!(input, Input::Up(_)), order },
+            Input::Down(_) | Input::Up(_) => {
+                ContainerCommand::Power { up: matches!(input, Input::Up(_)), order }
+            }
             _ => return false,
         };
         self.services.orders = order;

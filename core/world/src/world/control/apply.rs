@@ -12,7 +12,9 @@ use std::sync::Arc;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::{ReplicaId, Seq};
 use switchyard_base::pending::Rank;
-use switchyard_consensus::{Entries, Index, Payload, Proposal, Request, RequestId, Response, Stamp, Term};
+use switchyard_consensus::{
+    Entries, Index, Payload, Proposal, Request, RequestId, Response, Stamp, Term,
+};
 use switchyard_trace::trace::{AnySink, Candidate, DecisionReason, EventKind, Rule, Site};
 
 /// The delay before drafts (commands queued for proposal) that the protocol refused are proposed again.
@@ -21,8 +23,11 @@ const REFUSED_RETRY: Duration = Duration::from_millis(20);
 impl Replica {
     /// Returns the request that proposes all drafts not yet passed to the protocol, and the cause of the first one.
     fn proposals(&self) -> (Request<Command, Arc<Ledger>>, Option<Seq>) {
-        let proposal =
-            |(id, draft): (_, &Draft)| Proposal { id, stamp: draft.reason.context.stamp, command: draft.command };
+        let proposal = |(id, draft): (_, &Draft)| Proposal {
+            id,
+            stamp: draft.reason.context.stamp,
+            command: draft.command,
+        };
         let mut drafts = self.drafts.iter_from(RequestId(self.next_unproposed));
         let first = drafts.next();
         let request = match first.filter(|(id, _)| id.0 + 1 == self.next_draft) {
@@ -55,14 +60,22 @@ impl World {
                     self.skip_entry(index)
                 }
                 Payload::Command { ref command, stamp } => {
-                    let is_report = matches!(command, Command::Finish { .. } | Command::Return { .. });
+                    let is_report =
+                        matches!(command, Command::Finish { .. } | Command::Return { .. });
                     let outcome = if is_report && node.ledger.is_recorded(command) {
                         Outcome::Ignored
                     } else {
                         node.ledger.record(stamp, index, command)
                     };
                     if node.serving || self.is_first_apply(index) {
-                        self.on_applied(control, (index, entry.term, stamp), command, outcome, cause, sink);
+                        self.on_applied(
+                            control,
+                            (index, entry.term, stamp),
+                            command,
+                            outcome,
+                            cause,
+                            sink,
+                        );
                     }
                 }
                 Payload::Noop => self.skip_entry(index),
@@ -133,8 +146,9 @@ impl World {
             cause = reason.context.cause.or(cause);
             context = ProposalContext { cause, stamp, ..reason.context };
             if sink.on {
-                context.decision_reason =
-                    context.decision_reason.or(Some(DecisionReason { rule: Rule::Inherited, among: 0 }));
+                context.decision_reason = context
+                    .decision_reason
+                    .or(Some(DecisionReason { rule: Rule::Inherited, among: 0 }));
                 self.restore_candidates(reason.candidates);
                 self.decision = reason.decision;
             }
@@ -158,8 +172,17 @@ impl World {
 
     /// Queues `command` as a draft, which is proposed after all other events of this instant.
     #[inline(never)]
-    pub(in crate::world) fn queue_proposal(&mut self, control: ReplicaId, command: Command, context: ProposalContext) {
-        let reason = ProposalReason { context, candidates: self.take_candidates(), decision: self.decision.take() };
+    pub(in crate::world) fn queue_proposal(
+        &mut self,
+        control: ReplicaId,
+        command: Command,
+        context: ProposalContext,
+    ) {
+        let reason = ProposalReason {
+            context,
+            candidates: self.take_candidates(),
+            decision: self.decision.take(),
+        };
         let node = &mut self.control_nodes[control.index()];
         let Some(replica) = node.replica.as_mut().filter(|_| node.serving) else { return };
         let id = RequestId(replica.next_draft);
@@ -202,7 +225,11 @@ impl World {
         // Drafts that were refused, as during a leadership transfer, are proposed again later.
         let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
         if replica.next_unproposed < replica.next_draft {
-            self.event_queue.push(self.now + REFUSED_RETRY, Rank::Timer, Timer::RetryDrafts(control));
+            self.event_queue.push(
+                self.now + REFUSED_RETRY,
+                Rank::Timer,
+                Timer::RetryDrafts(control),
+            );
         }
     }
 
@@ -222,7 +249,9 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let request_id = match *response {
-            Response::ReadAt { id, .. } | Response::NotLeader { id, .. } | Response::Refused { id, .. } => id.0,
+            Response::ReadAt { id, .. }
+            | Response::NotLeader { id, .. }
+            | Response::Refused { id, .. } => id.0,
             _ => 0,
         };
         if let Some(read_id) = request_id.checked_sub(FIRST_READ_ID) {
@@ -252,13 +281,18 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let recorded =
-            self.replicated_plane.as_ref().and_then(|plane| plane.read_indices.get(read_id)).map_or(0, |index| index.0);
+        let recorded = self
+            .replicated_plane
+            .as_ref()
+            .and_then(|plane| plane.read_indices.get(read_id))
+            .map_or(0, |index| index.0);
         let kind = match *response {
             Response::ReadAt { index, .. } => {
                 // The client sees the replica's applied state, which may be newer than the read requires.
-                let applied =
-                    self.control_nodes[control.index()].replica.as_ref().map_or(index, |replica| replica.applied);
+                let applied = self.control_nodes[control.index()]
+                    .replica
+                    .as_ref()
+                    .map_or(index, |replica| replica.applied);
                 let index = applied.max(index).0;
                 self.counts.stale_reads += u64::from(index < recorded);
                 EventKind::ReadAnswered { index, recorded }

@@ -26,17 +26,17 @@ impl World {
             backlog.0 > time_for_writes(OVERLOAD_WRITES - 1).max(plane.params.patience()[0].0 / 3)
                 && backlog.0 <= time_for_writes(held_batches as u64)
         });
-        let is_slowed = backlog > SLOW_DISK_BACKLOG && backlog.0 > sync.0.saturating_mul(OVERLOAD_WRITES - 1);
+        let is_slowed =
+            backlog > SLOW_DISK_BACKLOG && backlog.0 > sync.0.saturating_mul(OVERLOAD_WRITES - 1);
         if is_overloaded || is_slowed { last_due } else { last_due.max(self.now) + sync }
     }
 
     /// Returns whether a leader has too many proposed entries that it has not applied yet.
     pub(in crate::world) fn is_congested(&self, control: ReplicaId) -> bool {
         let Some(replica) = &self.control_nodes[control.index()].replica else { return false };
-        replica
-            .process
-            .as_ref()
-            .is_some_and(|process| process.last_proposed().since(replica.applied) >= CONGESTION_ENTRIES)
+        replica.process.as_ref().is_some_and(|process| {
+            process.last_proposed().since(replica.applied) >= CONGESTION_ENTRIES
+        })
     }
 
     /// Records that a leader received `command`. Returns whether to drop it, because the leader is congested and has already proposed it in this term.
@@ -44,7 +44,9 @@ impl World {
     pub(super) fn is_repetition(&mut self, control: ReplicaId, command: &Command) -> bool {
         let (task, attempt) = match *command {
             Command::Submit { task, .. } => (task, 0),
-            Command::Finish { task, attempt, .. } | Command::Return { task, attempt, .. } => (task, attempt),
+            Command::Finish { task, attempt, .. } | Command::Return { task, attempt, .. } => {
+                (task, attempt)
+            }
             _ => return false,
         };
         let proposal = Some((self.serving_term(control), attempt));

@@ -41,25 +41,30 @@ impl Disk {
     /// Returns the entry that is `from_end` positions before the last, but no earlier than the first after the snapshot. Returns `None` if it cannot be corrupted.
     pub fn corruptible_entry(&self, from_end: u32) -> Option<EntryId> {
         let storage = self.raft()?;
-        let index =
-            Index(storage.log.last_index().0.saturating_sub(from_end.into())).max(snapshot_index(storage).next());
+        let index = Index(storage.log.last_index().0.saturating_sub(from_end.into()))
+            .max(snapshot_index(storage).next());
         let id = (index, storage.log.get(index)?.term);
-        (self.corrupted_entries.len() < DAMAGED_MAX && !self.corrupted_entries.contains(&id)).then_some(id)
+        (self.corrupted_entries.len() < DAMAGED_MAX && !self.corrupted_entries.contains(&id))
+            .then_some(id)
     }
 
     /// Forgets the damage of entries that were overwritten, cut off, or replaced by a snapshot.
     #[inline(never)]
     pub(super) fn forget_replaced(&mut self) {
-        let AnyStorage::Raft(storage) = &self.storage else { return self.corrupted_entries.clear() };
-        self.corrupted_entries
-            .retain(|&(index, term)| index > snapshot_index(storage) && storage.log.matches(index, term));
+        let AnyStorage::Raft(storage) = &self.storage else {
+            return self.corrupted_entries.clear();
+        };
+        self.corrupted_entries.retain(|&(index, term)| {
+            index > snapshot_index(storage) && storage.log.matches(index, term)
+        });
     }
 
     /// Replaces every corrupted entry with the garbage that reading it yields: a write that no client sent. The original is lost.
     fn garble(&mut self, now: Time) {
         let command = Command::Write { sent: now, letter: Some('?') };
         for (index, term) in self.corrupted_entries.clone() {
-            let entry = Entry { term, payload: Payload::Command { stamp: Stamp::default(), command } };
+            let entry =
+                Entry { term, payload: Payload::Command { stamp: Stamp::default(), command } };
             self.rewrite(&|storage| overwrite(storage, index, &entry));
         }
     }
@@ -101,17 +106,32 @@ impl World {
     }
 
     #[inline(never)]
-    pub(in crate::world) fn corrupt_disk(&mut self, control: ReplicaId, from_end: u32, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn corrupt_disk(
+        &mut self,
+        control: ReplicaId,
+        from_end: u32,
+        sink: &mut AnySink<'_>,
+    ) {
         let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
         let disk = &mut replica.disk;
         let Some(id) = disk.corruptible_entry(from_end) else { return };
-        disk.corrupted_entries.insert(disk.corrupted_entries.partition_point(|other| *other < id), id);
-        self.note_disk_event(Site::Control(control), DiskEvent::EntryCorrupted { index: id.0.0 }, None, sink);
+        disk.corrupted_entries
+            .insert(disk.corrupted_entries.partition_point(|other| *other < id), id);
+        self.note_disk_event(
+            Site::Control(control),
+            DiskEvent::EntryCorrupted { index: id.0.0 },
+            None,
+            sink,
+        );
     }
 
     /// Restarts a node whose disk has corrupted entries, unless its configured reaction to a failed checksum keeps it down.
     #[inline(never)]
-    pub(in crate::world) fn restart_corrupted(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn restart_corrupted(
+        &mut self,
+        control: ReplicaId,
+        sink: &mut AnySink<'_>,
+    ) {
         let site = Site::Control(control);
         let reaction = self.disks().checksums;
         self.stop_repair(control);
@@ -123,12 +143,22 @@ impl World {
             replica.disk.misread += damaged.len() as u32;
             let mut cause = None;
             for (index, _) in damaged {
-                cause = self.note_disk_event(site, DiskEvent::EntryMisread { index: index.0 }, cause, sink);
+                cause = self.note_disk_event(
+                    site,
+                    DiskEvent::EntryMisread { index: index.0 },
+                    cause,
+                    sink,
+                );
             }
             return self.start_replica(control, cause, sink);
         }
         replica.halted = true;
-        let cause = self.note_disk_event(site, DiskEvent::ChecksumFailed { index: first.0, reaction }, None, sink);
+        let cause = self.note_disk_event(
+            site,
+            DiskEvent::ChecksumFailed { index: first.0, reaction },
+            None,
+            sink,
+        );
         match reaction {
             Checksums::None | Checksums::Crash => {}
             Checksums::Truncate => {
@@ -153,6 +183,11 @@ impl World {
         let replica = self.control_nodes[control.index()].replica.as_mut()?;
         let entries = replica.last_index().since(index.previous());
         replica.disk.rewrite(&|storage| _ = storage.log.truncate(index.previous()));
-        self.note_disk_event(Site::Control(control), DiskEvent::LogTruncated { index: index.0, entries }, cause, sink)
+        self.note_disk_event(
+            Site::Control(control),
+            DiskEvent::LogTruncated { index: index.0, entries },
+            cause,
+            sink,
+        )
     }
 }

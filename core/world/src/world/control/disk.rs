@@ -81,7 +81,8 @@ impl Disk {
         match &mut self.unsynced {
             None if max > 0 => {
                 let durable = self.storage.clone();
-                self.unsynced = Some(Box::new(UnsyncedWrites { max, durable, cached: VecDeque::new() }));
+                self.unsynced =
+                    Some(Box::new(UnsyncedWrites { max, durable, cached: VecDeque::new() }));
             }
             None => {}
             Some(_) if max == 0 => self.unsynced = None,
@@ -143,12 +144,18 @@ mod tests {
     use switchyard_consensus::{AnyWrite, Entries, Entry, Index, Payload, Term, raft};
 
     fn vote(term: u64) -> Write {
-        AnyWrite::Raft(raft::Write::Vote { current_term: Term(term), voted_for: Some(ReplicaId(0)) })
+        AnyWrite::Raft(raft::Write::Vote {
+            current_term: Term(term),
+            voted_for: Some(ReplicaId(0)),
+        })
     }
 
     fn append(index: u64) -> Write {
         let entry = Entry { term: Term(1), payload: Payload::Noop };
-        AnyWrite::Raft(raft::Write::Append { previous: Index(index - 1), entries: Entries::one(entry) })
+        AnyWrite::Raft(raft::Write::Append {
+            previous: Index(index - 1),
+            entries: Entries::one(entry),
+        })
     }
 
     fn term_and_last(disk: &Disk) -> (u64, u64) {

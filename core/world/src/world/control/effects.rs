@@ -17,8 +17,8 @@ use switchyard_base::ids::{ReplicaId, Seq};
 use switchyard_base::pending::{Rank, TimerId};
 use switchyard_base::rng::Rng;
 use switchyard_consensus::{
-    Alarm, AnyTimer, Effect, Host, Hosted, IntoAny, Member, Named as _, Outbox, Protocol, Reason as _, Refusal,
-    Request, Response, Settings as _,
+    Alarm, AnyTimer, Effect, Host, Hosted, IntoAny, Member, Named as _, Outbox, Protocol,
+    Reason as _, Refusal, Request, Response, Settings as _,
 };
 use switchyard_trace::trace::{AnySink, Site};
 
@@ -45,7 +45,9 @@ impl Host<Process> for Step<'_, '_> {
         P: Member<Any = Process, Command = Command, Snapshot = Arc<Ledger>>,
     {
         let Self { world, control, cause, sink } = self;
-        let Some(Hosted { replica, out }) = world.control_nodes[control.index()].hosted() else { return };
+        let Some(Hosted { replica, out }) = world.control_nodes[control.index()].hosted() else {
+            return;
+        };
         let mut out = out.take().unwrap_or_default();
         out.keep_notes(sink.on);
         handler(replica, &mut out);
@@ -76,7 +78,12 @@ impl World {
     }
 
     /// Lets the replica of `control` handle a timer that has fired.
-    pub(super) fn step_on_timer(&mut self, control: ReplicaId, timer: AnyTimer, sink: &mut AnySink<'_>) {
+    pub(super) fn step_on_timer(
+        &mut self,
+        control: ReplicaId,
+        timer: AnyTimer,
+        sink: &mut AnySink<'_>,
+    ) {
         Process::host_timer(Step { world: self, control, cause: None, sink }, timer);
     }
 
@@ -102,7 +109,8 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         self.perform(control, &mut out, cause, sink);
-        let Some((plane, hosted)) = self.replicated_plane.as_mut().zip(self.control_nodes[control.index()].hosted())
+        let Some((plane, hosted)) =
+            self.replicated_plane.as_mut().zip(self.control_nodes[control.index()].hosted())
         else {
             return;
         };
@@ -136,12 +144,15 @@ impl World {
             match *effect {
                 Effect::Note(note) if !note.is_news() => {}
                 Effect::Note(note) => {
-                    let event = self.emit_note(sink, Site::Control(control), cause, &P::any_note(note));
+                    let event =
+                        self.emit_note(sink, Site::Control(control), cause, &P::any_note(note));
                     if note.leads_on() {
                         cause = Some(event);
                     }
                 }
-                Effect::SetTimer { timer, min, max } => self.set_timer::<P>(control, timer, min, max),
+                Effect::SetTimer { timer, min, max } => {
+                    self.set_timer::<P>(control, timer, min, max)
+                }
                 Effect::CancelTimer(timer) => self.cancel_timer(control, P::any_timer(timer)),
                 Effect::Persist(_) => {
                     has_writes = true;
@@ -155,13 +166,19 @@ impl World {
             }
         }
         self.check_leadership(control, cause, sink);
-        let Some(replica) = self.control_nodes[control.index()].replica.as_ref().filter(|_| has_deferrable) else {
+        let Some(replica) =
+            self.control_nodes[control.index()].replica.as_ref().filter(|_| has_deferrable)
+        else {
             return out.clear();
         };
-        if has_writes && let Some(probe) = self.replicated_plane.as_mut().and_then(|plane| plane.probe.as_mut()) {
+        if has_writes
+            && let Some(probe) =
+                self.replicated_plane.as_mut().and_then(|plane| plane.probe.as_mut())
+        {
             probe.costs.disk_writes += 1;
         }
-        let is_queued = !replica.held_effects.is_empty() && !out.effects().iter().all(is_transfer_refusal);
+        let is_queued =
+            !replica.held_effects.is_empty() && !out.effects().iter().all(is_transfer_refusal);
         if is_queued || has_writes && (!replica.disk.sync_time.is_zero() || replica.disk.full) {
             let mut held = HeldEffects { due: self.now, effects: Outbox::without_notes(), cause };
             P::forward_effects(out, &mut held.effects);
@@ -176,9 +193,16 @@ impl World {
 
     /// Sends the messages that need not wait for the disk, such as a leader's new entries.
     #[inline(never)]
-    fn send_early_messages(&mut self, control: ReplicaId, held: &mut HeldEffects, sink: &mut AnySink<'_>) {
-        let Some((plane, replica)) =
-            self.replicated_plane.as_ref().zip(self.control_nodes[control.index()].replica.as_ref())
+    fn send_early_messages(
+        &mut self,
+        control: ReplicaId,
+        held: &mut HeldEffects,
+        sink: &mut AnySink<'_>,
+    ) {
+        let Some((plane, replica)) = self
+            .replicated_plane
+            .as_ref()
+            .zip(self.control_nodes[control.index()].replica.as_ref())
         else {
             return;
         };
@@ -186,7 +210,9 @@ impl World {
         if replica.disk.full || replica.disk.sync_time >= plane.params.patience()[0] {
             return;
         }
-        for (to, message) in held.effects.take_early_messages(&replica.disk.storage, replica.applied) {
+        for (to, message) in
+            held.effects.take_early_messages(&replica.disk.storage, replica.applied)
+        {
             self.send_packet(control, to, PacketContent::Protocol(message), held.cause, sink);
         }
     }
@@ -197,7 +223,8 @@ impl World {
         let Some(replica) = &self.control_nodes[control.index()].replica else { return };
         held.due = replica.held_effects.back().map_or(held.due, |last| last.due);
         if held.writes() > 0 {
-            held.due = self.durable_at(held.due, replica.held_effects.len(), replica.disk.sync_time);
+            held.due =
+                self.durable_at(held.due, replica.held_effects.len(), replica.disk.sync_time);
         }
         let due = held.due.max(self.now);
         let is_first_blocked = replica.disk.full && replica.held_effects.is_empty();
@@ -212,12 +239,17 @@ impl World {
     #[inline(never)]
     pub(in crate::world) fn on_synced(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let is_ready = |world: &Self| {
-            world.control_nodes[control.index()].replica.as_ref().is_some_and(|replica| replica.is_ready())
+            world.control_nodes[control.index()]
+                .replica
+                .as_ref()
+                .is_some_and(|replica| replica.is_ready())
         };
         let was_ready = is_ready(self);
         while let Some(replica) = &mut self.control_nodes[control.index()].replica {
             let can_write = !replica.paused && !replica.disk.full;
-            let Some(mut held) = replica.held_effects.pop_front_if(|held| can_write && held.due <= self.now) else {
+            let Some(mut held) =
+                replica.held_effects.pop_front_if(|held| can_write && held.due <= self.now)
+            else {
                 break;
             };
             self.respond(control, &held.effects, held.cause, sink);
@@ -262,15 +294,29 @@ impl World {
                     }
                 }
                 Effect::Send { to, message } => {
-                    self.send_packet(control, to, PacketContent::Protocol(P::any_message(message)), cause, sink);
+                    self.send_packet(
+                        control,
+                        to,
+                        PacketContent::Protocol(P::any_message(message)),
+                        cause,
+                        sink,
+                    );
                 }
-                Effect::Apply { first, entries } => self.apply_entries(control, first, &entries, cause, sink),
+                Effect::Apply { first, entries } => {
+                    self.apply_entries(control, first, &entries, cause, sink)
+                }
                 Effect::Lead { term } => self.start_serving(control, term, cause, sink),
-                Effect::Restore { index, state } => self.control_nodes[control.index()].restore(index, &state),
-                Effect::TakeSnapshot { index } => {
-                    snapshot = self.control_nodes[control.index()].snapshot_request(index).or(snapshot);
+                Effect::Restore { index, state } => {
+                    self.control_nodes[control.index()].restore(index, &state)
                 }
-                Effect::Respond(_) | Effect::Note(_) | Effect::SetTimer { .. } | Effect::CancelTimer(_) => {}
+                Effect::TakeSnapshot { index } => {
+                    snapshot =
+                        self.control_nodes[control.index()].snapshot_request(index).or(snapshot);
+                }
+                Effect::Respond(_)
+                | Effect::Note(_)
+                | Effect::SetTimer { .. }
+                | Effect::CancelTimer(_) => {}
             }
         }
         // Skip the exhausted iterator's destructor: it has nothing to drop or move, yet costs as much as an effect.
@@ -290,15 +336,23 @@ impl World {
         max: Duration,
     ) {
         let timer = P::any_timer(timer);
-        let Some(replica) = self.control_nodes[control.index()].replica.as_deref_mut() else { return };
+        let Some(replica) = self.control_nodes[control.index()].replica.as_deref_mut() else {
+            return;
+        };
         let span = max.0.saturating_sub(min.0) + 1;
         let jitter = match self.network.common_seed {
             Some(seed) if timer.alarm() == Alarm::Election => {
                 // Compared protocols must share the same random timeout, but they restart their timers at different rates. So the value changes only when the timer has expired or a leader was elected. Without the latter, the losers of an election would keep their longer timeouts.
-                let is_nominated = self.replicated_plane.as_ref().is_some_and(|plane| plane.is_first_leader_nominated);
+                let is_nominated = self
+                    .replicated_plane
+                    .as_ref()
+                    .is_some_and(|plane| plane.is_first_leader_nominated);
                 let elections = self.counts.leaderships.saturating_sub(is_nominated.into());
-                Rng::at(seed, [u64::MAX - u64::from(control.0), elections << 32 | replica.election_timeouts])
-                    .below(span)
+                Rng::at(
+                    seed,
+                    [u64::MAX - u64::from(control.0), elections << 32 | replica.election_timeouts],
+                )
+                .below(span)
             }
             _ => replica.rng.below(span),
         };
@@ -336,7 +390,10 @@ impl World {
 ///
 /// Such a refusal depends on no write. It must not wait for the disk, because the drafts are retried only if it comes at once.
 fn is_transfer_refusal<P: Protocol>(effect: &Effect<P>) -> bool {
-    matches!(effect, Effect::Note(_) | Effect::Respond(Response::Refused { reason: Refusal::Transferring, .. }))
+    matches!(
+        effect,
+        Effect::Note(_) | Effect::Respond(Response::Refused { reason: Refusal::Transferring, .. })
+    )
 }
 
 /// Removes `timer` from `timers`, and returns its ID in the event queue.

@@ -14,8 +14,8 @@ use switchyard_base::ids::{RegionId, ReplicaId, Seq};
 use switchyard_base::order::AscendingMap;
 use switchyard_base::rng::Rng;
 use switchyard_consensus::{
-    AnyMessage, AnyParams, AnyReplica, AnyStorage, AnyWrite, Boot, ControlPolicy, Entry, Index, Membership, Outbox,
-    Payload, Plan, Protocol, ReplicaSet, Role, Settings as _, Term,
+    AnyMessage, AnyParams, AnyReplica, AnyStorage, AnyWrite, Boot, ControlPolicy, Entry, Index,
+    Membership, Outbox, Payload, Plan, Protocol, ReplicaSet, Role, Settings as _, Term,
 };
 use switchyard_scenario::{ChangeWay, Disks, Input, Scenario, Step};
 use switchyard_trace::check::LogChecker;
@@ -72,20 +72,38 @@ pub(in crate::world) struct ReplicatedPlane {
 
 impl World {
     /// Creates the control nodes of a replicated control plane. The workers must already exist.
-    pub(in crate::world) fn init_control_nodes(&mut self, control: &ControlPolicy, scenario: &Scenario) {
-        let Plan::Replicas { nodes, sync: sync_time, sessions, params } = *control.build() else { return };
+    pub(in crate::world) fn init_control_nodes(
+        &mut self,
+        control: &ControlPolicy,
+        scenario: &Scenario,
+    ) {
+        let Plan::Replicas { nodes, sync: sync_time, sessions, params } = *control.build() else {
+            return;
+        };
         let seed = scenario.seed;
         let regions = &scenario.network.control;
         let voters = ReplicaSet::first(nodes as usize);
-        let gateway = crate::world::clients::gateway::Gateway::new(self.setup.classes.len(), sessions as usize);
+        let gateway = crate::world::clients::gateway::Gateway::new(
+            self.setup.classes.len(),
+            sessions as usize,
+        );
         let mut initial_ledger = self.control_nodes[0].ledger.clone();
         initial_ledger.keep_sessions(sessions as usize, gateway.first_sessions());
         let initial_ledger = Arc::new(initial_ledger);
-        let nominates = |step: &Step| matches!(step.input, Input::Timeout(_)) && step.at.0 < params.patience()[0].0;
+        let nominates = |step: &Step| {
+            matches!(step.input, Input::Timeout(_)) && step.at.0 < params.patience()[0].0
+        };
         let plane = ReplicatedPlane {
             params,
-            protocol: ProtocolView { key: control.key(), numbering: control.numbering(), mistake: control.mistake() },
-            probe: scenario.compare.as_ref().map(|compare| Box::new(Probe::new(compare, self.setup.warm_up_end))),
+            protocol: ProtocolView {
+                key: control.key(),
+                numbering: control.numbering(),
+                mistake: control.mistake(),
+            },
+            probe: scenario
+                .compare
+                .as_ref()
+                .map(|compare| Box::new(Probe::new(compare, self.setup.warm_up_end))),
             sync_time,
             disks: scenario.disks,
             disk_counts: DiskFigures::default(),
@@ -98,13 +116,19 @@ impl World {
             proposal_reasons: AscendingMap::default(),
             spare_lists: Vec::new(),
             checker: LogChecker::default(),
-            packets: crate::world::network::datagram::Packets::new(seed, params.abilities().ordered_links),
+            packets: crate::world::network::datagram::Packets::new(
+                seed,
+                params.abilities().ordered_links,
+            ),
             gateway,
             recovering: ReplicaSet::EMPTY,
             target_voters: None,
             read_indices: Vec::new(),
             failovers: Box::default(),
-            outboxes: vec![crate::world::workers::reports::ReportOutbox::default(); self.workers.len()],
+            outboxes: vec![
+                crate::world::workers::reports::ReportOutbox::default();
+                self.workers.len()
+            ],
         };
         self.replicated_plane = Some(Box::new(plane));
         self.network.common_seed = scenario.compare.as_ref().map(|_| seed);
@@ -112,8 +136,9 @@ impl World {
         self.unwatch_all(ReplicaId(0));
         self.control_nodes.clear();
         for index in 0..nodes {
-            let region =
-                regions.get(index as usize).map_or(self.setup.control_region, |name| self.setup.region(Some(name)));
+            let region = regions
+                .get(index as usize)
+                .map_or(self.setup.control_region, |name| self.setup.region(Some(name)));
             self.add_control(region);
         }
         self.write_logs(&scenario.logs);
@@ -123,8 +148,12 @@ impl World {
             self.load_replica(control, &mut out);
             for effect in out.drain() {
                 match effect {
-                    Effect::SetTimer { timer, min, max } => self.set_timer::<Process>(control, timer, min, max),
-                    Effect::Persist(write) => self.update_replica(control, |replica| replica.disk.write(write)),
+                    Effect::SetTimer { timer, min, max } => {
+                        self.set_timer::<Process>(control, timer, min, max)
+                    }
+                    Effect::Persist(write) => {
+                        self.update_replica(control, |replica| replica.disk.write(write))
+                    }
                     _ => {}
                 }
             }
@@ -133,13 +162,17 @@ impl World {
 
     /// Writes the scenario's initial logs to the disks. `logs` maps a node's name to the terms of its entries.
     fn write_logs(&mut self, logs: &BTreeMap<String, Vec<u64>>) {
-        let Some((latest_term, plane)) = logs.values().flatten().max().zip(self.replicated_plane.as_ref()) else {
+        let Some((latest_term, plane)) =
+            logs.values().flatten().max().zip(self.replicated_plane.as_ref())
+        else {
             return;
         };
         for replica in self.control_nodes.iter_mut().filter_map(|node| node.replica.as_mut()) {
             let terms = logs.get(&*replica.name).into_iter().flatten();
             let entries = terms.map(|term| Entry { term: Term(*term), payload: Payload::Noop });
-            if let Some(storage) = Process::with_log(&plane.params, Term(*latest_term), entries.collect()) {
+            if let Some(storage) =
+                Process::with_log(&plane.params, Term(*latest_term), entries.collect())
+            {
                 replica.disk.storage = storage;
             }
         }
@@ -151,11 +184,22 @@ impl World {
         let name: Arc<str> = format!("n{}", self.control_nodes.len() + 1).into();
         let rng = Rng::stream(plane.seed, &format!("control/{name}"));
         let sync = plane.sync_time;
-        self.control_nodes.push(ControlNode::replicated(name, region, self.placeholder_dispatcher(), sync, rng));
+        self.control_nodes.push(ControlNode::replicated(
+            name,
+            region,
+            self.placeholder_dispatcher(),
+            sync,
+            rng,
+        ));
     }
 
     /// Starts or restarts the replica of a node from what is on its disk.
-    pub(in crate::world) fn boot_replica(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn boot_replica(
+        &mut self,
+        control: ReplicaId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
         let mut out = Outbox::default();
         out.keep_notes(sink.on);
         self.load_replica(control, &mut out);
@@ -191,7 +235,12 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let event = self.emit(sink, Site::Control(violation.replica), cause, EventKind::Broken { violation });
+        let event = self.emit(
+            sink,
+            Site::Control(violation.replica),
+            cause,
+            EventKind::Broken { violation },
+        );
         self.counts.violations += 1;
         if self.violation.is_none() {
             self.violation = Some(violation);
@@ -205,7 +254,11 @@ impl World {
             let status = node.replica.as_ref()?.process.as_ref()?.status();
             (status.role == Role::Leader).then_some(status.term)
         };
-        let leaders = self.control_nodes.iter().zip(0..).filter_map(|(node, id)| Some((leader_term(node)?, id)));
+        let leaders = self
+            .control_nodes
+            .iter()
+            .zip(0..)
+            .filter_map(|(node, id)| Some((leader_term(node)?, id)));
         leaders.max().map(|(_, id)| ReplicaId(id))
     }
 }

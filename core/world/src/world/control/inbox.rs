@@ -50,7 +50,9 @@ impl Replica {
 
     /// Returns whether `slot` still holds the timer `id`.
     fn is_set(&self, slot: u16, id: TimerId) -> bool {
-        self.timers.get(slot as usize).is_some_and(|armed| armed.is_some_and(|armed| armed.id == id))
+        self.timers
+            .get(slot as usize)
+            .is_some_and(|armed| armed.is_some_and(|armed| armed.id == id))
     }
 
     /// Drops timers that were reset while they waited from the front of the inbox, so that they cost no processing time.
@@ -83,7 +85,12 @@ impl World {
     }
 
     /// Handles or queues `input` at a control node, which must be up and have space in its inbox.
-    pub(in crate::world) fn receive(&mut self, control: ReplicaId, input: DeferredInput, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn receive(
+        &mut self,
+        control: ReplicaId,
+        input: DeferredInput,
+        sink: &mut AnySink<'_>,
+    ) {
         let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
         if replica.reads_at_once() {
             return self.handle_deferred_input(control, input, sink);
@@ -94,7 +101,10 @@ impl World {
 
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn reads_at_once(&self, control: ReplicaId) -> bool {
-        self.control_nodes[control.index()].replica.as_ref().is_some_and(|replica| replica.reads_at_once())
+        self.control_nodes[control.index()]
+            .replica
+            .as_ref()
+            .is_some_and(|replica| replica.reads_at_once())
     }
 
     /// Receives a message from a worker or the gateway, like [`World::receive`]. Messages are large, so this avoids wrapping one that is handled at once.
@@ -129,7 +139,12 @@ impl World {
         }
     }
 
-    fn handle_deferred_input(&mut self, control: ReplicaId, input: DeferredInput, sink: &mut AnySink<'_>) {
+    fn handle_deferred_input(
+        &mut self,
+        control: ReplicaId,
+        input: DeferredInput,
+        sink: &mut AnySink<'_>,
+    ) {
         match input {
             DeferredInput::Envelope(Envelope { from, ref body, cause, .. }) => {
                 self.on_control_input(control, from, body, cause, sink)
@@ -137,7 +152,9 @@ impl World {
             DeferredInput::Packet { from, message, cause } => {
                 self.step_on_message(from, control, message, cause, sink);
             }
-            DeferredInput::Repair { from, repair, cause } => self.on_repair(control, from, *repair, cause, sink),
+            DeferredInput::Repair { from, repair, cause } => {
+                self.on_repair(control, from, *repair, cause, sink)
+            }
             DeferredInput::Timer { index, id } => {
                 let replica = self.control_nodes[control.index()].replica.as_ref();
                 if replica.is_some_and(|replica| replica.is_set(index, id)) {
@@ -163,7 +180,11 @@ impl World {
         replica.skip_stale_timers();
         let idle = replica.busy_timer == TimerId::NONE && !replica.inbox.is_empty();
         if idle && replica.is_ready() && !replica.delay.is_zero() {
-            replica.busy_timer = self.event_queue.set(self.now + replica.delay, Rank::Timer, Timer::InboxDone(control));
+            replica.busy_timer = self.event_queue.set(
+                self.now + replica.delay,
+                Rank::Timer,
+                Timer::InboxDone(control),
+            );
         }
     }
 
@@ -183,7 +204,12 @@ impl World {
     }
 
     /// Sets the processing delay of a control node for each message and timer.
-    pub(in crate::world) fn slow_control(&mut self, control: ReplicaId, delay: Duration, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn slow_control(
+        &mut self,
+        control: ReplicaId,
+        delay: Duration,
+        sink: &mut AnySink<'_>,
+    ) {
         let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
         replica.delay = delay;
         self.event_queue.cancel(std::mem::replace(&mut replica.busy_timer, TimerId::NONE));
@@ -193,7 +219,12 @@ impl World {
 
     /// Fires a replica's timer that is due, or defers it if the node is slow or not ready.
     #[inline(never)]
-    pub(in crate::world) fn on_replica_timer(&mut self, control: ReplicaId, index: u16, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn on_replica_timer(
+        &mut self,
+        control: ReplicaId,
+        index: u16,
+        sink: &mut AnySink<'_>,
+    ) {
         let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
         let ready = replica.is_ready();
         let Some(Some(armed)) = replica.timers.get_mut(index as usize) else { return };
@@ -213,8 +244,11 @@ impl World {
 
     fn fire(&mut self, control: ReplicaId, slot: u16, sink: &mut AnySink<'_>) {
         let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
-        let Some(armed) = replica.timers.get_mut(slot as usize).and_then(Option::take) else { return };
-        replica.election_timeouts += u64::from(armed.timer.alarm() == Alarm::Election && armed.due > armed.set_at);
+        let Some(armed) = replica.timers.get_mut(slot as usize).and_then(Option::take) else {
+            return;
+        };
+        replica.election_timeouts +=
+            u64::from(armed.timer.alarm() == Alarm::Election && armed.due > armed.set_at);
         self.step_on_timer(control, armed.timer, sink);
     }
 
@@ -234,10 +268,13 @@ impl World {
     }
 
     fn fire_overdue(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        let overdue =
-            |replica: &Replica| replica.timers.iter().position(|armed| armed.is_some_and(|armed| armed.overdue));
-        while let Some(replica) =
-            self.control_nodes[control.index()].replica.as_deref_mut().filter(|replica| replica.is_ready())
+        let overdue = |replica: &Replica| {
+            replica.timers.iter().position(|armed| armed.is_some_and(|armed| armed.overdue))
+        };
+        while let Some(replica) = self.control_nodes[control.index()]
+            .replica
+            .as_deref_mut()
+            .filter(|replica| replica.is_ready())
             && let Some(slot) = overdue(replica)
         {
             if let Some(armed) = &mut replica.timers[slot] {

@@ -31,6 +31,10 @@ impl LeaderSearch {
             return next;
         }
         self.dead_ends += 1;
-        if self.distrusts_redirects() { ReplicaId((self.dead_ends % u32::from(node_count)) as u8) } else { next }
+        if self.distrusts_redirects() {
+            ReplicaId((self.dead_ends % u32::from(node_count)) as u8)
+        } else {
+            next
+        }
     }
 }

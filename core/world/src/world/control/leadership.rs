@@ -25,7 +25,9 @@ impl World {
     fn new_dispatcher(&self, control: ReplicaId) -> Dispatcher {
         let ledger = &self.control_nodes[control.index()].ledger;
         let mut policies = self.active_policies.policies.clone();
-        let chosen = |family| ledger.policy(family).and_then(|choice| self.policy_choices.get(choice as usize));
+        let chosen = |family| {
+            ledger.policy(family).and_then(|choice| self.policy_choices.get(choice as usize))
+        };
         match chosen(PolicyFamily::Queue) {
             Some(PolicyChoice::Queue(policy)) => policies.queue = policy.clone(),
             _ => policies.queue = self.setup.policies.queue.clone(),
@@ -42,8 +44,10 @@ impl World {
             Some(PolicyChoice::Predict(policy)) => policies.predict = policy.clone(),
             _ => policies.predict = self.setup.policies.predict.clone(),
         }
-        let (seed, term) =
-            self.replicated_plane.as_ref().map_or((0, Term(0)), |plane| (plane.seed, self.term_of(control)));
+        let (seed, term) = self
+            .replicated_plane
+            .as_ref()
+            .map_or((0, Term(0)), |plane| (plane.seed, self.term_of(control)));
         let rng = |stream| Rng::stream(seed, &format!("{stream}/{term}"));
         Dispatcher::new(
             &policies,
@@ -55,13 +59,20 @@ impl World {
 
     /// Creates a placeholder dispatcher for a node that is not the serving leader.
     pub(in crate::world) fn placeholder_dispatcher(&self) -> Dispatcher {
-        Dispatcher::new(&self.setup.policies, None, BalancerRngs::new(Rng::stream(0, ""), 0), Rng::stream(0, ""))
+        Dispatcher::new(
+            &self.setup.policies,
+            None,
+            BalancerRngs::new(Rng::stream(0, ""), 0),
+            Rng::stream(0, ""),
+        )
     }
 
     /// Returns the latest term that a node has seen, or 0 while it is down.
     pub(in crate::world) fn term_of(&self, control: ReplicaId) -> Term {
         let replica = self.control_nodes[control.index()].replica.as_ref();
-        replica.and_then(|replica| replica.process.as_ref()).map_or(Term(0), |process| process.status().term)
+        replica
+            .and_then(|replica| replica.process.as_ref())
+            .map_or(Term(0), |process| process.status().term)
     }
 
     /// Makes a serving node step down if it is no longer the leader of the term in which it began to serve.
@@ -83,7 +94,12 @@ impl World {
 
     /// Stops the node's dispatcher and drops its queued proposals.
     #[cold]
-    pub(in crate::world) fn step_down(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn step_down(
+        &mut self,
+        control: ReplicaId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
         if !std::mem::take(&mut self.control_nodes[control.index()].serving) {
             return;
         }
@@ -99,8 +115,9 @@ impl World {
         let choices = NotServing::choices(&node.ledger);
         let term = replica.serving_term;
         let last_index = replica.last_index();
-        replica.not_serving =
-            has_lease_lapsed.then(|| Box::new(NotServing { dispatcher, choices, term, since: self.now, last_index }));
+        replica.not_serving = has_lease_lapsed.then(|| {
+            Box::new(NotServing { dispatcher, choices, term, since: self.now, last_index })
+        });
         replica.drafts.remove_while(|_| true);
         replica.next_unproposed = replica.next_draft;
         self.emit(sink, Site::Control(control), cause, EventKind::LeftOffice { term: term.0 });
@@ -118,13 +135,15 @@ impl World {
         let node = &mut self.control_nodes[control.index()];
         let Some(replica) = node.replica.as_mut().filter(|_| !node.serving) else { return };
         // While this effect waited for the disk, the node may have been deposed, or have served and lost its lease again.
-        let is_outdated = replica.not_serving.as_ref().is_some_and(|lapse| replica.applied < lapse.last_index);
+        let is_outdated =
+            replica.not_serving.as_ref().is_some_and(|lapse| replica.applied < lapse.last_index);
         if !replica.leads_in(term) || is_outdated {
             return;
         }
         replica.serving_term = term;
         node.serving = true;
-        let is_renewal = self.counts.last_leadership.replace((control, term)) == Some((control, term));
+        let is_renewal =
+            self.counts.last_leadership.replace((control, term)) == Some((control, term));
         if is_renewal {
             self.counts.leadership_renewals += 1;
         } else {
@@ -153,7 +172,12 @@ impl World {
     }
 
     /// Rebuilds the dispatcher of a node from its ledger.
-    fn rebuild_dispatcher(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    fn rebuild_dispatcher(
+        &mut self,
+        control: ReplicaId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
         self.control_nodes[control.index()].dispatcher = self.new_dispatcher(control);
         if self.batch.is_some() {
             self.open_batch_ledger(control);
@@ -162,7 +186,9 @@ impl World {
             let record = self.control_nodes[control.index()].ledger.node(node);
             if record.boot > 0 {
                 let worker = &self.workers[node.index()];
-                self.control_nodes[control.index()].dispatcher.join(node, worker, &record, self.now);
+                self.control_nodes[control.index()]
+                    .dispatcher
+                    .join(node, worker, &record, self.now);
             }
         }
         self.control_nodes[control.index()].resume_serving(self.now);
@@ -177,7 +203,9 @@ impl World {
         sort_by_key(&mut open, |(task, _)| (arrival(*task), task.0));
         for (task, record) in open {
             match (record.status, record.node) {
-                (Some(TaskStatus::Assigned), Some(node)) => self.restore_assignment(control, task, node),
+                (Some(TaskStatus::Assigned), Some(node)) => {
+                    self.restore_assignment(control, task, node)
+                }
                 _ => self.dispatch_returned(control, task, RequeueReason::NodeLost, cause, sink),
             }
         }
@@ -186,20 +214,30 @@ impl World {
     /// Resends the orders for all assigned tasks and placed containers, and takes them away from nodes that are down or removed.
     fn repeat_orders(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let ledger = &self.control_nodes[control.index()].ledger;
-        let assigned = ledger.open().filter(|(_, record)| record.status == Some(TaskStatus::Assigned));
-        let assigned: Vec<_> =
-            assigned.filter_map(|(task, record)| Some((task, record.attempt, record.node?))).collect();
+        let assigned =
+            ledger.open().filter(|(_, record)| record.status == Some(TaskStatus::Assigned));
+        let assigned: Vec<_> = assigned
+            .filter_map(|(task, record)| Some((task, record.attempt, record.node?)))
+            .collect();
         for (task, attempt, node) in assigned {
             let record = self.control_nodes[control.index()].ledger.node(node);
             if record.serves() {
                 self.follow_assignment(control, task, attempt, node, cause, sink);
                 continue;
             }
-            let reason = if record.removed { RequeueReason::NodeRemoved } else { RequeueReason::NodeLost };
-            self.propose(control, Command::Requeue { task, attempt, reason }, ProposalContext::caused_by(cause), sink);
+            let reason =
+                if record.removed { RequeueReason::NodeRemoved } else { RequeueReason::NodeLost };
+            self.propose(
+                control,
+                Command::Requeue { task, attempt, reason },
+                ProposalContext::caused_by(cause),
+                sink,
+            );
         }
         let containers = self.control_nodes[control.index()].ledger.containers().iter();
-        let placed: Vec<_> = containers.filter_map(|(container, record)| Some((container, record.holds()?))).collect();
+        let placed: Vec<_> = containers
+            .filter_map(|(container, record)| Some((container, record.holds()?)))
+            .collect();
         let mut vacated_nodes = Vec::new();
         for (container, node) in placed {
             let record = self.control_nodes[control.index()].ledger.node(node);
@@ -207,7 +245,8 @@ impl World {
                 self.order_container(control, container, cause, sink);
             } else if !vacated_nodes.contains(&node) {
                 vacated_nodes.push(node);
-                let reason = if record.removed { Displaced::NodeRemoved } else { Displaced::NodeLost };
+                let reason =
+                    if record.removed { Displaced::NodeRemoved } else { Displaced::NodeLost };
                 self.displace_all(control, node, reason, cause, sink);
             }
         }
@@ -219,7 +258,10 @@ impl World {
         if self.replicated_plane.is_none() {
             return 0;
         }
-        self.control_nodes[control.index()].replica.as_ref().map_or(0, |replica| replica.serving_term.0 as u32)
+        self.control_nodes[control.index()]
+            .replica
+            .as_ref()
+            .map_or(0, |replica| replica.serving_term.0 as u32)
     }
 
     /// Notifies the proposer that its command is recorded.
@@ -235,15 +277,25 @@ impl World {
             | Command::SetPolicy { .. }
             | Command::RemoveNode { .. }
             | Command::Write { .. }
-            | Command::Register { .. } => (Site::Gateway, MessageBody::Recorded { command: *command }),
+            | Command::Register { .. } => {
+                (Site::Gateway, MessageBody::Recorded { command: *command })
+            }
             Command::Finish { task, node, attempt } => {
                 // A report that was refused leaves its task to the worker that has it now.
                 if self.control_nodes[control.index()].ledger.is_done(task) {
-                    self.send(Site::Control(control), Site::Gateway, MessageBody::Reply { task }, cause, sink);
+                    self.send(
+                        Site::Control(control),
+                        Site::Gateway,
+                        MessageBody::Reply { task },
+                        cause,
+                        sink,
+                    );
                 }
                 (Site::Worker(node), MessageBody::Ack { task, attempt })
             }
-            Command::Return { task, node, attempt, .. } => (Site::Worker(node), MessageBody::Ack { task, attempt }),
+            Command::Return { task, node, attempt, .. } => {
+                (Site::Worker(node), MessageBody::Ack { task, attempt })
+            }
             Command::Join { node, boot } => (Site::Worker(node), MessageBody::Welcome { boot }),
             Command::Container(ContainerCommand::Report { container, node, serial, .. }) => {
                 (Site::Worker(node), MessageBody::ContainerAck { container, serial })
@@ -273,7 +325,10 @@ impl World {
             if let (Site::Worker(worker), MessageBody::Heartbeat { .. }) = (from, body) {
                 node.on_heartbeat_while_not_serving(worker, self.now);
             }
-            let Some(process) = node.replica.as_ref().and_then(|replica| replica.process.as_ref()) else { return };
+            let Some(process) = node.replica.as_ref().and_then(|replica| replica.process.as_ref())
+            else {
+                return;
+            };
             let Status { role, leader, .. } = process.status();
             let leader = leader.filter(|leader| *leader != control);
             // A leader that does not serve yet announces itself when it does.
@@ -298,12 +353,18 @@ impl World {
             }
             (Site::Worker(node), MessageBody::Heartbeat { sent }) => {
                 self.on_heard_from(control, node, Some(sent), cause, sink);
-                let answer = MessageBody::Announce { term: self.serving_term(control), is_renewal: false };
+                let answer =
+                    MessageBody::Announce { term: self.serving_term(control), is_renewal: false };
                 self.send(Site::Control(control), from, answer, cause, sink);
             }
             (Site::Worker(node), MessageBody::Hello { boot }) => {
                 self.on_heard_from(control, node, None, cause, sink);
-                self.record_or_ack(control, Command::Join { node, boot }, ProposalContext::caused_by(cause), sink);
+                self.record_or_ack(
+                    control,
+                    Command::Join { node, boot },
+                    ProposalContext::caused_by(cause),
+                    sink,
+                );
             }
             (Site::Worker(node), MessageBody::Report { task, attempt, corrupted }) => {
                 let context = ProposalContext { corrupted, ..ProposalContext::caused_by(cause) };
@@ -312,7 +373,10 @@ impl World {
             (Site::Worker(node), MessageBody::ContainerState { container, attempt, state }) => {
                 self.on_container_report(control, node, (container, attempt, state), cause, sink);
             }
-            (Site::Worker(node), MessageBody::Returned { task, attempt, remaining, stopped: return_reason }) => {
+            (
+                Site::Worker(node),
+                MessageBody::Returned { task, attempt, remaining, stopped: return_reason },
+            ) => {
                 let command = Command::Return { task, node, attempt, remaining };
                 self.record_or_ack(
                     control,
@@ -368,7 +432,13 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let term = self.serving_term(control);
-        self.send(Site::Control(control), Site::Gateway, MessageBody::SessionExpired { session, term }, cause, sink);
+        self.send(
+            Site::Control(control),
+            Site::Gateway,
+            MessageBody::SessionExpired { session, term },
+            cause,
+            sink,
+        );
     }
 
     /// Proposes `command`, or acknowledges it without a log entry if it is already recorded or stale.

@@ -5,7 +5,9 @@ use crate::world::{Timer, World};
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::ReplicaId;
 use switchyard_base::pending::Rank;
-use switchyard_consensus::{CONTROL_NODES, Change, Membership, Protocol as _, ReplicaSet, Request, RequestId};
+use switchyard_consensus::{
+    CONTROL_NODES, Change, Membership, Protocol as _, ReplicaSet, Request, RequestId,
+};
 use switchyard_scenario::{ChangeWay, Input};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
@@ -14,7 +16,10 @@ const OPERATOR_INTERVAL: Duration = Duration::from_millis(100);
 
 impl World {
     /// Checks whether a membership `input` would be accepted. Returns `None` for any other input.
-    pub(in crate::world) fn check_membership_input(&self, input: &Input) -> Option<Result<(), String>> {
+    pub(in crate::world) fn check_membership_input(
+        &self,
+        input: &Input,
+    ) -> Option<Result<(), String>> {
         let require = |name: &str, condition: fn(&Membership, ReplicaId) -> bool, error: &str| {
             let id = self.member(name)?;
             let members = self.members().ok_or("there is no leader")?;
@@ -25,29 +30,46 @@ impl World {
             None => Err(format!("there is no control node {name:?}")),
         };
         Some(match input {
-            Input::SetReplicas { .. } | Input::AddLearner(_) | Input::Promote(_) | Input::RemoveMember(_)
+            Input::SetReplicas { .. }
+            | Input::AddLearner(_)
+            | Input::Promote(_)
+            | Input::RemoveMember(_)
                 if self.replicated_plane.is_none() =>
             {
                 Err("there are no control nodes".to_owned())
             }
-            Input::SetReplicas { voters, .. } if voters.is_empty() => Err("no voting member would be left".to_owned()),
-            Input::SetReplicas { voters, .. } => voters.iter().try_for_each(|name| control_index(name).map(drop)),
-            Input::AddLearner(name) => {
-                require(name, |members, id| !members.everybody().contains(id), "is a member already")
+            Input::SetReplicas { voters, .. } if voters.is_empty() => {
+                Err("no voting member would be left".to_owned())
             }
-            Input::Promote(name) => require_exists(name)
-                .and_then(|()| require(name, |members, id| !members.voters.contains(id), "votes already")),
-            Input::RemoveMember(name) => require_exists(name)
-                .and_then(|()| require(name, |members, id| members.everybody().contains(id), "is no member")),
+            Input::SetReplicas { voters, .. } => {
+                voters.iter().try_for_each(|name| control_index(name).map(drop))
+            }
+            Input::AddLearner(name) => require(
+                name,
+                |members, id| !members.everybody().contains(id),
+                "is a member already",
+            ),
+            Input::Promote(name) => require_exists(name).and_then(|()| {
+                require(name, |members, id| !members.voters.contains(id), "votes already")
+            }),
+            Input::RemoveMember(name) => require_exists(name).and_then(|()| {
+                require(name, |members, id| members.everybody().contains(id), "is no member")
+            }),
             _ => return None,
         })
     }
 
     /// Handles a membership `input`. Returns `false` for any other input.
-    pub(in crate::world) fn on_membership_input(&mut self, input: &Input, sink: &mut AnySink<'_>) -> bool {
+    pub(in crate::world) fn on_membership_input(
+        &mut self,
+        input: &Input,
+        sink: &mut AnySink<'_>,
+    ) -> bool {
         let change = |change: fn(ReplicaId) -> Change, name: &str| self.member(name).map(change);
         let change = match input {
-            Input::SetReplicas { voters, way: method } => return self.set_replicas(voters, *method, sink),
+            Input::SetReplicas { voters, way: method } => {
+                return self.set_replicas(voters, *method, sink);
+            }
             Input::AddLearner(name) => change(Change::AddLearner, name),
             Input::Promote(name) => change(Change::AddVoter, name),
             Input::RemoveMember(name) => change(Change::Remove, name),
@@ -88,8 +110,14 @@ impl World {
     }
 
     /// Creates the `voters` that do not exist yet, and starts the operator that changes the membership to them.
-    fn set_replicas(&mut self, voters: &[String], method: ChangeWay, sink: &mut AnySink<'_>) -> bool {
-        let goal: ReplicaSet = voters.iter().filter_map(|name| control_index(name).ok()).map(ReplicaId).collect();
+    fn set_replicas(
+        &mut self,
+        voters: &[String],
+        method: ChangeWay,
+        sink: &mut AnySink<'_>,
+    ) -> bool {
+        let goal: ReplicaSet =
+            voters.iter().filter_map(|name| control_index(name).ok()).map(ReplicaId).collect();
         self.make_controls(goal.iter().last().map_or(0, |last| last.index() + 1), sink);
         if let Some(plane) = &mut self.replicated_plane {
             let idle = plane.target_voters.replace((goal, method)).is_none();
@@ -103,12 +131,19 @@ impl World {
     /// Runs the operator, which asks the leader for the next step towards the target membership.
     #[inline(never)]
     pub(in crate::world) fn on_operator(&mut self, sink: &mut AnySink<'_>) {
-        let Some((goal, method)) = self.replicated_plane.as_ref().and_then(|plane| plane.target_voters) else { return };
+        let Some((goal, method)) =
+            self.replicated_plane.as_ref().and_then(|plane| plane.target_voters)
+        else {
+            return;
+        };
         let leader = self.leader().filter(|leader| self.control_nodes[leader.index()].serving);
         let is_healthy = |replica: &&Replica| replica.is_healthy();
-        let replica =
-            leader.and_then(|leader| self.control_nodes[leader.index()].replica.as_deref()).filter(is_healthy);
-        let members = replica.and_then(|replica| replica.process.as_ref()).map(|process| process.view().membership);
+        let replica = leader
+            .and_then(|leader| self.control_nodes[leader.index()].replica.as_deref())
+            .filter(is_healthy);
+        let members = replica
+            .and_then(|replica| replica.process.as_ref())
+            .map(|process| process.view().membership);
         if let (Some(leader), Some(members)) = (leader, members) {
             if members.voters == goal && !members.is_joint() && members.learners.is_empty() {
                 if let Some(plane) = &mut self.replicated_plane {

@@ -18,7 +18,9 @@ use switchyard_base::ids::{RegionId, Seq};
 use switchyard_base::order::AscendingMap;
 use switchyard_base::pending::TimerId;
 use switchyard_base::rng::Rng;
-use switchyard_consensus::{AnyTimer, Index, Outbox, Protocol as _, Request, RequestId, Role, Term};
+use switchyard_consensus::{
+    AnyTimer, Index, Outbox, Protocol as _, Request, RequestId, Role, Term,
+};
 use switchyard_trace::trace::Candidate;
 
 #[derive(Clone)]
@@ -124,7 +126,13 @@ impl ControlNode {
     }
 
     /// Creates a node of a replicated control plane, initially down.
-    pub fn replicated(name: Arc<str>, region: RegionId, dispatcher: Dispatcher, sync: Duration, rng: Rng) -> Self {
+    pub fn replicated(
+        name: Arc<str>,
+        region: RegionId,
+        dispatcher: Dispatcher,
+        sync: Duration,
+        rng: Rng,
+    ) -> Self {
         let replica = Replica {
             name,
             region,
@@ -149,7 +157,12 @@ impl ControlNode {
             applied: Index::ZERO,
             commit_at_snapshot: Index::ZERO,
         };
-        Self { ledger: Ledger::default(), dispatcher, serving: false, replica: Some(Box::new(replica)) }
+        Self {
+            ledger: Ledger::default(),
+            dispatcher,
+            serving: false,
+            replica: Some(Box::new(replica)),
+        }
     }
 
     /// Returns the request that gives the protocol a snapshot of the ledger, which has everything up to `index`.
@@ -159,9 +172,16 @@ impl ControlNode {
     #[cold]
     pub fn snapshot_request(&mut self, index: Index) -> Option<Request<Command, Arc<Ledger>>> {
         let replica = self.replica.as_mut().filter(|replica| index > replica.commit_at_snapshot)?;
-        replica.commit_at_snapshot =
-            if replica.held_effects.is_empty() { index } else { replica.process.as_ref()?.status().commit };
-        Some(Request::Snapshot { index, state: Arc::new(self.ledger.clone()), bytes: self.ledger.bytes() })
+        replica.commit_at_snapshot = if replica.held_effects.is_empty() {
+            index
+        } else {
+            replica.process.as_ref()?.status().commit
+        };
+        Some(Request::Snapshot {
+            index,
+            state: Arc::new(self.ledger.clone()),
+            bytes: self.ledger.bytes(),
+        })
     }
 
     /// Replaces the ledger with the snapshot `state`, which contains all entries up to `index`.
@@ -196,12 +216,18 @@ impl Replica {
 
     /// Returns the index of the last log entry, reading it from the disk if the node is down.
     pub fn last_index(&self) -> Index {
-        self.process.as_ref().map_or_else(|| Process::stored(&self.disk.storage).last, |process| process.status().last)
+        self.process.as_ref().map_or_else(
+            || Process::stored(&self.disk.storage).last,
+            |process| process.status().last,
+        )
     }
 
     /// Returns the index before the first retained log entry, reading it from the disk if the node is down.
     fn base_index(&self) -> Index {
-        self.process.as_ref().map_or_else(|| Process::stored(&self.disk.storage).base, |process| process.status().base)
+        self.process.as_ref().map_or_else(
+            || Process::stored(&self.disk.storage).base,
+            |process| process.status().base,
+        )
     }
 
     pub fn is_up(&self) -> bool {

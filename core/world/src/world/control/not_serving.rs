@@ -46,7 +46,11 @@ impl World {
         if let Some(control) = self.serving_control() {
             return Some((control, &self.control_nodes[control.index()].dispatcher));
         }
-        let replicas = self.control_nodes.iter().zip(0..).filter_map(|(node, id)| Some((id, node.replica.as_deref()?)));
+        let replicas = self
+            .control_nodes
+            .iter()
+            .zip(0..)
+            .filter_map(|(node, id)| Some((id, node.replica.as_deref()?)));
         let lapses = replicas
             .filter(|(_, replica)| replica.is_healthy())
             .filter_map(|(id, replica)| Some((id, replica.not_serving.as_deref()?)));
@@ -60,8 +64,8 @@ impl ControlNode {
     /// Records a worker's heartbeat that arrives during a lapse.
     pub fn on_heartbeat_while_not_serving(&mut self, worker: NodeId, now: Time) {
         let not_serving = self.replica.as_mut().and_then(|replica| replica.not_serving.as_mut());
-        if let Some(liveness) =
-            not_serving.and_then(|not_serving| not_serving.dispatcher.liveness.get_mut(worker.index()))
+        if let Some(liveness) = not_serving
+            .and_then(|not_serving| not_serving.dispatcher.liveness.get_mut(worker.index()))
         {
             liveness.last_heard = now;
         }
@@ -73,7 +77,8 @@ impl ControlNode {
         let Some(not_serving) = replica.not_serving.take() else { return };
         let NotServing { dispatcher: saved, choices, term, since, .. } = *not_serving;
         let dispatcher = &mut self.dispatcher;
-        let ignored_silence = Some(now.since(since)).filter(|length| *length > LONG_LAPSE).unwrap_or_default();
+        let ignored_silence =
+            Some(now.since(since)).filter(|length| *length > LONG_LAPSE).unwrap_or_default();
         for (liveness, saved_liveness) in dispatcher.liveness.iter_mut().zip(&saved.liveness) {
             liveness.last_heard = (saved_liveness.last_heard + ignored_silence).min(now);
         }

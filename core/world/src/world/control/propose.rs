@@ -13,7 +13,8 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
 use switchyard_consensus::{Admission, Index, Stamp, Term};
 use switchyard_trace::trace::{
-    AnySink, DecisionReason, DiskEvent, EventKind, Invariant, MessageKind, RejectReason, RequeueReason, Site, Violation,
+    AnySink, DecisionReason, DiskEvent, EventKind, Invariant, MessageKind, RejectReason,
+    RequeueReason, Site, Violation,
 };
 
 /// Information from the time that a command was proposed, which is needed when it is applied.
@@ -49,7 +50,8 @@ impl World {
     /// Returns the dispatcher that views show: that of the serving leader with the highest term, or else that of the first node.
     pub(in crate::world) fn dispatcher(&self) -> &Dispatcher {
         let term = |node: &ControlNode| node.replica.as_ref().map(|replica| replica.serving_term);
-        let serving = self.control_nodes.iter().filter(|node| node.serving).max_by_key(|node| term(node));
+        let serving =
+            self.control_nodes.iter().filter(|node| node.serving).max_by_key(|node| term(node));
         &serving.unwrap_or(&self.control_nodes[0]).dispatcher
     }
 
@@ -84,8 +86,12 @@ impl World {
         let site = Site::Control(control);
         let attempt = match outcome {
             Outcome::Applied { attempt } => attempt,
-            Outcome::Fenced { current } => return self.note_fenced(control, command, current, cause, sink),
-            Outcome::Repeated => return self.note_repeated(control, command, context.stamp, cause, sink),
+            Outcome::Fenced { current } => {
+                return self.note_fenced(control, command, current, cause, sink);
+            }
+            Outcome::Repeated => {
+                return self.note_repeated(control, command, context.stamp, cause, sink);
+            }
             Outcome::Ignored | Outcome::Busy | Outcome::Expired => {
                 self.candidates.clear();
                 return cause;
@@ -94,7 +100,9 @@ impl World {
         let event = match *command {
             Command::Submit { task, .. } => {
                 self.counts.submits_applied += 1;
-                if let Some(task) = self.replicated_plane.as_ref().and_then(|_| self.tasks.get_mut(task)) {
+                if let Some(task) =
+                    self.replicated_plane.as_ref().and_then(|_| self.tasks.get_mut(task))
+                {
                     task.dispatched_at = self.now;
                 }
                 self.emit_routine(sink, site, cause, EventKind::TaskSubmitted { task })
@@ -120,7 +128,12 @@ impl World {
             Command::Finish { task, node, .. } => {
                 let event = self.note_finished(control, task, node, attempt, cause, sink);
                 if context.corrupted {
-                    self.note_disk_event(site, DiskEvent::WrongResultAccepted { task, node }, event, sink);
+                    self.note_disk_event(
+                        site,
+                        DiskEvent::WrongResultAccepted { task, node },
+                        event,
+                        sink,
+                    );
                 }
                 event
             }
@@ -134,15 +147,22 @@ impl World {
                 self.emit(sink, site, cause, EventKind::TaskRequeued { task, attempt, reason })
             }
             Command::NodeDown { node, silence } => {
-                let timeout = self.active_policies.heartbeat_policy().map_or(silence, |detect| detect.timeout);
+                let timeout = self
+                    .active_policies
+                    .heartbeat_policy()
+                    .map_or(silence, |detect| detect.timeout);
                 self.emit(sink, site, cause, EventKind::NodeDown { node, silence, timeout })
             }
             Command::NodeUp { node } => {
                 self.counts.last_change_at = self.now;
                 self.emit(sink, site, cause, EventKind::NodeUp { node })
             }
-            Command::SetPolicy { family, choice } => self.note_policy(control, family, choice, cause, sink),
-            Command::Container(ref change) => self.note_container_command(control, change, attempt, context, sink),
+            Command::SetPolicy { family, choice } => {
+                self.note_policy(control, family, choice, cause, sink)
+            }
+            Command::Container(ref change) => {
+                self.note_container_command(control, change, attempt, context, sink)
+            }
             Command::Register { session } => {
                 self.emit(sink, site, cause, EventKind::SessionOpened { session: session.0 })
             }
@@ -182,7 +202,9 @@ impl World {
                 self.reject_dependents(control, task, cause, sink);
             }
             Command::Register { .. } | Command::Write { .. } => {}
-            Command::Assign { task, node } => self.follow_assignment(control, task, attempt, node, cause, sink),
+            Command::Assign { task, node } => {
+                self.follow_assignment(control, task, attempt, node, cause, sink)
+            }
             Command::Finish { task, node, .. } => {
                 let response = self.response_time(task);
                 self.release_assignment(control, node, task, response);
@@ -197,7 +219,9 @@ impl World {
                 self.release_assignment(control, node, task, None);
                 self.dispatch_returned(control, task, requeue_reason(context), cause, sink);
             }
-            Command::Requeue { task, reason, .. } => self.follow_requeue(control, task, reason, cause, sink),
+            Command::Requeue { task, reason, .. } => {
+                self.follow_requeue(control, task, reason, cause, sink)
+            }
             Command::Join { node, boot } => self.follow_join(control, node, boot, cause, sink),
             Command::NodeDown { node, .. } => self.follow_node_down(control, node, cause, sink),
             Command::NodeUp { node } => self.follow_node_up(control, node, cause, sink),
@@ -219,11 +243,21 @@ impl World {
         if self.replicated_plane.is_some() {
             return self.send_request(Command::Submit { task, work }, cause, sink);
         }
-        self.propose(control, Command::Submit { task, work }, ProposalContext::caused_by(cause), sink);
+        self.propose(
+            control,
+            Command::Submit { task, work },
+            ProposalContext::caused_by(cause),
+            sink,
+        );
     }
 
     /// Proposes a command on behalf of an input.
-    pub(in crate::world) fn propose_for_input(&mut self, command: Command, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn propose_for_input(
+        &mut self,
+        command: Command,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
         if self.replicated_plane.is_some() {
             self.send_request(command, cause, sink)
         } else {
@@ -251,7 +285,9 @@ impl World {
             MessageBody::ContainerState { container, attempt, state } => {
                 self.on_container_report(control, node, (container, attempt, state), cause, sink);
             }
-            MessageBody::Heartbeat { sent } => self.on_heard_from(control, node, Some(sent), cause, sink),
+            MessageBody::Heartbeat { sent } => {
+                self.on_heard_from(control, node, Some(sent), cause, sink)
+            }
             MessageBody::Hello { boot } => {
                 self.on_heard_from(control, node, None, cause, sink);
                 self.propose(control, Command::Join { node, boot }, context, sink);
@@ -280,7 +316,8 @@ impl World {
             None
         };
         if let Some(invariant) = violated {
-            let violation = Violation { invariant, replica: control, term: Term(0), index: Index::ZERO };
+            let violation =
+                Violation { invariant, replica: control, term: Term(0), index: Index::ZERO };
             self.report_violation(violation, cause, sink);
             return cause;
         }
@@ -289,12 +326,15 @@ impl World {
         let response = task.first_run.unwrap_or(now).since(task.arrival);
         self.note_vertex_end(id, Some(node));
         let Some(task) = self.tasks.get(id) else { return cause };
-        let lateness = task.attributes.deadline.map(|deadline| turnaround.0 as i64 - deadline.0 as i64);
+        let lateness =
+            task.attributes.deadline.map(|deadline| turnaround.0 as i64 - deadline.0 as i64);
         let late = lateness > Some(0);
-        let sample = Sample::new(task.work, response, turnaround.saturating_sub(task.busy_time), turnaround);
+        let sample =
+            Sample::new(task.work, response, turnaround.saturating_sub(task.busy_time), turnaround);
         if task.arrival >= self.setup.warm_up_end {
             self.class_stats[task.class.index()].record(sample, task.attributes.weight, lateness);
-            let (completed, slowdown_sum) = &mut self.tenant_slowdowns[task.attributes.tenant.index()];
+            let (completed, slowdown_sum) =
+                &mut self.tenant_slowdowns[task.attributes.tenant.index()];
             *completed += 1;
             *slowdown_sum += u128::from(sample.slowdown);
         }
@@ -333,7 +373,12 @@ impl World {
         let assigned = self.control_nodes[control.index()].ledger.assigned_to(node);
         let assigned: Vec<_> = assigned.map(|(task, record)| (task, record.attempt)).collect();
         for (task, attempt) in assigned {
-            self.propose(control, Command::Requeue { task, attempt, reason }, ProposalContext::caused_by(cause), sink);
+            self.propose(
+                control,
+                Command::Requeue { task, attempt, reason },
+                ProposalContext::caused_by(cause),
+                sink,
+            );
         }
     }
 
@@ -364,7 +409,8 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let context = ProposalContext { reject_reason: Some(reason), ..ProposalContext::caused_by(cause) };
+        let context =
+            ProposalContext { reject_reason: Some(reason), ..ProposalContext::caused_by(cause) };
         self.propose(control, Command::Reject { task }, context, sink);
     }
 
@@ -386,7 +432,12 @@ impl World {
         self.note_vertex_end(id, None);
         self.counts.cancelled += u64::from(self.is_cancelled(id) || self.batch_task_cancelled(id));
         let reason = context.reject_reason.unwrap_or(RejectReason::QueueFull);
-        self.emit(sink, Site::Control(control), context.cause, EventKind::TaskRejected { task: id, reason })
+        self.emit(
+            sink,
+            Site::Control(control),
+            context.cause,
+            EventKind::TaskRejected { task: id, reason },
+        )
     }
 
     /// Emits the event for a client's duplicate of a submission that is already recorded.
@@ -399,7 +450,8 @@ impl World {
         sink: &mut AnySink<'_>,
     ) -> Option<Seq> {
         self.candidates.clear();
-        let Admission::Duplicate(&index) = self.control_nodes[control.index()].ledger.admit(stamp) else {
+        let Admission::Duplicate(&index) = self.control_nodes[control.index()].ledger.admit(stamp)
+        else {
             return cause;
         };
         let Command::Submit { task, .. } = *command else { return cause };
@@ -418,7 +470,9 @@ impl World {
     ) -> Option<Seq> {
         let (task, node, attempt, message_kind) = match *command {
             Command::Finish { task, node, attempt } => (task, node, attempt, MessageKind::Report),
-            Command::Return { task, node, attempt, .. } => (task, node, attempt, MessageKind::Returned),
+            Command::Return { task, node, attempt, .. } => {
+                (task, node, attempt, MessageKind::Returned)
+            }
             _ => return cause,
         };
         self.counts.fenced += 1;

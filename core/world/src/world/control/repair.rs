@@ -47,7 +47,11 @@ enum Answer {
 
 impl Repair {
     pub fn kind(&self) -> RepairMessage {
-        if self.answer.is_some() { RepairMessage::RepairReply } else { RepairMessage::RepairRequest }
+        if self.answer.is_some() {
+            RepairMessage::RepairReply
+        } else {
+            RepairMessage::RepairRequest
+        }
     }
 }
 
@@ -57,7 +61,10 @@ impl Replica {
         let storage = self.disk.raft()?;
         let entry = match &self.process {
             Some(process) => process.entry(index),
-            None => storage.log.get(index).filter(|_| !self.disk.corrupted_entries.contains(&(index, term))),
+            None => storage
+                .log
+                .get(index)
+                .filter(|_| !self.disk.corrupted_entries.contains(&(index, term))),
         };
         if let Some(entry) = entry.filter(|entry| entry.term == term) {
             return Some(Answer::Copy(entry.clone()));
@@ -73,26 +80,45 @@ impl Replica {
 fn install(storage: &mut RaftStorage, snapshot: &raft::Snapshot<Arc<Ledger>>) {
     // A replica must never hold data from a term later than its current term.
     if storage.current_term < snapshot.last_included_term {
-        storage.write(raft::Write::Vote { current_term: snapshot.last_included_term, voted_for: None });
+        storage.write(raft::Write::Vote {
+            current_term: snapshot.last_included_term,
+            voted_for: None,
+        });
     }
-    storage.write(raft::Write::Snapshot { snapshot: snapshot.clone(), base: snapshot.last_included_index });
+    storage.write(raft::Write::Snapshot {
+        snapshot: snapshot.clone(),
+        base: snapshot.last_included_index,
+    });
 }
 
 impl World {
     /// Asks the peers for the first corrupted entry, or starts the node when none is left.
-    pub(super) fn repair_next(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    pub(super) fn repair_next(
+        &mut self,
+        control: ReplicaId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
         self.stop_repair(control);
-        let Some((plane, replica)) =
-            self.replicated_plane.as_ref().zip(self.control_nodes[control.index()].replica.as_mut())
+        let Some((plane, replica)) = self
+            .replicated_plane
+            .as_ref()
+            .zip(self.control_nodes[control.index()].replica.as_mut())
         else {
             return;
         };
         let Some(&entry_id) = replica.disk.corrupted_entries.first() else {
             return self.start_replica(control, cause, sink);
         };
-        let timer = self.event_queue.set(self.now + plane.params.patience()[0], Rank::Timer, Timer::Repair(control));
+        let timer = self.event_queue.set(
+            self.now + plane.params.patience()[0],
+            Rank::Timer,
+            Timer::Repair(control),
+        );
         replica.repairing = Some(RepairState { timer, cause });
-        for peer in (0..self.control_nodes.len() as u8).map(ReplicaId).filter(|peer| *peer != control) {
+        for peer in
+            (0..self.control_nodes.len() as u8).map(ReplicaId).filter(|peer| *peer != control)
+        {
             self.send_packet(
                 control,
                 peer,
@@ -158,7 +184,9 @@ impl World {
                 disk.rewrite(&|storage| install(storage, &snapshot));
                 DiskEvent::SnapshotFetched { index: snapshot.last_included_index.0, from }
             }
-            Answer::Absent(term) if disk.raft().is_some_and(|storage| storage.current_term <= term) => {
+            Answer::Absent(term)
+                if disk.raft().is_some_and(|storage| storage.current_term <= term) =>
+            {
                 let event = DiskEvent::EntryUncommitted { index: index.0, leader: from };
                 let cause = self.note_disk_event(site, event, cause, sink);
                 let cause = self.truncate_log(control, index, cause, sink);

@@ -21,9 +21,15 @@ impl World {
     /// Returns the fraction of a container's request slots that are in use, or `None` unless it is ready and has an autoscaler.
     pub fn container_load(&self, container: ContainerId) -> Option<f64> {
         self.scalers().iter().find_map(|scaler| {
-            let node = scaler.endpoints.ready().find(|endpoint| endpoint.container == Some(container))?.node;
+            let node = scaler
+                .endpoints
+                .ready()
+                .find(|endpoint| endpoint.container == Some(container))?
+                .node;
             let server = self.server_of(node, container).map(|id| &self.workers[id]);
-            Some(server.map_or(0.0, |server| (server.running.len() as f64 / f64::from(scaler.slots)).min(1.0)))
+            Some(server.map_or(0.0, |server| {
+                (server.running.len() as f64 / f64::from(scaler.slots)).min(1.0)
+            }))
         })
     }
 
@@ -36,7 +42,11 @@ impl World {
     /// Returns the pool nodes that are being drained for removal, each with the reason.
     pub fn retiring_nodes(&self) -> Vec<(NodeId, Retirement)> {
         let members = self.is_elastic().then(|| self.pool_members());
-        members.into_iter().flatten().filter_map(|member| Some((member.node, member.retiring?.reason))).collect()
+        members
+            .into_iter()
+            .flatten()
+            .filter_map(|member| Some((member.node, member.retiring?.reason)))
+            .collect()
     }
 
     /// Returns the desired replica count of `service`, averaged over its autoscaler's iterations.

@@ -51,23 +51,36 @@ impl Endpoint {
 impl Endpoints {
     fn new(setup: &Setup, service: ServiceId, class: ClassId) -> Self {
         let generated = setup.sources.iter().map(|source| (source.class, source.attributes));
-        let listed =
-            setup.sources.iter().flat_map(|source| &source.listed_tasks).map(|task| (task.class, task.attributes));
+        let listed = setup
+            .sources
+            .iter()
+            .flat_map(|source| &source.listed_tasks)
+            .map(|task| (task.class, task.attributes));
         let demands = generated
             .chain(listed)
             .filter(|(task_class, _)| *task_class == class)
             .map(|(_, attributes)| attributes.demand);
-        let request_max =
-            demands.fold(Resources::default(), |request_max, demand| combine(&request_max, &demand, u32::max));
+        let request_max = demands.fold(Resources::default(), |request_max, demand| {
+            combine(&request_max, &demand, u32::max)
+        });
         let limits = &setup.services[service.index()].spec.limits;
         let requests = setup.services[service.index()].demand;
         // A container that specifies no memory or disk is limited only by its node.
-        let effective_limit =
-            |limit: Option<f64>, request| limit.map_or(if request > 0 { request } else { u32::MAX }, milli);
+        let effective_limit = |limit: Option<f64>, request| {
+            limit.map_or(if request > 0 { request } else { u32::MAX }, milli)
+        };
         let memory = effective_limit(limits.memory, requests.memory);
         let disk = effective_limit(limits.disk, requests.disk);
         let size = Resources { cpu: limits.cpu.map_or(requests.cpu, milli), memory, disk };
-        Self { service, class, size, request_max, entries: Vec::new(), node_count: 0, backlog: Gauge::default() }
+        Self {
+            service,
+            class,
+            size,
+            request_max,
+            entries: Vec::new(),
+            node_count: 0,
+            backlog: Gauge::default(),
+        }
     }
 
     /// Returns the capacity for requests of a replica on a node with the resources `node`. Any single request fits in it.
@@ -87,11 +100,16 @@ impl Endpoints {
         self.node_count = world.workers.len();
         for Endpoint { node, container, .. } in &mut self.entries {
             container.take_if(|id| {
-                containers.get(*id).is_none_or(|record| record.holds() != Some(*node) || record.stop.is_some())
+                containers
+                    .get(*id)
+                    .is_none_or(|record| record.holds() != Some(*node) || record.stop.is_some())
             });
         }
-        let registered: BTreeSet<_> = self.entries.iter().filter_map(|entry| entry.container).gather();
-        for (id, record) in containers.iter().filter(|(id, record)| record.is_ready() && !registered.contains(id)) {
+        let registered: BTreeSet<_> =
+            self.entries.iter().filter_map(|entry| entry.container).gather();
+        for (id, record) in
+            containers.iter().filter(|(id, record)| record.is_ready() && !registered.contains(id))
+        {
             if let Some(node) = record.node.filter(|_| record.service == self.service) {
                 let entry = self.vacant_on(world, node);
                 entry.container = Some(id);
@@ -99,7 +117,10 @@ impl Endpoints {
             }
         }
         for entry in &mut self.entries {
-            let is_ready = entry.container.and_then(|id| containers.get(id)).is_some_and(|record| record.is_ready());
+            let is_ready = entry
+                .container
+                .and_then(|id| containers.get(id))
+                .is_some_and(|record| record.is_ready());
             if !std::mem::replace(&mut entry.is_ready, is_ready) {
                 entry.ready_since = (world.steps > 0).then_some(world.now);
             }
@@ -115,7 +136,8 @@ impl Endpoints {
             return &mut self.entries[index];
         }
         let is_full = self.entries.len() >= usize::from(u16::MAX / 2);
-        let index = vacant(&|other| is_full || world.workers[other.index()].removed).unwrap_or(self.entries.len());
+        let index = vacant(&|other| is_full || world.workers[other.index()].removed)
+            .unwrap_or(self.entries.len());
         let number = self.entries.iter().filter(|entry| entry.node == node).count() + 1;
         let entry = Endpoint::vacant(node, format!("{}#{number}", world.node_name(node)).into());
         match self.entries.get_mut(index) {
@@ -135,7 +157,11 @@ impl Elastic {
 
 impl World {
     pub(super) fn new_endpoints(&self, service: &str, class: &str) -> Option<Endpoints> {
-        Some(Endpoints::new(&self.setup, self.service_by_name(service).ok()?, self.class_by_name(class)?))
+        Some(Endpoints::new(
+            &self.setup,
+            self.service_by_name(service).ok()?,
+            self.class_by_name(class)?,
+        ))
     }
 
     fn all_endpoints(&self) -> impl Iterator<Item = &Endpoints> {
@@ -188,13 +214,18 @@ impl World {
     pub(in crate::world) fn waiting_requests(&self, class: Option<ClassId>) -> u32 {
         let waiting = |endpoints: &Endpoints| {
             let replicas = self.workers.iter().flat_map(|worker| &worker.replicas);
-            let servers =
-                replicas.filter(|replica| replica.service == endpoints.service).map(|replica| &replica.server);
-            let busy: usize =
-                servers.map(|server| server.running.len() - server.switches.len() + server.blocked.len()).sum();
+            let servers = replicas
+                .filter(|replica| replica.service == endpoints.service)
+                .map(|replica| &replica.server);
+            let busy: usize = servers
+                .map(|server| server.running.len() - server.switches.len() + server.blocked.len())
+                .sum();
             endpoints.backlog.count.saturating_sub(busy as u32)
         };
-        self.all_endpoints().filter(|endpoints| class.is_none_or(|class| class == endpoints.class)).map(waiting).sum()
+        self.all_endpoints()
+            .filter(|endpoints| class.is_none_or(|class| class == endpoints.class))
+            .map(waiting)
+            .sum()
     }
 
     /// Adds `change` to the backlog of the service of `task`: 1 when the task is recorded, and -1 when it ends.
@@ -204,9 +235,13 @@ impl World {
         endpoints.backlog.set(self.now, endpoints.backlog.count.saturating_add_signed(change));
         // An input may submit a request that needs more than a replica has. Cap its demand at one whole replica.
         if !endpoints.request_max.fits(&task.attributes.demand) {
-            let capacities = self.workers.iter().map(|worker| endpoints.capacity_on(&worker.host_server.capacity));
-            task.attributes.demand =
-                capacities.fold(task.attributes.demand, |demand, capacity| combine(&demand, &capacity, u32::min));
+            let capacities = self
+                .workers
+                .iter()
+                .map(|worker| endpoints.capacity_on(&worker.host_server.capacity));
+            task.attributes.demand = capacities.fold(task.attributes.demand, |demand, capacity| {
+                combine(&demand, &capacity, u32::min)
+            });
         }
     }
 
@@ -221,14 +256,30 @@ impl World {
             let host = (entry.node, entry.container);
             let name = entry.name.clone();
             let Some(node) = dispatcher.nodes.get(entry.node.index()) else {
-                return (NodeState { removed: true, up: false, ..NodeState::idle(id, name, 1) }, host);
+                return (
+                    NodeState { removed: true, up: false, ..NodeState::idle(id, name, 1) },
+                    host,
+                );
             };
             let removed = node.removed || entry.container.is_none();
             let is_down = dispatcher.liveness[node.id.index()].suspected;
             let up = entry.is_ready && !removed && !is_down && !self.is_barred(node.id);
             let (active, backlog) = dispatcher.routed.load(host);
             let capacity = endpoints.capacity_on(&node.capacity);
-            (NodeState { id, name, removed, up, active, backlog, capacity, free: capacity, ..*node }, host)
+            (
+                NodeState {
+                    id,
+                    name,
+                    removed,
+                    up,
+                    active,
+                    backlog,
+                    capacity,
+                    free: capacity,
+                    ..*node
+                },
+                host,
+            )
         };
         (0..).map(NodeId).zip(&endpoints.entries).map(candidate).unzip()
     }

@@ -19,7 +19,9 @@ use switchyard_policies::scale::forecast::Forecast;
 use switchyard_policies::scale::vertical::History;
 use switchyard_policies::script::Role;
 use switchyard_policies::script::autoscaler::{AutoscalerMetrics, ScriptedAutoscaler};
-use switchyard_scenario::{Horizontal, Pace, PacePolicy, PaceSelect, Portion, ScaleMetric, Scheduled};
+use switchyard_scenario::{
+    Horizontal, Pace, PacePolicy, PaceSelect, Portion, ScaleMetric, Scheduled,
+};
 use switchyard_trace::trace::{Adjustment, AnySink, ScaleBasis, ScaleLimit};
 
 /// The maximum number of load samples kept. At this limit, every second sample is dropped.
@@ -54,7 +56,11 @@ pub(super) struct Scaler {
 
 impl World {
     /// Creates the autoscaler of `spec`. `up_percents` has, for each scale-up policy, the percentage that `spec` cannot hold.
-    pub(super) fn scaler(&self, spec: &Horizontal, up_percents: impl Iterator<Item = Option<u32>>) -> Option<Scaler> {
+    pub(super) fn scaler(
+        &self,
+        spec: &Horizontal,
+        up_percents: impl Iterator<Item = Option<u32>>,
+    ) -> Option<Scaler> {
         let endpoints = self.new_endpoints(&spec.service, &spec.class)?;
         let setup = &self.setup.services[endpoints.service.index()];
         let task_cpu = self.setup.class_attributes(endpoints.class).demand.cpu;
@@ -70,20 +76,31 @@ impl World {
             endpoints,
             slots: (cpu_limit / task_cpu.max(1)).max(1),
             history: History::default(),
-            view: AutoscalerView { name: spec.service.clone(), peak: setup.spec.replicas, ..AutoscalerView::default() },
+            view: AutoscalerView {
+                name: spec.service.clone(),
+                peak: setup.spec.replicas,
+                ..AutoscalerView::default()
+            },
             last_turn: None,
             loads: Vec::new(),
             desired_sum: 0,
             iterations: 0,
             cpu_request: request,
             cpu_limit,
-            rule: Autoscaler::starting(setup.spec.replicas.into(), [spec.min.into(), spec.max.into()], behaviors),
+            rule: Autoscaler::starting(
+                setup.spec.replicas.into(),
+                [spec.min.into(), spec.max.into()],
+                behaviors,
+            ),
             script: self.setup.policies.script(Role::Autoscaler).map(|script| {
-                ScriptedAutoscaler::new(script, Rng::stream(self.setup.seed, &format!("autoscaler/{}", spec.service)))
+                ScriptedAutoscaler::new(
+                    script,
+                    Rng::stream(self.setup.seed, &format!("autoscaler/{}", spec.service)),
+                )
             }),
-            forecast: spec
-                .predict
-                .map(|predict| Forecast::new(iterations_in(predict.lead), predict.season.map(iterations_in))),
+            forecast: spec.predict.map(|predict| {
+                Forecast::new(iterations_in(predict.lead), predict.season.map(iterations_in))
+            }),
             last_change: None,
             limit: None,
         })
@@ -103,19 +120,30 @@ impl World {
         self.set_timer_after(spec.every, Timer::ScaleService(index));
         let containers = self.ledger().containers();
         let record = containers.services()[service.index()];
-        let target_replicas =
-            containers.iter().filter(|(_, record)| record.service == service && record.stop.is_none());
+        let target_replicas = containers
+            .iter()
+            .filter(|(_, record)| record.service == service && record.stop.is_none());
         let unready = target_replicas.filter(|(_, record)| !record.is_ready()).count();
-        let may_act = self.serving_control().is_some() && self.services.has_orders_left() && record.replicas > 0;
+        let may_act = self.serving_control().is_some()
+            && self.services.has_orders_left()
+            && record.replicas > 0;
         let scaler = &mut state!(self).scalers[usize::from(index)];
         let from = record.replicas;
         scaler.desired_sum += u64::from(from);
         scaler.iterations += 1;
-        let (by_metric, demand, measured) = scaler.measure(&mut self.workers, spec, now, from.into(), unready);
+        let (by_metric, demand, measured) =
+            scaler.measure(&mut self.workers, spec, now, from.into(), unready);
         let (recommended, basis) = scaler.raise(spec, now, by_metric, demand);
         let recommendation = (recommended, basis);
         let replicas = (from, from);
-        let turn = ScalingTurn { at: now, measured, by_metric, recommended: recommendation, replicas, limit: None };
+        let turn = ScalingTurn {
+            at: now,
+            measured,
+            by_metric,
+            recommended: recommendation,
+            replicas,
+            limit: None,
+        };
         scaler.last_turn = Some(turn);
         if !may_act || scaler.last_change.is_some_and(|(order, _)| order > record.scale_order) {
             return; // a second request would be based on a replica count that is about to change
@@ -128,10 +156,14 @@ impl World {
         if to == from && !has_new_limit {
             return;
         }
-        let replica_count =
-            if spec.metric == ScaleMetric::Backlog { from.into() } else { scaler.endpoints.ready().count().max(1) };
+        let replica_count = if spec.metric == ScaleMetric::Backlog {
+            from.into()
+        } else {
+            scaler.endpoints.ready().count().max(1)
+        };
         let load = (demand / replica_count as f64 * 100.0).round() as u32;
-        let decision = Adjustment::ReplicasDecided { service, from, to, recommended, load, basis, limit };
+        let decision =
+            Adjustment::ReplicasDecided { service, from, to, recommended, load, basis, limit };
         let cause = self.emit_control_adjustment(sink, None, decision);
         if to != from {
             let order = self.services.next_order();
@@ -161,14 +193,18 @@ impl Scaler {
         let mut busy_sum = 0.0;
         let mut cpu_sum = 0.0;
         for replica in self.endpoints.ready() {
-            let is_younger = |length| replica.ready_since.is_some_and(|since| now.since(since) < length);
+            let is_younger =
+                |length| replica.ready_since.is_some_and(|since| now.since(since) < length);
             let is_new = is_younger(spec.every);
             let is_warming = is_younger(spec.warm_up);
             let is_initialized = !is_younger(spec.initialization);
             let mut hosted = workers[replica.node.index()].replicas.iter_mut();
-            let meters = hosted.find(|candidate| candidate.is_open() && Some(candidate.container) == replica.container);
-            let [busy, cpu] = meters
-                .map_or([0.0; 2], |gauges| [gauges.busy.take_area(now) / period, gauges.cpu.take_area(now) / period]);
+            let meters = hosted.find(|candidate| {
+                candidate.is_open() && Some(candidate.container) == replica.container
+            });
+            let [busy, cpu] = meters.map_or([0.0; 2], |gauges| {
+                [gauges.busy.take_area(now) / period, gauges.cpu.take_area(now) / period]
+            });
             let used = cpu.max(if is_warming { self.cpu_limit.into() } else { 0.0 }).round();
             if is_initialized && !is_new {
                 self.history.add(now, used as u32);
@@ -190,21 +226,26 @@ impl Scaler {
         let tolerance = Tolerance { up: spec.tolerance, down: spec.tolerance };
         let (recommended, amount) = match spec.metric {
             ScaleMetric::Cpu => {
-                let found = hpa::by_utilization(current, spec.target.round() as u32, &pods, tolerance);
+                let found =
+                    hpa::by_utilization(current, spec.target.round() as u32, &pods, tolerance);
                 (found.ok(), cpu_sum * 100.0 / f64::from(request))
             }
             ScaleMetric::Concurrency => {
                 let values: Vec<_> = pods.iter().map(|pod| pod.usage).collect();
                 (hpa::by_pod_value(current, target, &values, tolerance).ok(), busy_sum)
             }
-            ScaleMetric::Backlog => (Some(hpa::by_value_per_pod(current, value, target, tolerance)), backlog),
+            ScaleMetric::Backlog => {
+                (Some(hpa::by_value_per_pod(current, value, target, tolerance)), backlog)
+            }
             ScaleMetric::TotalBacklog => (
                 (ready > 0).then(|| hpa::by_value(current, ready, value, target, tolerance)),
                 backlog * f64::from(ready),
             ),
         };
         let measured = match spec.metric {
-            ScaleMetric::Cpu => mean_usage(&pods, |mean| (mean * 100.0 / f64::from(request.max(1))).floor()),
+            ScaleMetric::Cpu => {
+                mean_usage(&pods, |mean| (mean * 100.0 / f64::from(request.max(1))).floor())
+            }
             ScaleMetric::Concurrency => mean_usage(&pods, |mean| mean / 1e3),
             ScaleMetric::Backlog => (current, backlog / f64::from(current.max(1))),
             ScaleMetric::TotalBacklog => (ready, backlog),
@@ -238,12 +279,22 @@ impl Scaler {
     }
 
     /// Returns the largest of the replica counts from the metric, the forecast and the schedule, together with its source.
-    fn raise(&mut self, spec: &Horizontal, now: Time, by_metric: u32, demand: f64) -> (u32, ScaleBasis) {
-        let by_forecast = self.forecast.as_mut().map_or(0, |forecast| forecast.next(demand).ceil() as u32);
+    fn raise(
+        &mut self,
+        spec: &Horizontal,
+        now: Time,
+        by_metric: u32,
+        demand: f64,
+    ) -> (u32, ScaleBasis) {
+        let by_forecast =
+            self.forecast.as_mut().map_or(0, |forecast| forecast.next(demand).ceil() as u32);
         let is_active = |entry: &&Scheduled| {
-            now >= entry.at && now.since(entry.at).0 % entry.every.map_or(u64::MAX, |every| every.0) < entry.length.0
+            now >= entry.at
+                && now.since(entry.at).0 % entry.every.map_or(u64::MAX, |every| every.0)
+                    < entry.length.0
         };
-        let by_schedule = spec.schedule.iter().filter(is_active).map(|entry| entry.min.into()).max().unwrap_or(0);
+        let by_schedule =
+            spec.schedule.iter().filter(is_active).map(|entry| entry.min.into()).max().unwrap_or(0);
         match by_metric.max(by_forecast).max(by_schedule) {
             max if max == by_metric => (max, ScaleBasis::Metric),
             max if max == by_forecast => (max, ScaleBasis::Forecast),
@@ -254,7 +305,8 @@ impl Scaler {
     fn count_change(&mut self, order: u16, from: u16, to: u16) {
         let previous = self.last_change.replace((order, to > from));
         self.view.changes += 1;
-        self.view.reversals += u32::from(previous.is_some_and(|(_, went_up)| went_up != (to > from)));
+        self.view.reversals +=
+            u32::from(previous.is_some_and(|(_, went_up)| went_up != (to > from)));
         self.view.peak = self.view.peak.max(to);
     }
 }
@@ -268,7 +320,10 @@ fn mean_usage(pods: &[Measured], convert: impl Fn(f64) -> f64) -> (u32, f64) {
     (count, convert(sum / f64::from(count.max(1))))
 }
 
-fn limit_of(Step { recommended, stabilized, desired }: Step, spec: &Horizontal) -> Option<ScaleLimit> {
+fn limit_of(
+    Step { recommended, stabilized, desired }: Step,
+    spec: &Horizontal,
+) -> Option<ScaleLimit> {
     let bounded = |replicas: u32| replicas.clamp(spec.min.into(), spec.max.into());
     if desired == recommended {
         None
@@ -283,8 +338,12 @@ fn limit_of(Step { recommended, stabilized, desired }: Step, spec: &Horizontal) 
 
 fn behavior(pace: &Pace, defaults: Behavior) -> Behavior {
     let policy = |policy: &PacePolicy| match policy.by {
-        Portion::Count(pods) => Policy { kind: PolicyKind::Pods, value: pods.into(), period: policy.per },
-        Portion::Percent(percent) => Policy { kind: PolicyKind::Percent, value: percent.into(), period: policy.per },
+        Portion::Count(pods) => {
+            Policy { kind: PolicyKind::Pods, value: pods.into(), period: policy.per }
+        }
+        Portion::Percent(percent) => {
+            Policy { kind: PolicyKind::Percent, value: percent.into(), period: policy.per }
+        }
     };
     Behavior {
         stabilization: pace.window.unwrap_or(defaults.stabilization),
@@ -293,6 +352,10 @@ fn behavior(pace: &Pace, defaults: Behavior) -> Behavior {
             PaceSelect::Min => Select::Min,
             PaceSelect::Disabled => Select::Disabled,
         },
-        policies: if pace.policies.is_empty() { defaults.policies } else { pace.policies.iter().map(policy).collect() },
+        policies: if pace.policies.is_empty() {
+            defaults.policies
+        } else {
+            pace.policies.iter().map(policy).collect()
+        },
     }
 }

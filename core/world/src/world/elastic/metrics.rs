@@ -3,7 +3,9 @@
 use super::horizontal::Scaler;
 use super::state;
 use super::store::ShardStore;
-use crate::view::{AutoscalerView, Bill, BillLine, DataFigures, ElasticView, PoolFigures, RequestAdvice, Trend};
+use crate::view::{
+    AutoscalerView, Bill, BillLine, DataFigures, ElasticView, PoolFigures, RequestAdvice, Trend,
+};
 use crate::world::{Timer, World};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::NodeId;
@@ -17,17 +19,29 @@ const INTERVAL_MAX: Duration = Duration::from_secs(5);
 const SERIES_COUNT: usize = 6;
 
 pub(super) fn trend(until: Time) -> Trend {
-    Trend { width: Duration((until.0 / SAMPLES).clamp(1, INTERVAL_MAX.0)), lines: vec![Vec::new(); SERIES_COUNT] }
+    Trend {
+        width: Duration((until.0 / SAMPLES).clamp(1, INTERVAL_MAX.0)),
+        lines: vec![Vec::new(); SERIES_COUNT],
+    }
 }
 
 impl World {
     pub(super) fn sample_trend(&mut self) {
         let state = self.elastic();
-        let target_replicas: f64 = state.scalers.iter().map(|scaler| f64::from(self.replicas_of(scaler))).sum();
-        let ready: usize = state.scalers.iter().map(|scaler| scaler.endpoints.ready().count()).sum();
+        let target_replicas: f64 =
+            state.scalers.iter().map(|scaler| f64::from(self.replicas_of(scaler))).sum();
+        let ready: usize =
+            state.scalers.iter().map(|scaler| scaler.endpoints.ready().count()).sum();
         let nodes = self.workers.iter().filter(|worker| !worker.removed).count();
         let data = state.store.as_ref().map(ShardStore::view).unwrap_or_default();
-        let values = [target_replicas, ready as f64, nodes as f64, self.bill().total, data.moved, data.pending.into()];
+        let values = [
+            target_replicas,
+            ready as f64,
+            nodes as f64,
+            self.bill().total,
+            data.moved,
+            data.pending.into(),
+        ];
         let Trend { width, lines } = &mut state!(self).trend;
         if lines[0].len() as u64 == 2 * SAMPLES {
             width.0 *= 2;
@@ -48,9 +62,11 @@ impl World {
         // Pool members are sorted by node ID.
         let mut members = state.pools.members.iter().peekable();
         for (node, worker) in (0..).map(NodeId).zip(&self.workers) {
-            let pool =
-                members.next_if(|member| member.node == node).map_or("", |member| &state.spec.pools[member.pool].name);
-            let hours = worker.left_at.unwrap_or(self.now).since(worker.joined_at).as_secs_f64() / 3_600.0;
+            let pool = members
+                .next_if(|member| member.node == node)
+                .map_or("", |member| &state.spec.pools[member.pool].name);
+            let hours =
+                worker.left_at.unwrap_or(self.now).since(worker.joined_at).as_secs_f64() / 3_600.0;
             let price = worker.price;
             match bill.lines.iter_mut().find(|line| line.pool == pool && line.price == price) {
                 Some(line) => line.hours += hours,
@@ -75,7 +91,8 @@ impl World {
             }),
             ..scaler.view.clone()
         };
-        let pools = || PoolFigures { nodes: self.pool_members().count() as u32, ..state.pools.metrics };
+        let pools =
+            || PoolFigures { nodes: self.pool_members().count() as u32, ..state.pools.metrics };
         Some(Shared::from(ElasticView {
             autoscalers: state.scalers.iter().map(autoscaler).collect(),
             pools: (!state.spec.pools.is_empty()).then(pools),
@@ -93,7 +110,11 @@ impl ShardStore {
         DataFigures {
             moved_share: self.metrics.moved / (total_replicas * self.spec.size),
             pending: self.transfers.iter().map(|transfers| transfers.pending()).sum(),
-            under_replicated: self.copy_counts.iter().filter(|copies| **copies < self.spec.replicas).count() as u32,
+            under_replicated: self
+                .copy_counts
+                .iter()
+                .filter(|copies| **copies < self.spec.replicas)
+                .count() as u32,
             lost: self.lost.count(),
             imbalance: f64::from(fullest) * self.layout.members().len() as f64 / total_replicas,
             ..self.metrics

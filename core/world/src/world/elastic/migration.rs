@@ -114,7 +114,9 @@ impl World {
         let mut copies = 0;
         for shard in 0..store.spec.shards {
             for node in store.target_replicas(shard) {
-                let is_coming = store.transfers[node.index()].incoming.is_some_and(|transfer| transfer.shard == shard);
+                let is_coming = store.transfers[node.index()]
+                    .incoming
+                    .is_some_and(|transfer| transfer.shard == shard);
                 if !is_coming && !store.has(node, shard) {
                     store.transfers[node.index()].todo.push_back(shard);
                     copies += 1;
@@ -122,8 +124,11 @@ impl World {
             }
         }
         let nodes = store.layout.members().len() as u16;
-        store!(self).plan_event =
-            self.emit_control_adjustment(sink, None, Adjustment::RebalancePlanned { nodes, copies });
+        store!(self).plan_event = self.emit_control_adjustment(
+            sink,
+            None,
+            Adjustment::RebalancePlanned { nodes, copies },
+        );
     }
 
     /// Resolves each copy that the shard map does not list: proposes it as a holder if the layout wants it, and otherwise drops it when that is safe. This also repeats proposals that were lost with their leader.
@@ -132,7 +137,10 @@ impl World {
         if unmapped.is_empty() {
             return;
         }
-        let open = self.ledger().open().filter_map(|(task, record)| Some((self.shard_read_by(task)?, record.node?)));
+        let open = self
+            .ledger()
+            .open()
+            .filter_map(|(task, record)| Some((self.shard_read_by(task)?, record.node?)));
         let reads: Vec<_> = open.collect();
         for (shard, node) in unmapped {
             let store = self.store();
@@ -143,7 +151,9 @@ impl World {
             let can_drop = holders.iter().all(|holder| store.has(*holder, shard))
                 && !reads.contains(&(shard, node))
                 && !store.transfers.iter().any(|transfers| {
-                    transfers.incoming.is_some_and(|transfer| (transfer.shard, transfer.from) == (shard, node))
+                    transfers
+                        .incoming
+                        .is_some_and(|transfer| (transfer.shard, transfer.from) == (shard, node))
                 });
             if store.target_replicas(shard).contains(&node) {
                 self.propose_holder(control, (shard, node), store.plan_event, sink);
@@ -165,12 +175,27 @@ impl World {
     ) {
         let target_replicas = self.store().target_replicas(shard);
         let ledger = &self.control_nodes[control.index()].ledger;
-        let unwanted =
-            ledger.shards().holders(shard).iter().copied().filter(|holder| !target_replicas.contains(holder));
-        let from = unwanted.min_by_key(|holder| (*holder != ShardMap::VACANT, ledger.node(*holder).serves()));
+        let unwanted = ledger
+            .shards()
+            .holders(shard)
+            .iter()
+            .copied()
+            .filter(|holder| !target_replicas.contains(holder));
+        let from = unwanted
+            .min_by_key(|holder| (*holder != ShardMap::VACANT, ledger.node(*holder).serves()));
         if let Some(from) = from.filter(|_| target_replicas.contains(&to)) {
-            let change = ContainerCommand::MoveShard { shard, from, to, boot: self.workers[to.index()].boot_count };
-            self.propose(control, Command::Container(change), ProposalContext::caused_by(cause), sink);
+            let change = ContainerCommand::MoveShard {
+                shard,
+                from,
+                to,
+                boot: self.workers[to.index()].boot_count,
+            };
+            self.propose(
+                control,
+                Command::Container(change),
+                ProposalContext::caused_by(cause),
+                sink,
+            );
         }
     }
 
@@ -223,11 +248,20 @@ impl World {
             return true;
         }
         let is_source = |from: &NodeId| {
-            store.has(*from, shard) && !store.transfers[from.index()].is_sending && self.is_connected(*from, to)
+            store.has(*from, shard)
+                && !store.transfers[from.index()].is_sending
+                && self.is_connected(*from, to)
         };
-        let Some(from) = (0..store.shards_by_node.len() as u16).map(NodeId).find(is_source) else { return false };
+        let Some(from) = (0..store.shards_by_node.len() as u16).map(NodeId).find(is_source) else {
+            return false;
+        };
         let duration = Duration(((store.spec.size / store.spec.rate * 1e6).round() as u64).max(1));
-        let cause = self.emit_adjustment(sink, to, store.plan_event, Adjustment::ShardCopying { shard, from, to });
+        let cause = self.emit_adjustment(
+            sink,
+            to,
+            store.plan_event,
+            Adjustment::ShardCopying { shard, from, to },
+        );
         let timer = self.set_timer_at(self.now + duration, Timer::ShardCopied(to));
         let transfers = &mut store!(self).transfers;
         transfers[to.index()].incoming = Some(Transfer { shard, from, timer, cause });
@@ -238,7 +272,9 @@ impl World {
     pub(super) fn on_shard_copied(&mut self, to: NodeId, sink: &mut AnySink<'_>) {
         self.abort_transfers(None, sink);
         let store = store!(self);
-        if let Some(Transfer { shard, from, cause, .. }) = store.transfers[to.index()].incoming.take() {
+        if let Some(Transfer { shard, from, cause, .. }) =
+            store.transfers[to.index()].incoming.take()
+        {
             store.transfers[from.index()].is_sending = false;
             store.metrics.moved += store.spec.size;
             self.take_copy(shard, to, cause, sink);
@@ -258,16 +294,24 @@ impl World {
     /// Aborts each transfer whose sender and receiver can no longer reach each other.
     pub(super) fn abort_transfers(&mut self, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         for to in (0..self.store().transfers.len() as u16).map(NodeId) {
-            let disconnected =
-                self.store().transfers[to.index()].incoming.filter(|transfer| !self.is_connected(transfer.from, to));
-            let Some(Transfer { shard, from, timer, cause: start_event }) = disconnected else { continue };
+            let disconnected = self.store().transfers[to.index()]
+                .incoming
+                .filter(|transfer| !self.is_connected(transfer.from, to));
+            let Some(Transfer { shard, from, timer, cause: start_event }) = disconnected else {
+                continue;
+            };
             self.event_queue.cancel(timer);
             let store = store!(self);
             store.transfers[to.index()].incoming = None;
             store.transfers[from.index()].is_sending = false;
             store.transfers[to.index()].todo.push_back(shard);
             store.metrics.aborted += 1;
-            self.emit_adjustment(sink, to, cause.or(start_event), Adjustment::ShardCopyAborted { shard, from, to });
+            self.emit_adjustment(
+                sink,
+                to,
+                cause.or(start_event),
+                Adjustment::ShardCopyAborted { shard, from, to },
+            );
         }
     }
 
@@ -279,8 +323,10 @@ impl World {
             return;
         }
         let transfers = &mut store.transfers[node.index()];
-        let base =
-            transfers.speeds.filter(|speeds| speeds.reduced == worker.speed).map_or(worker.speed, |speeds| speeds.base);
+        let base = transfers
+            .speeds
+            .filter(|speeds| speeds.reduced == worker.speed)
+            .map_or(worker.speed, |speeds| speeds.base);
         let count = u8::from(transfers.is_sending) + u8::from(transfers.incoming.is_some());
         let speed_share = (1.0 - store.transfer_load * f64::from(count)).max(SPEED_SHARE_MIN);
         let speed = Speed(((f64::from(base.0) * speed_share).round() as u32).max(1));

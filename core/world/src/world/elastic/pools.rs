@@ -77,7 +77,10 @@ impl World {
     pub(super) fn scale_nodes(&mut self, sink: &mut AnySink<'_>) {
         let spec = self.elastic().spec.clone();
         self.set_timer_after(spec.nodes.every, Timer::ScaleNodes);
-        let Some(control) = self.serving_control().filter(|_| self.services.has_orders_left()) else { return };
+        let Some(control) = self.serving_control().filter(|_| self.services.has_orders_left())
+        else {
+            return;
+        };
         self.finish_retirements(control, sink);
         for (index, pool) in spec.pools.iter().enumerate() {
             let missing = usize::from(pool.min).saturating_sub(self.pool_size(index));
@@ -89,12 +92,18 @@ impl World {
 
     /// Returns the pool nodes that are in service.
     pub(super) fn pool_members(&self) -> impl Iterator<Item = &PoolNode> {
-        self.elastic().pools.members.iter().filter(|member| !self.workers[member.node.index()].removed)
+        self.elastic()
+            .pools
+            .members
+            .iter()
+            .filter(|member| !self.workers[member.node.index()].removed)
     }
 
     /// Returns the number of nodes in `pool` that are starting, or in service and not retiring.
     pub(super) fn pool_size(&self, pool: usize) -> usize {
-        self.pool_members().filter(|member| member.pool == pool && member.retiring.is_none()).count()
+        self.pool_members()
+            .filter(|member| member.pool == pool && member.retiring.is_none())
+            .count()
             + self.starting_count(pool)
     }
 
@@ -104,7 +113,8 @@ impl World {
 
     /// Returns the number of nodes that `pool` may still add. Retiring nodes count until they are removed.
     pub(super) fn pool_headroom(&self, pool: usize) -> usize {
-        let existing = self.pool_members().filter(|member| member.pool == pool).count() + self.starting_count(pool);
+        let existing = self.pool_members().filter(|member| member.pool == pool).count()
+            + self.starting_count(pool);
         usize::from(self.elastic().spec.pools[pool].max).saturating_sub(existing)
     }
 
@@ -123,7 +133,11 @@ impl World {
                     && !self.has_containers(member.node)
                     && !self.has_dispatched(control, member.node)
             };
-            self.pack(pool, self.starting_count(index) + self.pool_members().filter(is_spare).count(), &mut pending);
+            self.pack(
+                pool,
+                self.starting_count(index) + self.pool_members().filter(is_spare).count(),
+                &mut pending,
+            );
         }
         let offer = |(index, pool): (usize, &Pool)| Offer {
             packing: self.pack(pool, self.pool_headroom(index), &mut pending.clone()),
@@ -152,16 +166,24 @@ impl World {
             }
         }
         // A request waits for a container and a read for its shard: another node helps neither.
-        let needs_node = |task: &TaskId| self.shard_read_by(*task).is_none() && !self.is_request(*task);
-        let parked = node.dispatcher.parked().filter(needs_node).filter_map(|task| self.tasks.get(task));
+        let needs_node =
+            |task: &TaskId| self.shard_read_by(*task).is_none() && !self.is_request(*task);
+        let parked =
+            node.dispatcher.parked().filter(needs_node).filter_map(|task| self.tasks.get(task));
         parked.for_each(|task| add(None, task.attributes.demand));
         node.dispatcher.central_queue.for_each(&mut |item: &Item| add(None, item.demand));
         pending
     }
 
     /// Packs `pending` into at most `max_nodes` empty nodes of `pool`, after subtracting their daemons. Leaves whatever does not fit in `pending`.
-    pub(super) fn pack(&self, pool: &Pool, max_nodes: usize, pending: &mut [PendingDemand]) -> Packing {
-        let NodeAttributes { labels, taints, extended_resources, .. } = NodeAttributes::new(&pool.name, &pool.node);
+    pub(super) fn pack(
+        &self,
+        pool: &Pool,
+        max_nodes: usize,
+        pending: &mut [PendingDemand],
+    ) -> Packing {
+        let NodeAttributes { labels, taints, extended_resources, .. } =
+            NodeAttributes::new(&pool.name, &pool.node);
         let taints = taints.iter().map(pod::kube_taint).collect();
         let node = kube::Node { name: pool.name.clone(), labels, taints, ..kube::Node::default() };
         let suits = |setup: &ServiceSetup| {
@@ -170,8 +192,9 @@ impl World {
         };
         let mut free = size(capacity(&pool.node));
         for daemon in self.setup.services.iter().filter(|setup| setup.is_daemon() && suits(setup)) {
-            (0..free.len())
-                .for_each(|resource| free[resource] = free[resource].saturating_sub(size(daemon.demand)[resource]));
+            (0..free.len()).for_each(|resource| {
+                free[resource] = free[resource].saturating_sub(size(daemon.demand)[resource])
+            });
         }
         let mut packing = Packing::new(free, max_nodes);
         for group in pending {
@@ -187,8 +210,11 @@ impl World {
         let ids_left = NODES.saturating_sub(self.workers.len() + self.elastic().pools.orders.len());
         let nodes = nodes.min(self.pool_headroom(pool)).min(ids_left) as u16;
         if nodes > 0 {
-            let cause =
-                self.emit_control_adjustment(sink, None, Adjustment::NodesOrdered { pool: pool as u8, nodes, pending });
+            let cause = self.emit_control_adjustment(
+                sink,
+                None,
+                Adjustment::NodesOrdered { pool: pool as u8, nodes, pending },
+            );
             (0..nodes).for_each(|_| self.provision(pool, Vec::new(), cause));
         }
     }
@@ -204,13 +230,19 @@ impl World {
         let spec = self.elastic().spec.clone();
         let node = NodeId(self.workers.len() as u16);
         let pools = &mut state!(self).pools;
-        let Some(index) = pools.orders.iter().position(|order| order.due <= self.now) else { return };
+        let Some(index) = pools.orders.iter().position(|order| order.due <= self.now) else {
+            return;
+        };
         let NodeOrder { pool, replaces, cause, .. } = pools.orders.remove(index);
         let earlier_count = pools.members.iter().filter(|member| member.pool == pool).count();
-        let mut names =
-            (earlier_count + 1..=earlier_count + 1 + NODES).map(|number| format!("{}-{number}", spec.pools[pool].name));
+        let mut names = (earlier_count + 1..=earlier_count + 1 + NODES)
+            .map(|number| format!("{}-{number}", spec.pools[pool].name));
         let name = names.find(|name| self.node_by_name(name).is_err());
-        self.on_input(&Input::AddNode(NodeSpec { name, ..spec.pools[pool].node.clone() }), cause, sink);
+        self.on_input(
+            &Input::AddNode(NodeSpec { name, ..spec.pools[pool].node.clone() }),
+            cause,
+            sink,
+        );
         if self.workers.len() == node.index() {
             return;
         }

@@ -20,12 +20,21 @@ const TRIALS: usize = 30;
 
 impl World {
     pub(super) fn shrink_pools(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        let NodeScaling { threshold, unneeded, delay_after_add, consolidate, at_once: max_leaving_share, .. } =
-            self.elastic().spec.nodes;
+        let NodeScaling {
+            threshold,
+            unneeded,
+            delay_after_add,
+            consolidate,
+            at_once: max_leaving_share,
+            ..
+        } = self.elastic().spec.nodes;
         let rule = Rule { threshold, unneeded, delay_after_add };
         let last_add = self.elastic().pools.last_add;
-        let mut leaving: Vec<_> =
-            self.pool_members().filter(|member| member.retiring.is_some()).map(|member| member.node).collect();
+        let mut leaving: Vec<_> = self
+            .pool_members()
+            .filter(|member| member.retiring.is_some())
+            .map(|member| member.node)
+            .collect();
         let max_leaving = (self.pool_members().count() as f64 * max_leaving_share).ceil() as usize;
         let is_settled = self.elastic().pools.orders.is_empty();
         let mut trials = 0;
@@ -36,14 +45,20 @@ impl World {
                 continue;
             }
             let is_consolidated = consolidate && !self.holds_tasks(member.node);
-            let utilisation = if is_consolidated { f64::MIN } else { self.requested_share(member.node) };
+            let utilisation =
+                if is_consolidated { f64::MIN } else { self.requested_share(member.node) };
             let may_leave = self.may_leave(&[member], leaving.len());
             let mut fits_elsewhere = || {
                 trials += 1;
-                trials <= TRIALS && self.unplaced_services(control, &[&leaving[..], &[member.node]].concat()).is_empty()
+                trials <= TRIALS
+                    && self
+                        .unplaced_services(control, &[&leaving[..], &[member.node]].concat())
+                        .is_empty()
             };
-            let is_movable = || may_leave && (!self.has_containers(member.node) || fits_elsewhere());
-            let should_retire = rule.observe(&mut member.unneeded, (self.now, last_add), utilisation, is_movable);
+            let is_movable =
+                || may_leave && (!self.has_containers(member.node) || fits_elsewhere());
+            let should_retire =
+                rule.observe(&mut member.unneeded, (self.now, last_add), utilisation, is_movable);
             state!(self).pools.members[index] = member;
             if should_retire && is_settled && leaving.len() < max_leaving {
                 leaving.push(member.node);
@@ -52,13 +67,23 @@ impl World {
                 replaceable.push(member);
             }
         }
-        if is_settled && leaving.is_empty() && max_leaving > 0 && rule.is_cooldown_over(self.now, last_add) {
-            sort_by_key(&mut replaceable, |member| ((self.requested_share(member.node) * 1e6) as u64, 0));
-            let multi_node_sets =
-                (2..=replaceable.len().min(max_leaving).min(TRIALS)).rev().map(|count| &replaceable[..count]);
+        if is_settled
+            && leaving.is_empty()
+            && max_leaving > 0
+            && rule.is_cooldown_over(self.now, last_add)
+        {
+            sort_by_key(&mut replaceable, |member| {
+                ((self.requested_share(member.node) * 1e6) as u64, 0)
+            });
+            let multi_node_sets = (2..=replaceable.len().min(max_leaving).min(TRIALS))
+                .rev()
+                .map(|count| &replaceable[..count]);
             let mut sets = multi_node_sets.chain(replaceable.chunks(1).take(TRIALS));
             if let Some((pool, replaces)) = sets.find_map(|set| self.replacement(control, set)) {
-                let order = Adjustment::ReplacementOrdered { pool: pool as u8, replaces: replaces.len() as u16 };
+                let order = Adjustment::ReplacementOrdered {
+                    pool: pool as u8,
+                    replaces: replaces.len() as u16,
+                };
                 let cause = self.emit_control_adjustment(sink, None, order);
                 self.provision(pool, replaces, cause);
             }
@@ -79,10 +104,15 @@ impl World {
             demand: self.setup.services[service.index()].demand,
             count: 1,
         };
-        let unplaced_services: Vec<_> = self.unplaced_services(control, &nodes).into_iter().map(pending).collect();
+        let unplaced_services: Vec<_> =
+            self.unplaced_services(control, &nodes).into_iter().map(pending).collect();
         for (index, pool) in pools.iter().enumerate() {
-            let packing = self.pack(pool, self.pool_headroom(index).min(1), &mut unplaced_services.clone());
-            if packing.nodes() == 1 && packing.pods() == unplaced_services.len() as u64 && price(pool) < best_price {
+            let packing =
+                self.pack(pool, self.pool_headroom(index).min(1), &mut unplaced_services.clone());
+            if packing.nodes() == 1
+                && packing.pods() == unplaced_services.len() as u64
+                && price(pool) < best_price
+            {
                 best_pool = Some(index);
                 best_price = price(pool);
             }
@@ -95,17 +125,27 @@ impl World {
         let containers = self.ledger().containers();
         let is_protected = |record: &ContainerRecord| {
             self.setup.services[record.service.index()].spec.budget.is_some_and(|budget| {
-                let ready = containers.iter().filter(|(_, other)| other.service == record.service && other.is_ready());
-                ready.count() <= budget.must_stay(containers.services()[record.service.index()].replicas).into()
+                let ready = containers
+                    .iter()
+                    .filter(|(_, other)| other.service == record.service && other.is_ready());
+                ready.count()
+                    <= budget
+                        .must_stay(containers.services()[record.service.index()].replicas)
+                        .into()
             })
         };
         let is_removable = |member: &PoolNode| {
             let removed_from_pool = set.iter().filter(|other| other.pool == member.pool).count();
-            self.pool_size(member.pool) >= removed_from_pool + usize::from(self.elastic().spec.pools[member.pool].min)
+            self.pool_size(member.pool)
+                >= removed_from_pool + usize::from(self.elastic().spec.pools[member.pool].min)
                 && !self.movable_on(member.node).any(is_protected)
         };
         set.iter().all(is_removable)
-            && self.elastic().store.as_ref().is_none_or(|store| store.can_spare(set.len() + leaving))
+            && self
+                .elastic()
+                .store
+                .as_ref()
+                .is_none_or(|store| store.can_spare(set.len() + leaving))
     }
 
     /// Returns the containers that draining `node` would move.
@@ -121,7 +161,11 @@ impl World {
     }
 
     pub(super) fn has_dispatched(&self, control: ReplicaId, node: NodeId) -> bool {
-        self.control_nodes[control.index()].dispatcher.nodes.get(node.index()).is_some_and(|state| state.active > 0)
+        self.control_nodes[control.index()]
+            .dispatcher
+            .nodes
+            .get(node.index())
+            .is_some_and(|state| state.active > 0)
     }
 
     /// Returns whether `node` has tasks that run outside containers.
@@ -134,30 +178,53 @@ impl World {
         let capacity = worker.host_server.capacity;
         let free = worker.host_server.free;
         unneeded::utilisation(
-            [[worker.host_server.cpu_in_use(), capacity.cpu], [capacity.memory - free.memory, capacity.memory]]
-                .map(|pair| pair.map(f64::from)),
+            [
+                [worker.host_server.cpu_in_use(), capacity.cpu],
+                [capacity.memory - free.memory, capacity.memory],
+            ]
+            .map(|pair| pair.map(f64::from)),
         )
     }
 
     /// Starts draining a pool node for removal. Only a spot termination notice overrides an earlier reason.
-    pub(super) fn retire(&mut self, node: NodeId, reason: Retirement, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let is_new =
-            |member: &PoolNode| member.node == node && (member.retiring.is_none() || reason == Retirement::SpotNotice);
+    pub(super) fn retire(
+        &mut self,
+        node: NodeId,
+        reason: Retirement,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let is_new = |member: &PoolNode| {
+            member.node == node && (member.retiring.is_none() || reason == Retirement::SpotNotice)
+        };
         if self.pool_members().any(is_new) {
-            let cause = self.emit_control_adjustment(sink, cause, Adjustment::NodeRetiring { node, reason });
+            let cause = self.emit_control_adjustment(
+                sink,
+                cause,
+                Adjustment::NodeRetiring { node, reason },
+            );
             self.pool_member(node).retiring = Some(Retiring { since: self.now, reason, cause });
             self.cordon(node, true, cause, sink);
         }
     }
 
     fn pool_member(&mut self, node: NodeId) -> &mut PoolNode {
-        state!(self).pools.members.iter_mut().find(|member| member.node == node).expect("only members retire")
+        state!(self)
+            .pools
+            .members
+            .iter_mut()
+            .find(|member| member.node == node)
+            .expect("only members retire")
     }
 
     fn cordon(&mut self, node: NodeId, drain: bool, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         if self.services.has_orders_left() {
             let order = self.services.next_order();
-            self.propose_for_input(Command::Container(ContainerCommand::Cordon { node, drain, order }), cause, sink);
+            self.propose_for_input(
+                Command::Container(ContainerCommand::Cordon { node, drain, order }),
+                cause,
+                sink,
+            );
         }
     }
 
@@ -172,14 +239,20 @@ impl World {
             if self.workers[node.index()].removed {
                 continue;
             }
-            let is_cleared = self.ledger().node(node).cordoned && !self.has_containers(node) && !self.has_shards(node);
+            let is_cleared = self.ledger().node(node).cordoned
+                && !self.has_containers(node)
+                && !self.has_shards(node);
             if is_cleared && !self.has_dispatched(control, node) {
                 self.remove_member(node, sink);
-            } else if !is_cleared && reason != Retirement::SpotNotice && self.now.since(since) >= DRAIN_TIMEOUT {
+            } else if !is_cleared
+                && reason != Retirement::SpotNotice
+                && self.now.since(since) >= DRAIN_TIMEOUT
+            {
                 let member = self.pool_member(node);
                 member.retiring = None;
                 member.unneeded = Default::default();
-                let cause = self.emit_control_adjustment(sink, cause, Adjustment::NodeKept { node });
+                let cause =
+                    self.emit_control_adjustment(sink, cause, Adjustment::NodeKept { node });
                 self.cordon(node, false, cause, sink);
             }
         }
@@ -187,7 +260,9 @@ impl World {
 
     pub(super) fn remove_member(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
         let member = self.pool_members().find(|member| member.node == node);
-        let Some(Retiring { reason, cause, .. }) = member.and_then(|member| member.retiring) else { return };
+        let Some(Retiring { reason, cause, .. }) = member.and_then(|member| member.retiring) else {
+            return;
+        };
         let metrics = &mut state!(self).pools.metrics;
         *match reason {
             Retirement::Unneeded => &mut metrics.removed,

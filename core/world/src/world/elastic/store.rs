@@ -106,7 +106,9 @@ impl ShardStore {
     /// Extends the per-node state to the workers that were added since the last call.
     pub fn add_new_workers(&mut self, workers: &[Worker]) {
         for (node, worker) in (0..).map(NodeId).zip(workers).skip(self.shards_by_node.len()) {
-            if let Some(zone) = self.spec.spread_by.as_ref().and_then(|label| worker.attributes.labels.get(label)) {
+            if let Some(zone) =
+                self.spec.spread_by.as_ref().and_then(|label| worker.attributes.labels.get(label))
+            {
                 self.layout.set_zone(node, zone);
             }
         }
@@ -117,7 +119,8 @@ impl ShardStore {
     pub fn size_bytes(&self) -> usize {
         const REPLICA_BYTES: usize = 16;
         // Each shard also takes one bit per member.
-        self.copy_counts.len() * (self.layout.members().len() / 8 + REPLICA_BYTES * usize::from(self.spec.replicas))
+        self.copy_counts.len()
+            * (self.layout.members().len() / 8 + REPLICA_BYTES * usize::from(self.spec.replicas))
     }
 }
 
@@ -125,9 +128,17 @@ impl World {
     pub(super) fn init_store(&mut self, spec: Shared<Data>, scenario: &Scenario) -> ShardStore {
         let members = (0..self.workers.len() as u16).map(NodeId).collect();
         let mut store = ShardStore {
-            layout: Layout::new(spec.partitioner, [spec.shards, spec.points], scenario.seed, members),
+            layout: Layout::new(
+                spec.partitioner,
+                [spec.shards, spec.points],
+                scenario.seed,
+                members,
+            ),
             previous_layout: None,
-            transfer_load: scenario.network.bandwidth.map_or(0.0, |bandwidth| spec.rate / bandwidth),
+            transfer_load: scenario
+                .network
+                .bandwidth
+                .map_or(0.0, |bandwidth| spec.rate / bandwidth),
             shards_by_node: Vec::new(),
             transfers: Vec::new(),
             copy_counts: vec![0; spec.shards as usize],
@@ -156,7 +167,8 @@ impl World {
     pub(super) fn shard_read_by(&self, id: TaskId) -> Option<u32> {
         let store = self.elastic().store.as_ref()?;
         let task = self.tasks.get(id)?;
-        let shard = || shard_of(&self.keys.key(id, task.attributes.key).to_string(), store.spec.shards);
+        let shard =
+            || shard_of(&self.keys.key(id, task.attributes.key).to_string(), store.spec.shards);
         store.readers.contains(&task.class).then(shard)
     }
 
@@ -176,16 +188,32 @@ impl World {
     }
 
     /// Returns the nodes to which a dispatcher may send `task`, if it reads a shard.
-    pub(in crate::world) fn readable_replicas(&self, control: ReplicaId, task: TaskId) -> Option<Vec<NodeId>> {
-        let (shard, store) =
-            self.is_elastic().then(|| self.shard_read_by(task).zip(self.elastic().store.as_ref()))??;
+    pub(in crate::world) fn readable_replicas(
+        &self,
+        control: ReplicaId,
+        task: TaskId,
+    ) -> Option<Vec<NodeId>> {
+        let (shard, store) = self
+            .is_elastic()
+            .then(|| self.shard_read_by(task).zip(self.elastic().store.as_ref()))??;
         let holders = self.control_nodes[control.index()].ledger.shards().holders(shard);
-        Some(holders.iter().copied().filter(|node| !store.misdirected_reads.contains(&(shard, *node))).collect())
+        Some(
+            holders
+                .iter()
+                .copied()
+                .filter(|node| !store.misdirected_reads.contains(&(shard, *node)))
+                .collect(),
+        )
     }
 
     /// Looks up the shard of a task that `node` is about to run, and counts failed and misdirected reads.
     #[inline(never)]
-    pub(in crate::world) fn read_shard(&mut self, node: NodeId, task: TaskId, sink: &mut AnySink<'_>) -> ShardRead {
+    pub(in crate::world) fn read_shard(
+        &mut self,
+        node: NodeId,
+        task: TaskId,
+        sink: &mut AnySink<'_>,
+    ) -> ShardRead {
         let (Some(shard), Some(store)) = (self.shard_read_by(task), &mut state!(self).store) else {
             return ShardRead::Served;
         };
@@ -198,12 +226,22 @@ impl World {
         }
         store.metrics.misdirected += 1;
         store.misdirected_reads.push((shard, node));
-        ShardRead::Misdirected(self.emit_adjustment(sink, node, None, Adjustment::ReadMisdirected { task, shard }))
+        ShardRead::Misdirected(self.emit_adjustment(
+            sink,
+            node,
+            None,
+            Adjustment::ReadMisdirected { task, shard },
+        ))
     }
 
     /// Updates copies and transfers after a worker has crashed, paused, left or come back.
     #[inline(never)]
-    pub(in crate::world) fn on_holder_changed(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn on_holder_changed(
+        &mut self,
+        node: NodeId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
         let Some(store) = &mut state!(self).store else { return };
         store.add_new_workers(&self.workers);
         let mut lost_count = 0;
@@ -218,7 +256,12 @@ impl World {
         }
         self.abort_transfers(cause, sink);
         if lost_count > 0 {
-            self.emit_adjustment(sink, node, cause, Adjustment::ShardsLost { node, shards: lost_count });
+            self.emit_adjustment(
+                sink,
+                node,
+                cause,
+                Adjustment::ShardsLost { node, shards: lost_count },
+            );
         }
     }
 }

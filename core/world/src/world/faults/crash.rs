@@ -13,7 +13,8 @@ impl World {
     /// Checks whether an `input` about the control plane or the network would be accepted. Returns `None` for any other input.
     pub(in crate::world) fn check_outage_input(&self, input: &Input) -> Option<Result<(), String>> {
         let replica = |name: &str| {
-            self.control_by_name(name).and_then(|id| Some((id, self.control_nodes[id.index()].replica.as_deref()?)))
+            self.control_by_name(name)
+                .and_then(|id| Some((id, self.control_nodes[id.index()].replica.as_deref()?)))
         };
         let require = |name: &str, condition: fn(&Replica) -> bool, error: &str| {
             let (_, replica) = replica(name)?;
@@ -23,9 +24,11 @@ impl World {
             Some(found.unwrap_or_else(|| Err(format!("there is no control node {name:?}"))))
         };
         match input {
-            Input::Crash(name) => {
-                require(name, |replica| replica.is_up() || replica.repairing.is_some(), "is down already")
-            }
+            Input::Crash(name) => require(
+                name,
+                |replica| replica.is_up() || replica.repairing.is_some(),
+                "is down already",
+            ),
             Input::Restart(name) => require(name, |replica| !replica.is_up(), "is not down"),
             Input::Pause(name) => require(name, Replica::is_healthy, "is down or paused already"),
             Input::Resume(name) => require(name, |replica| replica.paused, "is not paused"),
@@ -33,7 +36,9 @@ impl World {
                 let is_up = require(&slow.node, Replica::is_up, "is down")?;
                 Some(is_up.and_then(|()| self.check_delay(slow)))
             }
-            Input::Timeout(name) => or_unknown_node(require(name, Replica::is_healthy, "is down or paused"), name),
+            Input::Timeout(name) => {
+                or_unknown_node(require(name, Replica::is_healthy, "is down or paused"), name)
+            }
             Input::Transfer(name) => {
                 let target = self.control_by_name(name);
                 Some(match (target, self.leader()) {
@@ -53,18 +58,28 @@ impl World {
             Input::Cut(DirectedLink { from, to }) => {
                 Some(self.site_by_name(from).and_then(|_| self.site_by_name(to)).map(drop))
             }
-            Input::Heal(_) => {
-                Some(if self.network.is_fault_free() { Err("nothing is cut".to_owned()) } else { Ok(()) })
-            }
+            Input::Heal(_) => Some(if self.network.is_fault_free() {
+                Err("nothing is cut".to_owned())
+            } else {
+                Ok(())
+            }),
             _ => None,
         }
     }
 
     /// Handles an `input` about the control plane or the network. Returns `false` for any other input.
-    pub(in crate::world) fn on_outage_input(&mut self, input: &Input, sink: &mut AnySink<'_>) -> bool {
+    pub(in crate::world) fn on_outage_input(
+        &mut self,
+        input: &Input,
+        sink: &mut AnySink<'_>,
+    ) -> bool {
         match input {
-            Input::Crash(name) => self.with_control(name, |world, node| world.crash_replica(node, sink)),
-            Input::Restart(name) => self.with_control(name, |world, node| world.restart_replica(node, sink)),
+            Input::Crash(name) => {
+                self.with_control(name, |world, node| world.crash_replica(node, sink))
+            }
+            Input::Restart(name) => {
+                self.with_control(name, |world, node| world.restart_replica(node, sink))
+            }
             Input::Pause(name) => self.with_control(name, |world, node| {
                 world.update_replica(node, |replica| replica.paused = true);
                 world.emit(sink, Site::Control(node), None, EventKind::ReplicaPaused);
@@ -87,7 +102,8 @@ impl World {
             }),
             Input::Partition(groups) => self.partition(groups, sink),
             Input::Cut(DirectedLink { from, to }) => {
-                let ends = self.site_by_name(from).and_then(|from| Ok((from, self.site_by_name(to)?)));
+                let ends =
+                    self.site_by_name(from).and_then(|from| Ok((from, self.site_by_name(to)?)));
                 if let Ok((from, to)) = ends {
                     let cut_links = u32::from(self.network.cut(from, to));
                     self.emit(sink, from, None, EventKind::NetworkCut { ways: cut_links });
@@ -104,27 +120,40 @@ impl World {
     }
 
     fn check_delay(&self, slow: &Slow) -> Result<(), String> {
-        let replica = self.control_by_name(&slow.node).and_then(|id| self.control_nodes[id.index()].replica.as_ref());
+        let replica = self
+            .control_by_name(&slow.node)
+            .and_then(|id| self.control_nodes[id.index()].replica.as_ref());
         let current_delay = replica.map_or(Duration::ZERO, |replica| replica.delay);
         match (slow.factor, slow.delay) {
             (None, Some(delay)) if delay != current_delay => Ok(()),
             (None, Some(_)) => Err(format!("{} is as slow as that already", slow.node)),
-            _ => Err(format!("{} is a control node: expected a delay, and nothing else", slow.node)),
+            _ => {
+                Err(format!("{} is a control node: expected a delay, and nothing else", slow.node))
+            }
         }
     }
 
     /// Cuts every link between sites in different `groups`.
     fn partition(&mut self, groups: &[Vec<String>], sink: &mut AnySink<'_>) -> bool {
-        let sites = groups.iter().map(|group| group.iter().filter_map(|name| self.site_by_name(name).ok()).collect());
+        let sites = groups
+            .iter()
+            .map(|group| group.iter().filter_map(|name| self.site_by_name(name).ok()).collect());
         let mut sites: Vec<Vec<Site>> = sites.collect();
-        if let Some(index) = groups.iter().position(|group| group.iter().any(|name| self.is_role(name, OTHERS))) {
+        if let Some(index) =
+            groups.iter().position(|group| group.iter().any(|name| self.is_role(name, OTHERS)))
+        {
             let named = sites.concat();
             let controls = (0..self.control_nodes.len() as u8).map(ReplicaId).map(Site::Control);
             sites[index].extend(controls.filter(|site| !named.contains(site)));
         }
         let mut cut_links = 0;
         for (index, group) in sites.iter().enumerate() {
-            for other in sites.iter().enumerate().filter(|(other, _)| *other != index).flat_map(|(_, group)| group) {
+            for other in sites
+                .iter()
+                .enumerate()
+                .filter(|(other, _)| *other != index)
+                .flat_map(|(_, group)| group)
+            {
                 for site in group {
                     cut_links += u32::from(self.network.cut(*site, *other));
                 }
@@ -156,7 +185,8 @@ impl World {
         for armed in timers.into_iter().flatten() {
             self.event_queue.cancel(armed.id);
         }
-        let mut cause = self.emit(sink, Site::Control(control), None, EventKind::ReplicaCrashed { lost });
+        let mut cause =
+            self.emit(sink, Site::Control(control), None, EventKind::ReplicaCrashed { lost });
         if lost_acknowledged > 0 {
             let kind = EventKind::DiskForgot { writes: lost_acknowledged };
             cause = self.emit(sink, Site::Control(control), cause, kind).or(cause);
@@ -177,14 +207,23 @@ impl World {
     }
 
     /// Starts a node from a disk that it considers intact.
-    pub(in crate::world) fn start_replica(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn start_replica(
+        &mut self,
+        control: ReplicaId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
         self.update_replica(control, |replica| replica.halted = false);
         let cause = self.emit(sink, Site::Control(control), cause, EventKind::ReplicaRestarted);
         self.boot_replica(control, cause, sink);
         self.update_availability();
     }
 
-    pub(in crate::world) fn update_replica(&mut self, control: ReplicaId, change: impl FnOnce(&mut Replica)) {
+    pub(in crate::world) fn update_replica(
+        &mut self,
+        control: ReplicaId,
+        change: impl FnOnce(&mut Replica),
+    ) {
         if let Some(replica) = &mut self.control_nodes[control.index()].replica {
             change(replica);
         }
@@ -207,11 +246,16 @@ impl World {
             return next.find(|id| self.is_reachable(Site::Control(*id)));
         }
         let named = |replica: &Replica| &*replica.name == name;
-        let index = self.control_nodes.iter().position(|node| node.replica.as_deref().is_some_and(named));
+        let index =
+            self.control_nodes.iter().position(|node| node.replica.as_deref().is_some_and(named));
         index.map(|index| ReplicaId(index as u8))
     }
 
-    pub(in crate::world) fn with_control(&mut self, name: &str, action: impl FnOnce(&mut Self, ReplicaId)) -> bool {
+    pub(in crate::world) fn with_control(
+        &mut self,
+        name: &str,
+        action: impl FnOnce(&mut Self, ReplicaId),
+    ) -> bool {
         let found = self.control_by_name(name);
         if let Some(node) = found {
             action(self, node);

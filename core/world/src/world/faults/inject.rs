@@ -31,15 +31,22 @@ impl World {
             None => require_exists(name),
         };
         let require_disk = |name: &str, full: bool, error: &str| {
-            let replica = self.control_by_name(name).and_then(|id| self.control_nodes[id.index()].replica.as_ref());
+            let replica = self
+                .control_by_name(name)
+                .and_then(|id| self.control_nodes[id.index()].replica.as_ref());
             match replica {
                 Some(replica) if replica.disk.full == full => Ok(()),
                 Some(_) => Err(format!("the disk of {name} {error}")),
                 None => require_exists(name),
             }
         };
-        let require_replicated =
-            || if self.replicated_plane.is_some() { Ok(()) } else { Err("there are no control nodes".to_owned()) };
+        let require_replicated = || {
+            if self.replicated_plane.is_some() {
+                Ok(())
+            } else {
+                Err("there are no control nodes".to_owned())
+            }
+        };
         match input {
             Input::Isolate(name) => Some(self.site_by_name(name).map(drop)),
             Input::Impair(Impair { from, to, .. }) => Some(self.links_between(from, to).map(drop)),
@@ -47,19 +54,24 @@ impl World {
                 Some(Err(format!("a rate of {rate} for {node}: expected 0.1 to 10")))
             }
             Input::LyingDisk { node, writes } => Some(self.check_lying_disk(node, *writes)),
-            Input::CorruptDisk { node, back: from_end } => Some(self.check_corruption(node, *from_end)),
+            Input::CorruptDisk { node, back: from_end } => {
+                Some(self.check_corruption(node, *from_end))
+            }
             Input::CorruptResults(name) => Some(self.check_results(name)),
             Input::Drift { node, .. } | Input::SlowDisk { node, .. } => Some(require_exists(node)),
             Input::FillDisk(name) => Some(require_disk(name, false, "is full already")),
             Input::FreeDisk(name) => Some(require_disk(name, true, "is not full")),
             Input::Snapshot(name) | Input::Read(name) => Some(require_healthy(name)),
-            Input::ReadAs { node, way: ReadWay::Lease } if !self.holds_leases() => Some(
-                require_healthy(node).and(Err("there are no leases: set reads: lease on the control plane".to_owned())),
-            ),
-            Input::ReadAs { node, .. } => Some(require_healthy(node)),
-            Input::SplitVote(_) | Input::AlignTimers(_) | Input::SpreadTimers(_) | Input::Write(_) => {
-                Some(require_replicated())
+            Input::ReadAs { node, way: ReadWay::Lease } if !self.holds_leases() => {
+                Some(require_healthy(node).and(Err(
+                    "there are no leases: set reads: lease on the control plane".to_owned(),
+                )))
             }
+            Input::ReadAs { node, .. } => Some(require_healthy(node)),
+            Input::SplitVote(_)
+            | Input::AlignTimers(_)
+            | Input::SpreadTimers(_)
+            | Input::Write(_) => Some(require_replicated()),
             Input::Drop(message) | Input::Hold(message) | Input::Deliver(message) => {
                 Some(if self.is_in_flight(Seq(*message)) {
                     Ok(())
@@ -82,7 +94,13 @@ impl World {
             }
             Input::Impair(Impair { from, to, loss, duplicate, delay }) => {
                 for (from, to) in self.links_between(from, to).unwrap_or_default() {
-                    self.network.impair(LinkImpairment { from, to, loss: *loss, duplicate: *duplicate, delay: *delay });
+                    self.network.impair(LinkImpairment {
+                        from,
+                        to,
+                        loss: *loss,
+                        duplicate: *duplicate,
+                        delay: *delay,
+                    });
                     self.emit(sink, from, None, EventKind::LinkImpaired { to });
                 }
                 true
@@ -98,12 +116,19 @@ impl World {
             }),
             Input::LyingDisk { node, writes } => self.with_control(node, |world, node| {
                 world.update_replica(node, |replica| replica.disk.set_unsynced_max(*writes));
-                world.emit(sink, Site::Control(node), None, EventKind::DiskLies { writes: *writes });
+                world.emit(
+                    sink,
+                    Site::Control(node),
+                    None,
+                    EventKind::DiskLies { writes: *writes },
+                );
             }),
             Input::CorruptDisk { node, back: from_end } => {
                 self.with_control(node, |world, node| world.corrupt_disk(node, *from_end, sink))
             }
-            Input::CorruptResults(name) => self.node_by_name(name).map(|node| self.corrupt_results(node, sink)).is_ok(),
+            Input::CorruptResults(name) => {
+                self.node_by_name(name).map(|node| self.corrupt_results(node, sink)).is_ok()
+            }
             Input::FillDisk(name) => self.with_control(name, |world, node| {
                 world.update_replica(node, |replica| replica.disk.full = true);
                 world.emit(sink, Site::Control(node), None, EventKind::DiskChanged { full: true });
@@ -115,13 +140,17 @@ impl World {
             }),
             Input::Snapshot(name) => self.with_control(name, |world, node| {
                 let control = &world.control_nodes[node.index()];
-                let Some(index) = control.replica.as_ref().map(|replica| replica.applied) else { return };
+                let Some(index) = control.replica.as_ref().map(|replica| replica.applied) else {
+                    return;
+                };
                 let state = Arc::new(control.ledger.clone());
                 let bytes = control.ledger.bytes();
                 let request = Request::Snapshot { index, state, bytes };
                 world.step_on_request(node, request, None, sink);
             }),
-            Input::Read(name) => self.with_control(name, |world, node| world.read_at(node, Request::Read, sink)),
+            Input::Read(name) => {
+                self.with_control(name, |world, node| world.read_at(node, Request::Read, sink))
+            }
             Input::ReadAs { node, way: method } => self.with_control(node, |world, node| {
                 let reads = match method {
                     ReadWay::Stale => Reads::Local,
@@ -140,11 +169,15 @@ impl World {
                 self.set_election_timers(|world, _| latest.unwrap_or(world.now))
             }
             Input::SpreadTimers(_) => {
-                let Some([min, max]) = self.replicated_plane.as_ref().map(|plane| plane.params.patience()) else {
+                let Some([min, max]) =
+                    self.replicated_plane.as_ref().map(|plane| plane.params.patience())
+                else {
                     return true;
                 };
                 let step = Duration(max.0 / 2);
-                self.set_election_timers(|world, index| world.now + min + Duration(step.0 * index as u64))
+                self.set_election_timers(|world, index| {
+                    world.now + min + Duration(step.0 * index as u64)
+                })
             }
             Input::Drop(message) | Input::Hold(message) | Input::Deliver(message) => {
                 if !self.intercept_message(Seq(*message), input) {
@@ -174,19 +207,25 @@ impl World {
     }
 
     fn check_lying_disk(&self, name: &str, writes: u32) -> Result<(), String> {
-        let replica = self.control_by_name(name).and_then(|id| self.control_nodes[id.index()].replica.as_ref());
+        let replica = self
+            .control_by_name(name)
+            .and_then(|id| self.control_nodes[id.index()].replica.as_ref());
         match replica.map(|replica| replica.disk.unsynced_max()) {
             None => Err(format!("there is no control node {name:?}")),
             Some(unsynced_max) if unsynced_max == writes && writes == 0 => {
                 Err(format!("the disk of {name} tells the truth already"))
             }
-            Some(unsynced_max) if unsynced_max == writes => Err(format!("the disk of {name} lies already")),
+            Some(unsynced_max) if unsynced_max == writes => {
+                Err(format!("the disk of {name} lies already"))
+            }
             Some(_) => Ok(()),
         }
     }
 
     fn check_corruption(&self, name: &str, from_end: u32) -> Result<(), String> {
-        let replica = self.control_by_name(name).and_then(|id| self.control_nodes[id.index()].replica.as_ref());
+        let replica = self
+            .control_by_name(name)
+            .and_then(|id| self.control_nodes[id.index()].replica.as_ref());
         match replica.map(|replica| replica.disk.corruptible_entry(from_end)) {
             None => Err(format!("there is no control node {name:?}")),
             Some(None) => Err(format!("the disk of {name} has no entry to corrupt there")),
@@ -198,7 +237,8 @@ impl World {
     fn isolate(&mut self, site: Site, sink: &mut AnySink<'_>) {
         let mut cut_links = 0;
         for other in self.peers_of(site) {
-            cut_links += u32::from(self.network.cut(site, other)) + u32::from(self.network.cut(other, site));
+            cut_links +=
+                u32::from(self.network.cut(site, other)) + u32::from(self.network.cut(other, site));
         }
         self.emit(sink, site, None, EventKind::NetworkCut { ways: cut_links });
     }
@@ -210,7 +250,9 @@ impl World {
             timers.find(|armed| armed.timer.alarm() == Alarm::Election).map(|armed| armed.due)
         };
         let nodes = self.control_nodes.iter().zip(0..);
-        nodes.filter_map(|(node, id)| Some((ReplicaId(id), due(node.replica.as_deref()?)?))).collect()
+        nodes
+            .filter_map(|(node, id)| Some((ReplicaId(id), due(node.replica.as_deref()?)?)))
+            .collect()
     }
 
     /// Reschedules every pending election timer to the time that `due` returns for its index among those timers.
@@ -219,12 +261,18 @@ impl World {
             let due = due(self, index).max(self.now);
             let Some(replica) = &mut self.control_nodes[control.index()].replica else { continue };
             for (slot, armed) in replica.timers.iter_mut().enumerate() {
-                let Some(armed) = armed.as_mut().filter(|armed| armed.timer.alarm() == Alarm::Election) else {
+                let Some(armed) =
+                    armed.as_mut().filter(|armed| armed.timer.alarm() == Alarm::Election)
+                else {
                     continue;
                 };
                 self.event_queue.cancel(armed.id);
                 armed.due = due;
-                armed.id = self.event_queue.set(due, Rank::Timer, Timer::Replica { control, index: slot as u16 });
+                armed.id = self.event_queue.set(
+                    due,
+                    Rank::Timer,
+                    Timer::Replica { control, index: slot as u16 },
+                );
             }
         }
         true

@@ -28,7 +28,12 @@ const RESUME_HEARTBEAT_DELAY: Duration = Duration::from_millis(1);
 
 impl World {
     /// Applies `input`, or ignores it if it is no longer valid. `cause` is the event of the alarm or rule that triggered it.
-    pub(in crate::world) fn on_input(&mut self, input: &Input, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn on_input(
+        &mut self,
+        input: &Input,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
         let _ = self.try_input(input, cause, sink);
     }
 
@@ -40,8 +45,10 @@ impl World {
         sink: &mut AnySink<'_>,
     ) -> Result<(), String> {
         if self.has_selector(input) {
-            let results =
-                self.expand_selector(input)?.into_iter().map(|expanded| self.try_input(&expanded, cause, sink));
+            let results = self
+                .expand_selector(input)?
+                .into_iter()
+                .map(|expanded| self.try_input(&expanded, cause, sink));
             return results.reduce(Result::or).unwrap_or(Ok(()));
         }
         self.check_input(input)?;
@@ -56,8 +63,10 @@ impl World {
         {
             return;
         }
-        let may_affect_leader =
-            matches!(input, Input::Crash(_) | Input::Pause(_) | Input::Partition(_) | Input::Isolate(_));
+        let may_affect_leader = matches!(
+            input,
+            Input::Crash(_) | Input::Pause(_) | Input::Partition(_) | Input::Isolate(_)
+        );
         let leader = self.leader().filter(|_| may_affect_leader);
         if self.on_outage_input(input, sink) || self.on_injection(input, sink) {
             if let Some(leader) = leader {
@@ -70,19 +79,34 @@ impl World {
             return;
         }
         match input {
-            Input::Crash(name) => self.with_node(name, |world, node| world.crash(node, cause, sink)),
-            Input::Restart(name) => self.with_node(name, |world, node| world.restart(node, cause, sink)),
-            Input::Pause(name) => self.with_node(name, |world, node| world.pause(node, cause, sink)),
-            Input::Resume(name) => self.with_node(name, |world, node| world.resume(node, cause, sink)),
+            Input::Crash(name) => {
+                self.with_node(name, |world, node| world.crash(node, cause, sink))
+            }
+            Input::Restart(name) => {
+                self.with_node(name, |world, node| world.restart(node, cause, sink))
+            }
+            Input::Pause(name) => {
+                self.with_node(name, |world, node| world.pause(node, cause, sink))
+            }
+            Input::Resume(name) => {
+                self.with_node(name, |world, node| world.resume(node, cause, sink))
+            }
             Input::Slow(Slow { node, factor, .. }) => {
                 let factor = factor.unwrap_or(1.0);
                 self.with_node(node, |world, node| world.slow(node, factor, sink));
             }
-            Input::RemoveNode(name) => self.with_node(name, |world, node| world.remove(node, cause, sink)),
+            Input::RemoveNode(name) => {
+                self.with_node(name, |world, node| world.remove(node, cause, sink))
+            }
             Input::AddNode(spec) => {
                 for copy in 0..spec.count {
                     if let Ok(node) = self.add_worker(spec, copy) {
-                        let cause = self.emit(sink, Site::Worker(node), cause, EventKind::NodeAdded { node });
+                        let cause = self.emit(
+                            sink,
+                            Site::Worker(node),
+                            cause,
+                            EventKind::NodeAdded { node },
+                        );
                         if self.replicated_plane.is_some() {
                             self.send_report(node, MessageBody::Hello { boot: 1 }, cause, sink);
                         }
@@ -90,10 +114,18 @@ impl World {
                 }
             }
             Input::Submit(submit) => self.submit_by_hand(submit, sink),
-            Input::SetQueue(policy) => self.propose_policy(PolicyChoice::Queue(policy.clone()), sink),
-            Input::SetBalance(policy) => self.propose_policy(PolicyChoice::Balance(policy.clone()), sink),
-            Input::SetPlace(policy) => self.propose_policy(PolicyChoice::Place(policy.clone()), sink),
-            Input::SetPredict(policy) => self.propose_policy(PolicyChoice::Predict(policy.clone()), sink),
+            Input::SetQueue(policy) => {
+                self.propose_policy(PolicyChoice::Queue(policy.clone()), sink)
+            }
+            Input::SetBalance(policy) => {
+                self.propose_policy(PolicyChoice::Balance(policy.clone()), sink)
+            }
+            Input::SetPlace(policy) => {
+                self.propose_policy(PolicyChoice::Place(policy.clone()), sink)
+            }
+            Input::SetPredict(policy) => {
+                self.propose_policy(PolicyChoice::Predict(policy.clone()), sink)
+            }
             _ => {}
         }
     }
@@ -109,8 +141,9 @@ impl World {
             return self.check_resilience(input);
         }
         let verdict = self.check_outage_input(input).or_else(|| self.check_injection(input));
-        let verdict =
-            verdict.or_else(|| self.check_service_input(input)).or_else(|| self.check_membership_input(input));
+        let verdict = verdict
+            .or_else(|| self.check_service_input(input))
+            .or_else(|| self.check_membership_input(input));
         if let Some(verdict) = verdict {
             return verdict;
         }
@@ -128,7 +161,9 @@ impl World {
         match input {
             Input::Crash(name) => require(name, |worker| worker.up, "is down already"),
             Input::Restart(name) => require(name, |worker| !worker.up, "is not down"),
-            Input::Pause(name) => require(name, |worker| worker.up && !worker.paused, "is down or paused already"),
+            Input::Pause(name) => {
+                require(name, |worker| worker.up && !worker.paused, "is down or paused already")
+            }
             Input::Resume(name) => require(name, |worker| worker.paused, "is not paused"),
             Input::RemoveNode(name) => require(name, |_| true, ""),
             Input::Slow(Slow { node, factor: Some(factor), delay: None }) => {
@@ -137,9 +172,9 @@ impl World {
                 }
                 require(node, |worker| worker.up, "is down")
             }
-            Input::Slow(Slow { node, .. }) => self
-                .node_by_name(node)
-                .and_then(|_| Err(format!("{node} is a worker: expected a factor, and nothing else"))),
+            Input::Slow(Slow { node, .. }) => self.node_by_name(node).and_then(|_| {
+                Err(format!("{node} is a worker: expected a factor, and nothing else"))
+            }),
             Input::AddNode(spec) => {
                 let duplicate_name = (0..spec.count)
                     .filter_map(|copy| node_name(spec, copy))
@@ -162,9 +197,11 @@ impl World {
             Input::SetPlace(policy) if *policy == self.active_policies.policies.place => {
                 Err("this placement rule is in force already".to_owned())
             }
-            Input::SetPlace(policy) => {
-                self.active_policies.policies.check_place_policy(policy).map_err(|problem| problem.message)
-            }
+            Input::SetPlace(policy) => self
+                .active_policies
+                .policies
+                .check_place_policy(policy)
+                .map_err(|problem| problem.message),
             Input::SetPredict(policy) if *policy == self.active_policies.policies.predict => {
                 Err("this predictor is in force already".to_owned())
             }
@@ -173,12 +210,17 @@ impl World {
     }
 
     fn check_submit(&self, submit: &Submit) -> Result<(), String> {
-        let class = self.class_by_name(&submit.class).ok_or_else(|| format!("there is no class {:?}", submit.class))?;
+        let class = self
+            .class_by_name(&submit.class)
+            .ok_or_else(|| format!("there is no class {:?}", submit.class))?;
         if submit.count == 0 || submit.count > SUBMIT_MAX {
             return Err(format!("{} tasks: expected 1 to {SUBMIT_MAX}", submit.count));
         }
-        let attributes = self.setup.task_attributes(submit.traits(), self.setup.class_attributes(class));
-        let fits = |worker: &Worker| !worker.removed && worker.host_server.capacity.fits(&attributes.demand);
+        let attributes =
+            self.setup.task_attributes(submit.traits(), self.setup.class_attributes(class));
+        let fits = |worker: &Worker| {
+            !worker.removed && worker.host_server.capacity.fits(&attributes.demand)
+        };
         if !self.workers.iter().any(fits) {
             return Err("no node is large enough for such a task".to_owned());
         }
@@ -198,7 +240,8 @@ impl World {
 
     /// Returns the index of `name` in `workers_by_name`, or else the index at which it would be inserted.
     fn index_by_name(&self, name: &str) -> Result<usize, usize> {
-        self.workers_by_name.binary_search_by(|node| self.workers[node.index()].name.as_ref().cmp(name))
+        self.workers_by_name
+            .binary_search_by(|node| self.workers[node.index()].name.as_ref().cmp(name))
     }
 
     fn with_node(&mut self, name: &str, action: impl FnOnce(&mut Self, NodeId)) {
@@ -208,18 +251,25 @@ impl World {
     }
 
     /// Creates a worker and adds it to the cluster. `copy` is its index among the `spec.count` nodes of `spec`.
-    pub(in crate::world) fn add_worker(&mut self, spec: &NodeSpec, copy: u16) -> Result<NodeId, String> {
+    pub(in crate::world) fn add_worker(
+        &mut self,
+        spec: &NodeSpec,
+        copy: u16,
+    ) -> Result<NodeId, String> {
         if self.workers.len() >= NODES_MAX {
             return Err(format!("more than {NODES_MAX} nodes"));
         }
         let node = NodeId(self.workers.len() as u16);
         let name: Arc<str> = node_name(spec, copy).unwrap_or_else(|| node.to_string()).into();
-        let Err(index) = self.index_by_name(&name) else { return Err(format!("there are two nodes named {name:?}")) };
+        let Err(index) = self.index_by_name(&name) else {
+            return Err(format!("there are two nodes named {name:?}"));
+        };
         self.workers_by_name.insert(index, node);
         let region = self.setup.region(spec.region.as_deref());
         let queue_stream = self.policy_choices.len();
         let queue = self.local_queue(ServerId::of_worker(node), 1, queue_stream);
-        let mut worker = Worker { queue_stream, ..Worker::new(name, spec, region, queue, self.now) };
+        let mut worker =
+            Worker { queue_stream, ..Worker::new(name, spec, region, queue, self.now) };
         worker.host_server.set_sharing(self.active_policies.discipline.shares(), self.now);
         self.workers.push(worker);
         for image in &spec.images {
@@ -242,7 +292,8 @@ impl World {
         let worker = &mut self.workers[node.index()];
         worker.up = false;
         worker.paused = false;
-        let cause = self.emit(sink, Site::Worker(node), cause, EventKind::NodeCrashed { node, lost });
+        let cause =
+            self.emit(sink, Site::Worker(node), cause, EventKind::NodeCrashed { node, lost });
         self.on_health_changed(node, cause, sink);
     }
 
@@ -288,7 +339,11 @@ impl World {
         if let Some(heartbeat) = self.active_policies.heartbeat {
             self.arm_heartbeat(
                 node,
-                Duration((heartbeat.0 * u64::from(node.0 % HEARTBEAT_PHASES + 1) / u64::from(HEARTBEAT_PHASES)).max(1)),
+                Duration(
+                    (heartbeat.0 * u64::from(node.0 % HEARTBEAT_PHASES + 1)
+                        / u64::from(HEARTBEAT_PHASES))
+                    .max(1),
+                ),
             );
         }
     }
@@ -323,11 +378,13 @@ impl World {
 
     fn submit_by_hand(&mut self, submit: &Submit, sink: &mut AnySink<'_>) {
         let Some(class) = self.class_by_name(&submit.class) else { return };
-        let mut attributes = self.setup.task_attributes(submit.traits(), self.setup.class_attributes(class));
+        let mut attributes =
+            self.setup.task_attributes(submit.traits(), self.setup.class_attributes(class));
         if let Some(key) = &submit.key {
             attributes.key = self.keys.intern(key);
         }
-        let source = self.setup.sources.iter().position(|source| source.class == class).unwrap_or(0);
+        let source =
+            self.setup.sources.iter().position(|source| source.class == class).unwrap_or(0);
         for _ in 0..submit.count {
             self.arrive(source as u16, (class, submit.work, attributes), None, sink);
         }

@@ -8,7 +8,9 @@ impl World {
     /// Returns whether `input` names nodes by a selector.
     pub(super) fn has_selector(&self, input: &Input) -> bool {
         match input {
-            Input::Partition(groups) => groups.iter().flatten().any(|name| self.selector(name).is_some()),
+            Input::Partition(groups) => {
+                groups.iter().flatten().any(|name| self.selector(name).is_some())
+            }
             _ => input.clone().selector_mut(&|name| self.selector(name).is_some()).is_some(),
         }
     }
@@ -26,7 +28,8 @@ impl World {
             return Ok(vec![Input::Partition(named)]);
         }
         let mut template = input.clone();
-        let Some(text) = template.selector_mut(&|name| self.selector(name).is_some()).cloned() else {
+        let Some(text) = template.selector_mut(&|name| self.selector(name).is_some()).cloned()
+        else {
             return Ok(Vec::new());
         };
         let for_node = |name: String| {
@@ -54,7 +57,9 @@ impl World {
     fn selector<'a>(&self, text: &'a str) -> Option<Selector<'a>> {
         let selector = Selector::parse(text).filter(|_| self.node_by_name(text).is_err())?;
         let is_known = matches!(selector, Selector::Label(..))
-            || self.workers.iter().any(|worker| selector.matches(&worker.attributes.group, &worker.attributes.labels))
+            || self.workers.iter().any(|worker| {
+                selector.matches(&worker.attributes.group, &worker.attributes.labels)
+            })
             || self.selected_controls(selector).next().is_some();
         is_known.then_some(selector)
     }
@@ -65,7 +70,8 @@ impl World {
             self.workers
                 .iter()
                 .filter(move |worker| {
-                    !worker.removed && selector.matches(&worker.attributes.group, &worker.attributes.labels)
+                    !worker.removed
+                        && selector.matches(&worker.attributes.group, &worker.attributes.labels)
                 })
                 .map(|worker| worker.name.to_string())
         })
@@ -74,7 +80,8 @@ impl World {
     fn selected_controls(&self, selector: Selector) -> impl Iterator<Item = String> {
         let replicas = self.control_nodes.iter().filter_map(|node| node.replica.as_deref());
         let region = |replica: &Replica| {
-            Some(self.setup.regions[replica.region.index()].as_str()).filter(|name| !name.is_empty())
+            Some(self.setup.regions[replica.region.index()].as_str())
+                .filter(|name| !name.is_empty())
         };
         replicas
             .filter(move |replica| selector.matches_control(region(replica)))

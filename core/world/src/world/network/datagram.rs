@@ -113,12 +113,18 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(Route { link_index, due, drop_reason, duplicate_due }) = self.route(from, to) else { return };
-        let kind = EventKind::MessageSent { to: Site::Control(to), due, what: message_kind, task: None };
+        let Some(Route { link_index, due, drop_reason, duplicate_due }) = self.route(from, to)
+        else {
+            return;
+        };
+        let kind =
+            EventKind::MessageSent { to: Site::Control(to), due, what: message_kind, task: None };
         let sent_seq = self.emit_routine(sink, Site::Control(from), cause, kind);
         let in_flight = self.network.link(link_index).in_flight_count;
-        let is_ordered = || self.replicated_plane.as_ref().is_some_and(|plane| plane.packets.is_ordered);
-        if in_flight >= LINK_MESSAGES_MAX && (in_flight >= CONNECTION_MESSAGES_MAX || !is_ordered()) {
+        let is_ordered =
+            || self.replicated_plane.as_ref().is_some_and(|plane| plane.packets.is_ordered);
+        if in_flight >= LINK_MESSAGES_MAX && (in_flight >= CONNECTION_MESSAGES_MAX || !is_ordered())
+        {
             let message = sent_seq.unwrap_or_default();
             let reason = DropReason::Full;
             self.emit(
@@ -151,7 +157,8 @@ impl World {
 
     #[cold]
     fn repeat_packet(&mut self, slot: u32, due: Time) {
-        if let Some(packet) = self.replicated_plane.as_mut().and_then(|plane| plane.packets.slots.get(slot)).cloned()
+        if let Some(packet) =
+            self.replicated_plane.as_mut().and_then(|plane| plane.packets.slots.get(slot)).cloned()
             && let Some(vacancy) = self.schedule_packet(packet.link_index, due)
         {
             vacancy.fill(Packet { due, ..packet });
@@ -205,21 +212,29 @@ impl World {
             duplicate_due = None;
             link.due = due;
         }
-        Some(Route { link_index, due, drop_reason: link.is_cut.then_some(DropReason::Cut).or(lost), duplicate_due })
+        Some(Route {
+            link_index,
+            due,
+            drop_reason: link.is_cut.then_some(DropReason::Cut).or(lost),
+            duplicate_due,
+        })
     }
 
     /// Returns whether the packet or stream message that event `sent_seq` sent is still in flight.
     pub(in crate::world) fn is_in_flight(&self, sent_seq: Seq) -> bool {
         let packets = self.replicated_plane.as_ref().map(|plane| &plane.packets);
-        let is_match = |flight: &InFlight| flight.envelope.cause == Some(sent_seq) && !flight.awaits_resend;
-        packets.is_some_and(|packets| packets.iter().any(|packet| packet.sent_seq == Some(sent_seq)))
+        let is_match =
+            |flight: &InFlight| flight.envelope.cause == Some(sent_seq) && !flight.awaits_resend;
+        packets
+            .is_some_and(|packets| packets.iter().any(|packet| packet.sent_seq == Some(sent_seq)))
             || self.network.in_flight().any(is_match)
     }
 
     /// Applies a user's `input` to the packet that event `sent_seq` sent: drops it, holds it, or delivers it now.
     pub(in crate::world) fn intercept_packet(&mut self, sent_seq: Seq, input: &Input) {
         let Some(plane) = &mut self.replicated_plane else { return };
-        let Some((slot, packet)) = plane.packets.slots.iter_mut().find(|(_, packet)| packet.sent_seq == Some(sent_seq))
+        let Some((slot, packet)) =
+            plane.packets.slots.iter_mut().find(|(_, packet)| packet.sent_seq == Some(sent_seq))
         else {
             return;
         };
@@ -242,15 +257,24 @@ impl World {
     pub(in crate::world) fn accepts(&self, control: ReplicaId, content: &PacketContent) -> bool {
         let replica = self.control_nodes[control.index()].replica.as_ref();
         replica.is_some_and(|replica| {
-            replica.is_up() || (replica.repairing.is_some() && matches!(content, PacketContent::Repair(_)))
+            replica.is_up()
+                || (replica.repairing.is_some() && matches!(content, PacketContent::Repair(_)))
         })
     }
 
     /// Delivers or drops the packet in `slot` at its arrival time.
     #[inline(never)]
     pub(in crate::world) fn on_packet(&mut self, slot: u32, sink: &mut AnySink<'_>) {
-        let Some(Packet { from, to, link_index, content, kind: message_kind, sent_seq, drop_reason, .. }) =
-            self.replicated_plane.as_mut().and_then(|plane| plane.packets.slots.remove(slot))
+        let Some(Packet {
+            from,
+            to,
+            link_index,
+            content,
+            kind: message_kind,
+            sent_seq,
+            drop_reason,
+            ..
+        }) = self.replicated_plane.as_mut().and_then(|plane| plane.packets.slots.remove(slot))
         else {
             return;
         };
@@ -270,11 +294,20 @@ impl World {
             None
         };
         if let Some(reason) = reason {
-            self.emit(sink, site, sent_seq, EventKind::MessageDropped { message, what: message_kind, reason });
+            self.emit(
+                sink,
+                site,
+                sent_seq,
+                EventKind::MessageDropped { message, what: message_kind, reason },
+            );
             return;
         }
-        let cause =
-            self.emit_routine(sink, site, sent_seq, EventKind::MessageDelivered { message, what: message_kind });
+        let cause = self.emit_routine(
+            sink,
+            site,
+            sent_seq,
+            EventKind::MessageDelivered { message, what: message_kind },
+        );
         match content {
             PacketContent::Protocol(message) => self.receive_packet(to, from, message, cause, sink),
             PacketContent::Repair(repair) if self.is_reachable(site) => {

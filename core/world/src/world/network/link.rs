@@ -99,9 +99,13 @@ pub(in crate::world) struct Network {
 impl Network {
     /// Creates the network. If the control plane is `replicated`, messages are never delivered instantly.
     pub fn new(network: &scenario::Network, replicated: bool, seed: u64) -> Result<Self, String> {
-        let has_effect = replicated || network.latency.is_some() || network.loss > 0.0 || !network.regions.is_empty();
+        let has_effect = replicated
+            || network.latency.is_some()
+            || network.loss > 0.0
+            || !network.regions.is_empty();
         let default_latency = if replicated { LATENCY } else { Duration::ZERO };
-        let latency = network.latency.clone().unwrap_or(scenario::Distribution::Fixed(default_latency));
+        let latency =
+            network.latency.clone().unwrap_or(scenario::Distribution::Fixed(default_latency));
         Ok(Self {
             latency: if has_effect { Some(Sampler::new(&latency)?) } else { None },
             mean_latency: latency.mean(),
@@ -125,7 +129,9 @@ impl Network {
 
     /// Returns the slot and the in-flight message that event `sent_seq` sent.
     pub fn find(&mut self, sent_seq: Seq) -> Option<(u32, &mut InFlight)> {
-        self.in_flight.iter_mut().find(|(_, flight)| flight.envelope.cause == Some(sent_seq) && !flight.awaits_resend)
+        self.in_flight
+            .iter_mut()
+            .find(|(_, flight)| flight.envelope.cause == Some(sent_seq) && !flight.awaits_resend)
     }
 
     /// Returns the message in `slot` and its link.
@@ -159,7 +165,8 @@ impl Network {
     /// Returns whether a message from `from` to `to` arrives as soon as it is sent.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn is_instant(&self, from: Site, to: Site) -> bool {
-        self.latency.is_none() && (self.links.is_empty() && self.is_fault_free() || self.is_idle_and_healthy(from, to))
+        self.latency.is_none()
+            && (self.links.is_empty() && self.is_fault_free() || self.is_idle_and_healthy(from, to))
     }
 
     /// Returns whether no link is cut or impaired.
@@ -188,7 +195,13 @@ impl Network {
         let link_index = self.links.len() as u32;
         let [from, to] = key.sites();
         self.indices.insert(key, link_index);
-        self.links.push(Link { due: Time::ZERO, in_flight_count: 0, is_cut: false, is_dead: false, impaired: None });
+        self.links.push(Link {
+            due: Time::ZERO,
+            in_flight_count: 0,
+            is_cut: false,
+            is_dead: false,
+            impaired: None,
+        });
         self.refresh(from, to);
         link_index
     }
@@ -241,12 +254,16 @@ impl Network {
 
     /// Returns the link's additional loss, duplication and delay, if any.
     pub fn impairment(&self, from: Site, to: Site) -> Option<LinkImpairment> {
-        self.impaired.iter().find(|impairment| (impairment.from, impairment.to) == (from, to)).copied()
+        self.impaired
+            .iter()
+            .find(|impairment| (impairment.from, impairment.to) == (from, to))
+            .copied()
     }
 
     /// Returns whether the link drops every message, however often it is retransmitted.
     pub fn is_dead(&self, from: Site, to: Site) -> bool {
-        self.is_cut(from, to) || self.impairment(from, to).is_some_and(|impairment| impairment.loss >= 1.0)
+        self.is_cut(from, to)
+            || self.impairment(from, to).is_some_and(|impairment| impairment.loss >= 1.0)
     }
 
     /// Returns the cut links as `(from, to)`.
@@ -293,7 +310,10 @@ impl Network {
             link.is_dead = false;
             link.impaired = None;
         });
-        let reliable_messages = self.in_flight.iter_mut().filter(|(_, flight)| !flight.envelope.body.is_heartbeat());
-        reliable_messages.map(|(_, flight)| usize::from(std::mem::take(&mut flight.is_housekeeping))).sum()
+        let reliable_messages =
+            self.in_flight.iter_mut().filter(|(_, flight)| !flight.envelope.body.is_heartbeat());
+        reliable_messages
+            .map(|(_, flight)| usize::from(std::mem::take(&mut flight.is_housekeeping)))
+            .sum()
     }
 }

@@ -42,7 +42,9 @@ impl LinkKey {
 
     /// Returns the number that identifies the link's random streams. Simulation results depend on it.
     pub fn stream(self) -> u64 {
-        self.ends().into_iter().fold(0, |number, (kind, id)| number << 32 | u64::from(kind << 16 | id))
+        self.ends()
+            .into_iter()
+            .fold(0, |number, (kind, id)| number << 32 | u64::from(kind << 16 | id))
     }
 
     /// Returns the [`kind_and_id`] of the sender and of the receiver.
@@ -71,7 +73,11 @@ pub(super) struct LinkTable {
 impl LinkTable {
     #[inline]
     pub fn get(&self, key: LinkKey) -> Option<u32> {
-        self.rows.get(key.row as usize)?.get(key.column as usize).copied().filter(|index| *index != VACANT)
+        self.rows
+            .get(key.row as usize)?
+            .get(key.column as usize)
+            .copied()
+            .filter(|index| *index != VACANT)
     }
 
     pub fn insert(&mut self, key: LinkKey, link_index: u32) {
@@ -90,8 +96,13 @@ mod tests {
 
     #[test]
     fn every_link_keeps_its_index_and_its_direction() {
-        let sites_with_id =
-            |id| [Site::Client(ClassId(id)), Site::Control(ReplicaId(id as u8)), Site::Worker(NodeId(id))];
+        let sites_with_id = |id| {
+            [
+                Site::Client(ClassId(id)),
+                Site::Control(ReplicaId(id as u8)),
+                Site::Worker(NodeId(id)),
+            ]
+        };
         let sites = || [7, 0, 1_000, 1].into_iter().flat_map(sites_with_id).chain([Site::Gateway]);
         let pairs = || (0..).zip(sites().flat_map(|from| sites().map(move |to| (from, to))));
         let mut indices = LinkTable::default();
@@ -101,7 +112,9 @@ mod tests {
             assert_eq!(indices.get(key), None);
             indices.insert(key, index);
         }
-        assert!(pairs().all(|(index, (from, to))| indices.get(LinkKey::new(from, to)) == Some(index)));
+        assert!(
+            pairs().all(|(index, (from, to))| indices.get(LinkKey::new(from, to)) == Some(index))
+        );
     }
 
     #[test]

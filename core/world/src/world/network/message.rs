@@ -138,9 +138,10 @@ impl MessageBody {
             Self::Order { .. } | Self::RunContainer { .. } => MessageKind::Order,
             Self::CommandRequest { command: Command::Submit { .. }, .. } => MessageKind::Submit,
             Self::CommandRequest { .. } => MessageKind::Operate,
-            Self::Recorded { .. } | Self::Ack { .. } | Self::ContainerAck { .. } | Self::Welcome { .. } => {
-                MessageKind::Ack
-            }
+            Self::Recorded { .. }
+            | Self::Ack { .. }
+            | Self::ContainerAck { .. }
+            | Self::Welcome { .. } => MessageKind::Ack,
             Self::SessionExpired { .. } => MessageKind::Expired,
             Self::Announce { .. } => MessageKind::Announce,
             Self::Redirect { .. } => MessageKind::Redirect,

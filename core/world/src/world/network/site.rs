@@ -20,7 +20,9 @@ impl World {
         let class_index = |name| self.setup.classes.iter().position(|class| class == name);
         match name.strip_prefix(CLIENT).and_then(class_index) {
             Some(index) => Ok(Site::Client(ClassId(index as u16))),
-            None if name == CONTROL && self.replicated_plane.is_none() => Ok(Site::Control(ReplicaId(0))),
+            None if name == CONTROL && self.replicated_plane.is_none() => {
+                Ok(Site::Control(ReplicaId(0)))
+            }
             None => Err(format!(
                 "there is neither a control node nor a worker nor a client {name:?}, and it is not the gateway"
             )),
@@ -28,13 +30,19 @@ impl World {
     }
 
     /// Returns the directed links between the sites named `from` and `to`. One of the names may be the wildcard [`ALL`].
-    pub(in crate::world) fn links_between(&self, from: &str, to: &str) -> Result<Vec<(Site, Site)>, String> {
+    pub(in crate::world) fn links_between(
+        &self,
+        from: &str,
+        to: &str,
+    ) -> Result<Vec<(Site, Site)>, String> {
         match (from, to) {
             (ALL, ALL) => Err("expected one site at least: not all at both ends".to_owned()),
-            (ALL, to) => self.site_by_name(to).map(|to| self.peers_of(to).into_iter().map(|from| (from, to)).collect()),
-            (from, ALL) => {
-                self.site_by_name(from).map(|from| self.peers_of(from).into_iter().map(|to| (from, to)).collect())
-            }
+            (ALL, to) => self
+                .site_by_name(to)
+                .map(|to| self.peers_of(to).into_iter().map(|from| (from, to)).collect()),
+            (from, ALL) => self
+                .site_by_name(from)
+                .map(|from| self.peers_of(from).into_iter().map(|to| (from, to)).collect()),
             (from, to) => Ok(vec![(self.site_by_name(from)?, self.site_by_name(to)?)]),
         }
     }
@@ -47,8 +55,14 @@ impl World {
         match site {
             Site::Client(_) => vec![Site::Gateway],
             Site::Gateway => controls.chain(clients).collect(),
-            Site::Control(_) => controls.filter(|other| *other != site).chain([Site::Gateway]).chain(workers).collect(),
-            Site::Worker(_) if self.has_peers() => controls.chain(workers.filter(|other| *other != site)).collect(),
+            Site::Control(_) => controls
+                .filter(|other| *other != site)
+                .chain([Site::Gateway])
+                .chain(workers)
+                .collect(),
+            Site::Worker(_) if self.has_peers() => {
+                controls.chain(workers.filter(|other| *other != site)).collect()
+            }
             Site::Worker(_) => controls.collect(),
         }
     }

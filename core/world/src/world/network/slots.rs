@@ -71,7 +71,9 @@ impl<T> Slots<T> {
 
     /// Returns the values in slot order.
     pub fn iter(&self) -> impl Iterator<Item = &T> {
-        self.slots.iter().filter_map(|slot| if let Slot::Taken(value) = slot { Some(value) } else { None })
+        self.slots
+            .iter()
+            .filter_map(|slot| if let Slot::Taken(value) = slot { Some(value) } else { None })
     }
 
     /// Returns the slot numbers and mutable values in slot order.

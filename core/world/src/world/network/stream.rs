@@ -56,14 +56,21 @@ impl World {
 
     fn send_over_link(&mut self, envelope: &Envelope, link_key: LinkKey, sink: &mut AnySink<'_>) {
         let Envelope { from, to, ref body, .. } = *envelope;
-        let transit = self.network.draw_transit(link_key, self.now) + self.region_latency(from, to, || body.task());
+        let transit = self.network.draw_transit(link_key, self.now)
+            + self.region_latency(from, to, || body.task());
         let link_index = self.network.link_index(link_key);
-        let &mut Link { due, in_flight_count, is_dead, ref impaired, .. } = self.network.link(link_index);
+        let &mut Link { due, in_flight_count, is_dead, ref impaired, .. } =
+            self.network.link(link_index);
         let Impairment { transit, losses: drops_before_delivery, retry_delay, duplicate_delay } =
             if impaired.is_some() || self.network.is_lossy() {
                 self.draw_impairment(link_index, transit, !body.is_heartbeat())
             } else {
-                Impairment { transit, losses: 0, retry_delay: Duration::ZERO, duplicate_delay: None }
+                Impairment {
+                    transit,
+                    losses: 0,
+                    retry_delay: Duration::ZERO,
+                    duplicate_delay: None,
+                }
             };
         // The message also waits for those sent before it on this connection.
         let soonest = self.now + transit;
@@ -99,7 +106,12 @@ impl World {
 
     /// Draws the delay, losses and duplication of a message on a lossy network or an impaired link.
     #[inline(never)]
-    fn draw_impairment(&mut self, link_index: u32, mut transit: Duration, is_reliable: bool) -> Impairment {
+    fn draw_impairment(
+        &mut self,
+        link_index: u32,
+        mut transit: Duration,
+        is_reliable: bool,
+    ) -> Impairment {
         let network = &mut self.network;
         let max_losses = if is_reliable { LOSSES_MAX } else { 1 };
         let mut losses = 0;
@@ -111,19 +123,32 @@ impl World {
             let rng = &mut network.impairment_rng;
             transit += Duration(rng.below(impaired.delay.0 + 1));
             // Total loss needs no draw: every transmission is lost until the link is healed.
-            while impaired.loss < 1.0 && losses < LOSSES_MAX && rng.unit() < impaired.loss && losses < max_losses {
+            while impaired.loss < 1.0
+                && losses < LOSSES_MAX
+                && rng.unit() < impaired.loss
+                && losses < max_losses
+            {
                 losses += 1;
             }
             let delay = Duration(rng.below(impaired.delay.0 + 1));
             duplicate_delay = (rng.unit() < impaired.duplicate).then_some(delay);
         }
         let tries = if is_reliable { u64::from(losses) } else { 0 };
-        Impairment { transit, losses, retry_delay: Duration((transit + RETRY).0 * tries), duplicate_delay }
+        Impairment {
+            transit,
+            losses,
+            retry_delay: Duration((transit + RETRY).0 * tries),
+            duplicate_delay,
+        }
     }
 
     /// Returns whether the link leads to or from the gateway and accepts a message beyond `in_flight_count`. As long as such a link delivers, it holds a whole request window plus the repeats that a slow round trip causes.
     #[cold]
-    fn gateway_link_has_capacity(&self, &Envelope { from, to, .. }: &Envelope, in_flight_count: u32) -> bool {
+    fn gateway_link_has_capacity(
+        &self,
+        &Envelope { from, to, .. }: &Envelope,
+        in_flight_count: u32,
+    ) -> bool {
         let delivers = !self.network.is_dead(from, to) && !self.is_inbox_full(to);
         (from == Site::Gateway || to == Site::Gateway)
             && delivers
@@ -136,8 +161,13 @@ impl World {
         let Some((flight, _)) = self.network.message_and_link(slot) else { return };
         let due = flight.arrives + delay;
         let drop_reason = (!flight.envelope.body.is_heartbeat()).then_some(DropReason::Duplicate);
-        let duplicate =
-            InFlight { due, drop_reason, is_housekeeping: true, drops_before_delivery: 0, ..flight.clone() };
+        let duplicate = InFlight {
+            due,
+            drop_reason,
+            is_housekeeping: true,
+            drops_before_delivery: 0,
+            ..flight.clone()
+        };
         let slot = self.network.vacant_slot(duplicate.link_index).fill(duplicate);
         self.periodic_timers += 1;
         self.event_queue.push(due, Rank::Arrival, Timer::Deliver(slot));
@@ -160,7 +190,12 @@ impl World {
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn emit_sent(&mut self, envelope: &Envelope, due: Time, sink: &mut AnySink<'_>) -> Option<Seq> {
         let Envelope { from, to, ref body, cause } = *envelope;
-        self.emit_routine(sink, from, cause, EventKind::MessageSent { to, due, what: body.kind(), task: body.task() })
+        self.emit_routine(
+            sink,
+            from,
+            cause,
+            EventKind::MessageSent { to, due, what: body.kind(), task: body.task() },
+        )
     }
 
     #[cfg_attr(inline_hot_paths, inline(always))]
@@ -204,7 +239,8 @@ impl World {
             return;
         }
         self.network.remove_message(slot);
-        envelope.cause = self.emit_routine(sink, to, cause, EventKind::MessageDelivered { message, what: kind });
+        envelope.cause =
+            self.emit_routine(sink, to, cause, EventKind::MessageDelivered { message, what: kind });
         if self.replicated_plane.is_some() {
             self.deliver_replicated(&envelope, sink)
         } else {
@@ -232,7 +268,10 @@ impl World {
     /// steps and events, and the same outcome, as long as no alarm and no caller heals the network.
     #[doc(hidden)]
     pub fn skip_futile_retransmissions(&mut self) {
-        let link_changes = self.script.iter().filter(|step| matches!(step.input, Input::Heal(_) | Input::Impair(_)));
+        let link_changes = self
+            .script
+            .iter()
+            .filter(|step| matches!(step.input, Input::Heal(_) | Input::Impair(_)));
         self.network.repairs_end = link_changes.map(|step| step.at).max().unwrap_or(Time::ZERO);
     }
 
@@ -247,7 +286,8 @@ impl World {
             return;
         }
         let Some((flight, link)) = self.network.message_and_link(slot) else { return };
-        let due = arrival_of(self.now + flight.transit, flight.arrives, flight.drops_before_delivery);
+        let due =
+            arrival_of(self.now + flight.transit, flight.arrives, flight.drops_before_delivery);
         let envelope = flight.envelope;
         let is_housekeeping = flight.envelope.body.is_heartbeat() || link.is_dead;
         flight.sent = self.now;
@@ -284,7 +324,9 @@ impl World {
     pub(in crate::world) fn deliver(&mut self, envelope: &Envelope, sink: &mut AnySink<'_>) {
         let cause = envelope.cause;
         match envelope.to {
-            Site::Gateway if self.resilience.is_some() => self.on_gateway_message(&envelope.body, cause, sink),
+            Site::Gateway if self.resilience.is_some() => {
+                self.on_gateway_message(&envelope.body, cause, sink)
+            }
             Site::Gateway => {
                 if let MessageBody::Submit { task } = envelope.body {
                     self.on_submit(ReplicaId(0), task, cause, sink);
@@ -296,7 +338,9 @@ impl World {
                 }
             }
             Site::Worker(node) => self.on_control_message(node, envelope, sink),
-            Site::Client(_) if self.resilience.is_some() => self.on_client_message(&envelope.body, cause),
+            Site::Client(_) if self.resilience.is_some() => {
+                self.on_client_message(&envelope.body, cause)
+            }
             Site::Client(_) => {}
         }
     }
@@ -305,8 +349,12 @@ impl World {
     fn deliver_replicated(&mut self, envelope: &Envelope, sink: &mut AnySink<'_>) {
         let Envelope { from, to, ref body, cause } = *envelope;
         match (to, from) {
-            (Site::Gateway, Site::Control(control)) => self.on_control_answer(control, body, cause, sink),
-            (Site::Gateway, _) if self.resilience.is_some() => self.on_gateway_message(body, cause, sink),
+            (Site::Gateway, Site::Control(control)) => {
+                self.on_control_answer(control, body, cause, sink)
+            }
+            (Site::Gateway, _) if self.resilience.is_some() => {
+                self.on_gateway_message(body, cause, sink)
+            }
             (Site::Gateway, _) => {
                 if let MessageBody::Submit { task } = *body {
                     self.on_submit(ReplicaId(0), task, cause, sink);
@@ -314,17 +362,26 @@ impl World {
             }
             (Site::Control(control), _) => self.receive_envelope(control, envelope, sink),
             (Site::Worker(node), _) => self.on_control_message(node, envelope, sink),
-            (Site::Client(_), _) if self.resilience.is_some() => self.on_client_message(body, cause),
+            (Site::Client(_), _) if self.resilience.is_some() => {
+                self.on_client_message(body, cause)
+            }
             (Site::Client(_), _) => {}
         }
     }
 
     /// Returns the latency that the regions of `from` and `to` add to a message.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub(in crate::world) fn region_latency(&self, from: Site, to: Site, task: impl Fn() -> Option<TaskId>) -> Duration {
+    pub(in crate::world) fn region_latency(
+        &self,
+        from: Site,
+        to: Site,
+        task: impl Fn() -> Option<TaskId>,
+    ) -> Duration {
         match self.setup.region_latencies[..] {
             [local_latency] => local_latency,
-            _ => self.setup.region_latency(self.region_of(from, task()), self.region_of(to, task())),
+            _ => {
+                self.setup.region_latency(self.region_of(from, task()), self.region_of(to, task()))
+            }
         }
     }
 
@@ -347,9 +404,10 @@ impl World {
     #[inline]
     pub(in crate::world) fn is_reachable(&self, site: Site) -> bool {
         match site {
-            Site::Control(control) => {
-                self.control_nodes[control.index()].replica.as_ref().is_none_or(|replica| replica.is_up())
-            }
+            Site::Control(control) => self.control_nodes[control.index()]
+                .replica
+                .as_ref()
+                .is_none_or(|replica| replica.is_up()),
             Site::Worker(node) => self.workers[node.index()].is_reachable(),
             _ => true,
         }

@@ -17,12 +17,17 @@ const NOMINAL_CLOCK_RATE: u32 = 1_000;
 impl World {
     fn replicas_matching(&self, predicate: &dyn Fn(ReplicaId, &Replica) -> bool) -> ReplicaSet {
         let nodes = self.control_nodes.iter().zip((0..).map(ReplicaId));
-        nodes.filter_map(|(node, id)| predicate(id, node.replica.as_deref()?).then_some(id)).collect()
+        nodes
+            .filter_map(|(node, id)| predicate(id, node.replica.as_deref()?).then_some(id))
+            .collect()
     }
 
     /// Returns whether a full disk stops a replica. With a log in memory, that happens only once the replica writes.
     fn is_blocked_by_disk(&self, replica: &Replica) -> bool {
-        let is_volatile = self.replicated_plane.as_ref().is_some_and(|plane| plane.params.abilities().volatile_log);
+        let is_volatile = self
+            .replicated_plane
+            .as_ref()
+            .is_some_and(|plane| plane.params.abilities().volatile_log);
         replica.disk.full && !(is_volatile && replica.held_effects.is_empty())
     }
 
@@ -30,7 +35,8 @@ impl World {
     fn has_deaf_leader(&self) -> bool {
         let Some((leader, members)) = self.leader().zip(self.members()) else { return false };
         let is_open = |from, to| !self.network.is_dead(Site::Control(from), Site::Control(to));
-        let reached = self.replicas_matching(&|id, replica| replica.is_healthy() && is_open(leader, id));
+        let reached =
+            self.replicas_matching(&|id, replica| replica.is_healthy() && is_open(leader, id));
         let heard = self.replicas_matching(&|id, _| reached.contains(id) && is_open(id, leader));
         quorum::is_quorum(&members, reached) && !quorum::is_quorum(&members, heard)
     }
@@ -38,12 +44,17 @@ impl World {
     /// Updates whether the control plane has a leader and can commit. Call it after anything that can change the leader or the nodes that the leader reaches.
     pub(in crate::world) fn update_availability(&mut self) {
         let Some(plane) = &self.replicated_plane else { return };
-        let leaders = self.replicas_matching(&|id, replica| self.control_nodes[id.index()].serving && !replica.paused);
-        let recovering = self
-            .replicas_matching(&|_, replica| replica.process.as_ref().is_some_and(|process| process.is_recovering()));
+        let leaders = self.replicas_matching(&|id, replica| {
+            self.control_nodes[id.index()].serving && !replica.paused
+        });
+        let recovering = self.replicas_matching(&|_, replica| {
+            replica.process.as_ref().is_some_and(|process| process.is_recovering())
+        });
         let can_commit = |leader: ReplicaId| {
-            let process =
-                self.control_nodes[leader.index()].replica.as_ref().and_then(|replica| replica.process.as_ref());
+            let process = self.control_nodes[leader.index()]
+                .replica
+                .as_ref()
+                .and_then(|replica| replica.process.as_ref());
             let Some(view) = process.map(|process| process.view()) else { return false };
             let is_dead = |from, to| self.network.is_dead(Site::Control(from), Site::Control(to));
             let writers = self.replicas_matching(&|id, replica| {
@@ -70,8 +81,10 @@ impl World {
     /// Returns the reason why nothing can be committed until a node comes back, if that is the case.
     pub(super) fn lost_quorum(&self) -> Option<Cause> {
         let plane = self.replicated_plane.as_ref().filter(|_| !self.counts.can_commit.is_on())?;
-        let processes = self.control_nodes.iter().filter_map(|node| node.replica.as_ref()?.process.as_ref());
-        let latest = processes.map(|process| process.view()).max_by_key(|view| view.membership_index);
+        let processes =
+            self.control_nodes.iter().filter_map(|node| node.replica.as_ref()?.process.as_ref());
+        let latest =
+            processes.map(|process| process.view()).max_by_key(|view| view.membership_index);
         let members = latest.map_or(plane.initial_membership, |view| view.membership);
         let up = self.replicas_matching(&|_, replica| replica.is_healthy());
         if plane.params.waits_for_all() {
@@ -80,7 +93,8 @@ impl World {
         if !quorum::is_quorum(&members, up) {
             Some(Cause::NoQuorum)
         } else {
-            (!quorum::is_quorum(&members, up.difference(plane.recovering))).then_some(Cause::LogLost)
+            (!quorum::is_quorum(&members, up.difference(plane.recovering)))
+                .then_some(Cause::LogLost)
         }
     }
 
@@ -88,8 +102,9 @@ impl World {
     pub(super) fn active_fault(&self) -> Option<Cause> {
         let is_cut = !self.network.is_fault_free();
         let Some(plane) = &self.replicated_plane else { return is_cut.then_some(Cause::Partition) };
-        let any_replica =
-            |predicate: &dyn Fn(&Replica) -> bool| !self.replicas_matching(&|_, replica| predicate(replica)).is_empty();
+        let any_replica = |predicate: &dyn Fn(&Replica) -> bool| {
+            !self.replicas_matching(&|_, replica| predicate(replica)).is_empty()
+        };
         let can_commit = self.counts.can_commit.is_on();
         // Elections end only where a round trip with its writes is much shorter than the timeouts (Raft, section 5.6).
         let is_slow = |replica: &Replica| {
@@ -98,10 +113,15 @@ impl World {
                 .back()
                 .map_or(Duration::ZERO, |held| held.due.since(self.now))
                 .max(replica.disk.sync_time);
-            let round_trip = self.round_trip().0.saturating_add(2 * (write_time.0 + replica.delay.0));
-            round_trip.saturating_mul(3) > plane.params.patience()[0].0 * 2 || replica.clock_rate != NOMINAL_CLOCK_RATE
+            let round_trip =
+                self.round_trip().0.saturating_add(2 * (write_time.0 + replica.delay.0));
+            round_trip.saturating_mul(3) > plane.params.patience()[0].0 * 2
+                || replica.clock_rate != NOMINAL_CLOCK_RATE
         };
-        if plane.params.waits_for_all() && !can_commit && any_replica(&|replica| !replica.is_healthy()) {
+        if plane.params.waits_for_all()
+            && !can_commit
+            && any_replica(&|replica| !replica.is_healthy())
+        {
             Some(Cause::NoPrimary)
         } else if any_replica(&|replica| self.is_blocked_by_disk(replica)) {
             Some(Cause::DiskFull)
@@ -112,7 +132,8 @@ impl World {
         } else if self.violation.is_some() || plane.protocol.mistake.is_some() {
             Some(Cause::Unsafe)
         } else {
-            (any_replica(&is_slow) || self.setup.loss >= DISRUPTIVE_LOSS_RATE).then_some(Cause::TooSlow)
+            (any_replica(&is_slow) || self.setup.loss >= DISRUPTIVE_LOSS_RATE)
+                .then_some(Cause::TooSlow)
         }
     }
 

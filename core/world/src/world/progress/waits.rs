@@ -61,7 +61,11 @@ impl<'a> LivenessSurvey<'a> {
         let first_task_id = world.tasks.next_id().0 - world.tasks.len() as u32;
         let mut locations = vec![TaskLocation::Nowhere; world.tasks.len()];
         let mut set_location = |task: TaskId, location| {
-            if let Some(entry) = task.0.checked_sub(first_task_id).and_then(|index| locations.get_mut(index as usize)) {
+            if let Some(entry) = task
+                .0
+                .checked_sub(first_task_id)
+                .and_then(|index| locations.get_mut(index as usize))
+            {
                 *entry = location;
             }
         };
@@ -71,9 +75,16 @@ impl<'a> LivenessSurvey<'a> {
             .filter_map(|flight| flight.envelope.body.task())
             .for_each(|task| set_location(task, TaskLocation::Network));
         for (node, worker) in (0..).map(NodeId).zip(&world.workers) {
-            let is_assigned = |task: &TaskId| world.ledger().get(*task).is_some_and(|record| record.node == Some(node));
-            let reported = world.replicated_plane.iter().flat_map(|plane| plane.outboxes[node.index()].unacked_tasks());
-            reported.filter(is_assigned).for_each(|task| set_location(task, TaskLocation::Reported));
+            let is_assigned = |task: &TaskId| {
+                world.ledger().get(*task).is_some_and(|record| record.node == Some(node))
+            };
+            let reported = world
+                .replicated_plane
+                .iter()
+                .flat_map(|plane| plane.outboxes[node.index()].unacked_tasks());
+            reported
+                .filter(is_assigned)
+                .for_each(|task| set_location(task, TaskLocation::Reported));
             for server in worker.servers() {
                 let location = if server.is_suspended {
                     TaskLocation::Hung
@@ -90,12 +101,24 @@ impl<'a> LivenessSurvey<'a> {
                 });
             }
         }
-        let is_busy = world.workers.iter().flat_map(|worker| worker.servers()).any(|server| server.has_pending_stop());
-        let last_active = world.workers.iter().map(|worker| worker.last_active()).fold(world.last_report(), Time::max);
-        let gang_obstacle = world.batch.as_ref().filter(|_| !is_busy).and_then(|_| world.gang_obstacle());
-        let members = world.acting_dispatcher().map_or(&[][..], |(_, dispatcher)| &dispatcher.liveness);
-        let has_false_alarm =
-            members.iter().zip(&world.workers).any(|(member, worker)| member.suspected && worker.is_healthy());
+        let is_busy = world
+            .workers
+            .iter()
+            .flat_map(|worker| worker.servers())
+            .any(|server| server.has_pending_stop());
+        let last_active = world
+            .workers
+            .iter()
+            .map(|worker| worker.last_active())
+            .fold(world.last_report(), Time::max);
+        let gang_obstacle =
+            world.batch.as_ref().filter(|_| !is_busy).and_then(|_| world.gang_obstacle());
+        let members =
+            world.acting_dispatcher().map_or(&[][..], |(_, dispatcher)| &dispatcher.liveness);
+        let has_false_alarm = members
+            .iter()
+            .zip(&world.workers)
+            .any(|(member, worker)| member.suspected && worker.is_healthy());
         Self {
             world,
             locations,
@@ -119,8 +142,14 @@ impl<'a> LivenessSurvey<'a> {
         match world.ledger().get(id).map(|record| (record.status, record.node)) {
             Some((Some(TaskStatus::Assigned), Some(node))) => self.wait_at_worker(id, task, node),
             Some(_) => self.wait_at_dispatcher(id, task),
-            None => match world.replicated_plane.as_ref().and_then(|plane| plane.gateway.waits_since(id)) {
-                Some(since) => self.wait_for_commit(task, Wait::Due(Cause::NoCommit, since.max(task.arrival))),
+            None => match world
+                .replicated_plane
+                .as_ref()
+                .and_then(|plane| plane.gateway.waits_since(id))
+            {
+                Some(since) => {
+                    self.wait_for_commit(task, Wait::Due(Cause::NoCommit, since.max(task.arrival)))
+                }
                 None if world.network.cuts().is_empty() => Wait::Turn,
                 None => Wait::Due(Cause::Partition, task.arrival),
             },
@@ -130,8 +159,9 @@ impl<'a> LivenessSurvey<'a> {
     /// Returns the reason why the dispatcher has dispatched nothing after `since`.
     pub fn dispatch_cause(&self, since: Time) -> Cause {
         let available = self.world.counts.can_commit;
-        let is_down =
-            self.world.replicated_plane.is_some() && !available.is_on() && available.changed_at() <= since + SLACK;
+        let is_down = self.world.replicated_plane.is_some()
+            && !available.is_on()
+            && available.changed_at() <= since + SLACK;
         if is_down {
             Cause::NoCommit
         } else if self.has_false_alarm {
@@ -149,8 +179,13 @@ impl<'a> LivenessSurvey<'a> {
 
     /// Returns the wait of a task behind workers that await downstream calls. A call may be in transit or backing off, so the workers count as permanently held only after a while.
     fn wait_behind_calls(&self, since: Time) -> Wait {
-        let is_stuck = !self.is_busy && (self.world.can_stop() || self.world.now.since(since) > SLACK);
-        if is_stuck { Wait::Blocked(Cause::HeldWorkers, since.min(self.world.now)) } else { Wait::Turn }
+        let is_stuck =
+            !self.is_busy && (self.world.can_stop() || self.world.now.since(since) > SLACK);
+        if is_stuck {
+            Wait::Blocked(Cause::HeldWorkers, since.min(self.world.now))
+        } else {
+            Wait::Turn
+        }
     }
 
     fn wait_at_dispatcher(&mut self, id: TaskId, task: &Task) -> Wait {
@@ -179,21 +214,26 @@ impl<'a> LivenessSurvey<'a> {
         let policies = &world.active_policies.policies;
         match self.locations[(id.0 - self.first_task_id) as usize] {
             _ if worker.removed => self.wait_for_commit(task, Wait::Due(Cause::NoCommit, since)),
-            _ if !worker.is_healthy() && policies.detect.is_none() && policies.detector.is_none() => {
+            _ if !worker.is_healthy()
+                && policies.detect.is_none()
+                && policies.detector.is_none() =>
+            {
                 Wait::Blocked(Cause::Undetected, worker.last_active().max(task.arrival))
             }
-            _ if !worker.is_healthy() => {
-                self.wait_for_commit(task, Wait::Due(Cause::Unnoticed, worker.last_active().max(task.arrival)))
-            }
+            _ if !worker.is_healthy() => self.wait_for_commit(
+                task,
+                Wait::Due(Cause::Unnoticed, worker.last_active().max(task.arrival)),
+            ),
             TaskLocation::Hung => Wait::Blocked(Cause::NoContainer, task.dispatched_at),
             TaskLocation::Server { advances: true } => Wait::Turn,
             TaskLocation::BehindCalls => self.wait_behind_calls(since),
             TaskLocation::Network if world.network.is_fault_free() => Wait::Turn,
             TaskLocation::Server { .. } | TaskLocation::Network => Wait::Due(Cause::Idle, since),
-            TaskLocation::Reported => {
-                self.wait_for_commit(task, Wait::Due(Cause::NoCommit, since.max(world.last_report())))
+            TaskLocation::Reported => self
+                .wait_for_commit(task, Wait::Due(Cause::NoCommit, since.max(world.last_report()))),
+            TaskLocation::Nowhere => {
+                self.wait_for_commit(task, Wait::Due(Cause::Idle, task.dispatched_at))
             }
-            TaskLocation::Nowhere => self.wait_for_commit(task, Wait::Due(Cause::Idle, task.dispatched_at)),
         }
     }
 
@@ -203,12 +243,21 @@ impl<'a> LivenessSurvey<'a> {
         let demand = &task.attributes.demand;
         if let Some(holders) = world.shard_replicas(id) {
             let cause = world.placing_obstacle(id, demand, &mut holders.iter().copied());
-            return cause.map(|cause| if cause == Cause::NoWorker { Cause::NoShard } else { cause });
+            return cause
+                .map(|cause| if cause == Cause::NoWorker { Cause::NoShard } else { cause });
         }
         let cache_key = (task.class, *demand);
-        let entry = self.cached_obstacle.filter(|entry| entry.0 == cache_key).unwrap_or_else(|| {
-            (cache_key, world.placing_obstacle(id, demand, &mut (0..world.workers.len() as u16).map(NodeId)))
-        });
+        let entry =
+            self.cached_obstacle.filter(|entry| entry.0 == cache_key).unwrap_or_else(|| {
+                (
+                    cache_key,
+                    world.placing_obstacle(
+                        id,
+                        demand,
+                        &mut (0..world.workers.len() as u16).map(NodeId),
+                    ),
+                )
+            });
         self.cached_obstacle.insert(entry).1
     }
 }
@@ -237,7 +286,9 @@ impl World {
             cause = match &serving {
                 Some(nodes) if nodes.contains(&node) => return None,
                 Some(_) => Cause::NoContainer,
-                _ if self.fits_beside_containers(worker, demand) && self.dispatcher_sees_capacity(node, demand) => {
+                _ if self.fits_beside_containers(worker, demand)
+                    && self.dispatcher_sees_capacity(node, demand) =>
+                {
                     return None;
                 }
                 _ => Cause::NoRoom,
@@ -248,7 +299,8 @@ impl World {
 
     /// Returns whether the dispatcher sees enough free capacity for `demand` on `node`. Early binding needs the whole demand in addition to the containers, even under processor sharing.
     fn dispatcher_sees_capacity(&self, node: NodeId, demand: &Resources) -> bool {
-        let state = self.acting_dispatcher().and_then(|(_, dispatcher)| dispatcher.nodes.get(node.index()));
+        let state =
+            self.acting_dispatcher().and_then(|(_, dispatcher)| dispatcher.nodes.get(node.index()));
         self.active_policies.is_late_binding() || state.is_none_or(|state| state.free.fits(demand))
     }
 }

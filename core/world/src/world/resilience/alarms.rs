@@ -31,13 +31,17 @@ impl Alarm {
     fn quotient(&self, evaluations: usize, read: fn(&Counters) -> [u64; 2]) -> Option<f64> {
         let [[new_numerator, new_denominator], [old_numerator, old_denominator]] =
             [0, evaluations.min(self.history.len() - 1)].map(|age| read(&self.history[age]));
-        (new_denominator > old_denominator)
-            .then(|| (new_numerator - old_numerator) as f64 / (new_denominator - old_denominator) as f64)
+        (new_denominator > old_denominator).then(|| {
+            (new_numerator - old_numerator) as f64 / (new_denominator - old_denominator) as f64
+        })
     }
 
     fn value(&self, waiting: u64, down: usize) -> Option<f64> {
-        let errors =
-            |evaluations| self.quotient(evaluations, |counters| [counters.failed, counters.failed + counters.answered]);
+        let errors = |evaluations| {
+            self.quotient(evaluations, |counters| {
+                [counters.failed, counters.failed + counters.answered]
+            })
+        };
         match self.rule.metric {
             AlarmMetric::Waiting => Some(waiting as f64),
             AlarmMetric::WorkersDown => Some(down as f64),
@@ -47,13 +51,17 @@ impl Alarm {
                     / self.rule.over.as_secs_f64(),
             ),
             AlarmMetric::ErrorRatio => errors(EVALUATIONS),
-            AlarmMetric::Amplification => self.quotient(EVALUATIONS, |counters| [counters.attempts, counters.requests]),
-            AlarmMetric::Latency => {
-                Some(self.quotient(EVALUATIONS, |counters| [counters.latency.0, counters.answered])? / 1e6)
+            AlarmMetric::Amplification => {
+                self.quotient(EVALUATIONS, |counters| [counters.attempts, counters.requests])
             }
-            AlarmMetric::BurnRate => {
-                Some(errors(EVALUATIONS)?.min(errors(SHORT_WINDOW_EVALUATIONS)?) / (1.0 - self.rule.objective?))
-            }
+            AlarmMetric::Latency => Some(
+                self.quotient(EVALUATIONS, |counters| [counters.latency.0, counters.answered])?
+                    / 1e6,
+            ),
+            AlarmMetric::BurnRate => Some(
+                errors(EVALUATIONS)?.min(errors(SHORT_WINDOW_EVALUATIONS)?)
+                    / (1.0 - self.rule.objective?),
+            ),
         }
     }
 }
@@ -95,9 +103,18 @@ impl World {
         if firing && !was_firing {
             alarm.view.fired += 1;
             let value = (value.unwrap_or(0.0) * 1e3).round() as u32;
-            let cause = self.emit_incident(sink, Site::Gateway, None, Incident::AlarmFired { alarm: index, value });
+            let cause = self.emit_incident(
+                sink,
+                Site::Gateway,
+                None,
+                Incident::AlarmFired { alarm: index, value },
+            );
             rule.then.iter().for_each(|step| {
-                self.defer(step.at.since(Time::ZERO), Action::Input(step.input.clone().into()), cause)
+                self.defer(
+                    step.at.since(Time::ZERO),
+                    Action::Input(step.input.clone().into()),
+                    cause,
+                )
             });
         } else if was_firing && !firing {
             self.emit_incident(sink, Site::Gateway, None, Incident::AlarmResolved { alarm: index });

@@ -25,7 +25,8 @@ impl RedundantUnits {
         };
         let units = spec.needed + spares;
         let needed = f64::from(spec.needed);
-        let mut availability = (1.0 - chain(spares).more_down_than(spares)) * libm::exp(-needed * failure * takeover);
+        let mut availability =
+            (1.0 - chain(spares).more_down_than(spares)) * libm::exp(-needed * failure * takeover);
         for domain in &self.domains {
             let copies = |node: &switchyard_base::ids::NodeId| {
                 units.saturating_sub(node.0.into()).div_ceil(self.all.len() as u32)
@@ -34,10 +35,12 @@ impl RedundantUnits {
             let outage_probability = spares
                 .checked_sub(units_in_domain)
                 .map_or(1.0, |spares_left| chain(spares_left).more_down_than(spares_left));
-            let serving_unit_hit_probability = (f64::from(units_in_domain) * needed / f64::from(units)).min(1.0);
+            let serving_unit_hit_probability =
+                (f64::from(units_in_domain) * needed / f64::from(units)).min(1.0);
             if units_in_domain > 0 {
                 availability *= (1.0
-                    - (outage_probability * repair + serving_unit_hit_probability * takeover) / (domain.mttf + repair))
+                    - (outage_probability * repair + serving_unit_hit_probability * takeover)
+                        / (domain.mttf + repair))
                     .max(0.0);
             }
         }
@@ -52,11 +55,15 @@ fn nines(unavailability: f64) -> f64 {
 
 impl World {
     pub(super) fn availability(&self, units: &RedundantUnits) -> AvailabilityFigures {
-        let downtime = units.downtime + units.down_since.map_or(Duration::ZERO, |since| self.now.since(since));
+        let downtime =
+            units.downtime + units.down_since.map_or(Duration::ZERO, |since| self.now.since(since));
         let unavailability = ratio(downtime.0, self.now.0);
         let count = units.all.len();
-        let unit_price = self.workers[..count].iter().map(|worker| worker.price).sum::<f64>() / count as f64;
-        let price = |spares| unit_price * (f64::from(units.spec.needed) + f64::from(spares) * units.spare.cost);
+        let unit_price =
+            self.workers[..count].iter().map(|worker| worker.price).sum::<f64>() / count as f64;
+        let price = |spares| {
+            unit_price * (f64::from(units.spec.needed) + f64::from(spares) * units.spare.cost)
+        };
         let option = |spares| {
             let unavailability = units.unavailability(spares);
             SpareOption {

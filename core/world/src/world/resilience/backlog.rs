@@ -15,15 +15,23 @@ impl World {
     ///
     /// `ended` is the number of such requests that have ended. `newly_stalled` holds, in ascending order, the stalled
     /// requests that are not yet marked.
-    pub(super) fn count_unserved(&self, state: &Resilience, ended: u64, newly_stalled: &[RequestId]) -> u64 {
+    pub(super) fn count_unserved(
+        &self,
+        state: &Resilience,
+        ended: u64,
+        newly_stalled: &[RequestId],
+    ) -> u64 {
         let mut begun = ended;
         let mut stalled = 0;
         let mut queued = 0;
-        for (id, request) in state.requests.iter().filter(|(_, request)| self.is_measured(request)) {
+        for (id, request) in state.requests.iter().filter(|(_, request)| self.is_measured(request))
+        {
             begun += 1;
             if request.is_stalled || newly_stalled.binary_search(&id).is_ok() {
                 stalled += 1;
-            } else if self.now.since(request.began) >= Duration::SECOND && !request.spec.is_closed_loop {
+            } else if self.now.since(request.began) >= Duration::SECOND
+                && !request.spec.is_closed_loop
+            {
                 // A closed loop is excused because the number of its clients bounds its queue.
                 queued += u64::from(self.is_queued(state, request));
             }
@@ -42,7 +50,9 @@ impl World {
     }
 
     fn lacks_processor(&self, task: TaskId) -> bool {
-        let Some(server) = self.assigned_server(task) else { return self.ledger().get(task).is_some() };
+        let Some(server) = self.assigned_server(task) else {
+            return self.ledger().get(task).is_some();
+        };
         let server = &self.workers[server];
         server.is_oversubscribed() || self.is_task_waiting(task) && !server.queue.is_empty()
     }

@@ -122,7 +122,10 @@ impl Resilience {
     fn next_key(&mut self, client: ClientId) -> u64 {
         Rng::at(
             self.group(client).spec.seed,
-            [u64::from(client.source) << 32 | u64::from(client.number), self.caller(client).requests_started],
+            [
+                u64::from(client.source) << 32 | u64::from(client.number),
+                self.caller(client).requests_started,
+            ],
         )
         .bits()
     }
@@ -135,7 +138,12 @@ impl Resilience {
 }
 
 impl World {
-    pub(super) fn init_clients(&mut self, scenario: &Scenario, additions: &Additions, seed: u64) -> Result<(), String> {
+    pub(super) fn init_clients(
+        &mut self,
+        scenario: &Scenario,
+        additions: &Additions,
+        seed: u64,
+    ) -> Result<(), String> {
         let mut graph = CallGraph::new(scenario, additions).map_err(|problem| problem.message)?;
         let names = scenario.node_names();
         for (source_index, source) in scenario.workload.iter().enumerate() {
@@ -149,7 +157,8 @@ impl World {
                 limit: source.limit,
                 end: source.end,
                 calls: std::mem::take(&mut graph.stages[source_index]),
-                holds_worker: source_additions.is_some_and(|source_additions| source_additions.holds_worker),
+                holds_worker: source_additions
+                    .is_some_and(|source_additions| source_additions.holds_worker),
                 patience: source_additions
                     .and_then(|source_additions| source_additions.patience.as_ref())
                     .map(Sampler::new)
@@ -163,7 +172,10 @@ impl World {
             let clients = source.clients.unwrap_or(1);
             self.add_group(spec, clients);
             (0..clients).for_each(|number| {
-                self.start_think_time(ClientId { source: source_index as u16, number }, source.start)
+                self.start_think_time(
+                    ClientId { source: source_index as u16, number },
+                    source.start,
+                )
             });
         }
         self.install_clients();
@@ -175,7 +187,10 @@ impl World {
         if state!(self).client_groups.is_empty() {
             let setup = Arc::clone(&self.setup);
             for source in &setup.sources {
-                self.add_group(Spec { seed: setup.seed, service: source.service.clone(), ..Spec::default() }, 1);
+                self.add_group(
+                    Spec { seed: setup.seed, service: source.service.clone(), ..Spec::default() },
+                    1,
+                );
             }
             self.install_clients();
         }
@@ -184,8 +199,10 @@ impl World {
     fn add_group(&mut self, spec: Spec, clients: u32) {
         let groups = &mut state!(self).client_groups;
         let class = self.setup.sources[groups.len()].class;
-        let caller =
-            |number| Caller { view: ClientView { class, number, ..ClientView::default() }, ..Caller::default() };
+        let caller = |number| Caller {
+            view: ClientView { class, number, ..ClientView::default() },
+            ..Caller::default()
+        };
         let metrics = LayerFigures { class, ..LayerFigures::default() };
         groups.push(ClientGroup {
             spec: Arc::new(spec),
@@ -227,12 +244,24 @@ impl World {
     }
 
     /// Emits an event if the client's circuit breaker has changed state.
-    pub(super) fn emit_circuit(&mut self, client: ClientId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    pub(super) fn emit_circuit(
+        &mut self,
+        client: ClientId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
         let Caller { guards, view, .. } = state!(self).caller(client);
         let circuit = guards.iter().filter_map(|guard| guard.1.circuit()).max();
-        if let Some(state) = circuit.filter(|_| std::mem::replace(&mut view.circuit, circuit) != circuit) {
+        if let Some(state) =
+            circuit.filter(|_| std::mem::replace(&mut view.circuit, circuit) != circuit)
+        {
             let site = Site::Client(view.class);
-            self.emit_incident(sink, site, cause, Incident::CircuitChanged { client: client.number, state });
+            self.emit_incident(
+                sink,
+                site,
+                cause,
+                Incident::CircuitChanged { client: client.number, state },
+            );
         }
     }
 
@@ -256,7 +285,16 @@ impl World {
         let key = state.next_key(client);
         state.caller(client).requests_started += 1;
         self.begin_request(
-            RequestSpec { client, key, class, work, attributes, listed_position, parent: None, is_closed_loop: false },
+            RequestSpec {
+                client,
+                key,
+                class,
+                work,
+                attributes,
+                listed_position,
+                parent: None,
+                is_closed_loop: false,
+            },
             Time::NEVER,
             None,
             sink,
@@ -266,13 +304,16 @@ impl World {
     /// Starts the think time of a closed-loop client.
     pub(super) fn start_think_time(&mut self, client: ClientId, from: Time) {
         let state = state!(self);
-        let min_think_time = if state.caller(client).view.gave_up { MIN_THINK_TIME_AFTER_FAILURE } else { Duration(1) };
+        let min_think_time = if state.caller(client).view.gave_up {
+            MIN_THINK_TIME_AFTER_FAILURE
+        } else {
+            Duration(1)
+        };
         let key = state.next_key(client);
         let spec = &state.group(client).spec;
-        let at = spec
-            .think
-            .as_ref()
-            .map(|think| from + think.sample(&mut DrawPurpose::Think.rng(key, 0)).max(min_think_time));
+        let at = spec.think.as_ref().map(|think| {
+            from + think.sample(&mut DrawPurpose::Think.rng(key, 0)).max(min_think_time)
+        });
         if let Some(at) = at.filter(|at| spec.end.is_none_or(|end| *at <= end)) {
             self.set_timer_at(at, Timer::ThinkEnd(client.source, client.number));
         }
@@ -292,10 +333,16 @@ impl World {
     pub(super) fn draw_request_spec(&mut self, client: ClientId, key: u64) -> RequestSpec {
         let spec = &state!(self).group(client).spec;
         let source = &self.setup.sources[usize::from(client.source)];
-        let work =
-            spec.service.as_ref().map_or(Duration::ZERO, |service| service.sample(&mut DrawPurpose::Work.rng(key, 1)));
-        let task_key = spec.keys.as_ref().map(|keys| TaskKey::Numbered(keys.sample(&mut DrawPurpose::Key.rng(key, 0))));
-        let attributes = TaskAttributes { key: task_key.unwrap_or(source.attributes.key), ..source.attributes };
+        let work = spec
+            .service
+            .as_ref()
+            .map_or(Duration::ZERO, |service| service.sample(&mut DrawPurpose::Work.rng(key, 1)));
+        let task_key = spec
+            .keys
+            .as_ref()
+            .map(|keys| TaskKey::Numbered(keys.sample(&mut DrawPurpose::Key.rng(key, 0))));
+        let attributes =
+            TaskAttributes { key: task_key.unwrap_or(source.attributes.key), ..source.attributes };
         RequestSpec {
             client,
             key,

@@ -74,7 +74,12 @@ impl Server {
 impl World {
     /// Keeps a task that has finished its own work on its processors, if it must hold them during its calls. Returns whether it does.
     #[inline(never)]
-    pub(in crate::world) fn hold_for_calls(&mut self, id: ServerId, index: usize, sink: &mut AnySink<'_>) -> bool {
+    pub(in crate::world) fn hold_for_calls(
+        &mut self,
+        id: ServerId,
+        index: usize,
+        sink: &mut AnySink<'_>,
+    ) -> bool {
         let server = &self.workers[id];
         let state = state!(self);
         let Running { item, start_event, .. } = server.running[index];
@@ -105,14 +110,21 @@ impl World {
 
     /// Sets the completion timer of `task` again, if it is still waiting on a worker.
     fn wake_holder(&mut self, task: TaskId) {
-        let Some(node) = state!(self).attempts.get_mut(task).and_then(|attempt| attempt.calls.holder.take()) else {
+        let Some(node) =
+            state!(self).attempts.get_mut(task).and_then(|attempt| attempt.calls.holder.take())
+        else {
             return;
         };
         let find = |server: &Server| {
-            server.running.iter().position(|running| running.item.task == task && running.awaits_calls())
+            server
+                .running
+                .iter()
+                .position(|running| running.item.task == task && running.awaits_calls())
         };
         // A server that is frozen sets all of its timers when it resumes.
-        if let Some((id, index)) = self.find_in_servers(node, find).filter(|(id, _)| !self.workers[*id].is_suspended) {
+        if let Some((id, index)) =
+            self.find_in_servers(node, find).filter(|(id, _)| !self.workers[*id].is_suspended)
+        {
             self.arm_run_timer(id, index);
         }
     }
@@ -132,7 +144,8 @@ impl World {
         // A guard may refuse a call at once, so all are counted before the first begins.
         let count = calls.len() as u16;
         let first = state.next_request;
-        let progress = CallProgress { stages: stage + 1, count, first, pending: count, ..attempt.calls };
+        let progress =
+            CallProgress { stages: stage + 1, count, first, pending: count, ..attempt.calls };
         state.attempts.modify(task, |attempt| attempt.calls = progress);
         for (callee, key) in calls {
             let client = state!(self).next_client(callee);
@@ -157,15 +170,24 @@ impl World {
         attempt.calls.has_failed |= work.is_none();
         attempt.calls.pending -= 1;
         if attempt.calls.pending == 0 {
-            attempt.failure = attempt.failure.or(attempt.calls.has_failed.then_some(Failure::Downstream));
+            attempt.failure =
+                attempt.failure.or(attempt.calls.has_failed.then_some(Failure::Downstream));
             self.continue_attempt(task, cause, sink);
         }
     }
 
     /// Continues an attempt unless calls are pending: wakes the task on its worker, or lets the gateway begin the next stage or reply.
-    pub(super) fn continue_attempt(&mut self, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    pub(super) fn continue_attempt(
+        &mut self,
+        task: TaskId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
         let state = state!(self);
-        let Some(&attempt) = state.attempts.get(task).filter(|attempt| attempt.calls.pending == 0) else { return };
+        let Some(&attempt) = state.attempts.get(task).filter(|attempt| attempt.calls.pending == 0)
+        else {
+            return;
+        };
         let has_next_stage = state.has_next_stage(&attempt);
         if attempt.calls.holder.is_some() {
             self.wake_holder(task);
@@ -177,7 +199,13 @@ impl World {
                 self.set_timer_at(self.now, Timer::CallNextLayer(task));
             }
             AttemptStage::Replied => {
-                self.send(Site::Gateway, Site::Client(attempt.class), MessageBody::Reply { task }, cause, sink);
+                self.send(
+                    Site::Gateway,
+                    Site::Client(attempt.class),
+                    MessageBody::Reply { task },
+                    cause,
+                    sink,
+                );
             }
         }
     }

@@ -52,7 +52,11 @@ impl Default for ClientTally {
             useful: Duration::ZERO,
             latencies: ClassStats::default(),
             unanswered: 0,
-            failures: Failure::ALL.map(|(reason, _)| FailureCount { reason, requests: 0, last: None }),
+            failures: Failure::ALL.map(|(reason, _)| FailureCount {
+                reason,
+                requests: 0,
+                last: None,
+            }),
             trend: TrendBuilder::new(4, Duration::from_millis(500), |a, b| a + b),
             outages: Outages::default(),
         }
@@ -127,7 +131,11 @@ impl World {
         let ended = successes + tally.unanswered;
         let counted = ended + self.count_unserved(state, ended, &newly_stalled);
         // Clients that have hung since the warm-up have begun no request that could be counted.
-        let success = if counted == 0 && outages.stalled > 0 { 0.0 } else { 1.0 - ratio(counted - successes, counted) };
+        let success = if counted == 0 && outages.stalled > 0 {
+            0.0
+        } else {
+            1.0 - ratio(counted - successes, counted)
+        };
         let layer = |&ClientGroup { metrics, .. }: &ClientGroup| LayerFigures {
             amplification: ratio(metrics.attempts, metrics.requests),
             ..metrics
@@ -150,9 +158,19 @@ impl World {
             calm: self.now.since(outages.healthy_since).as_secs_f64(),
             failures: tally.failures.into_iter().filter(|count| count.requests > 0).collect(),
             layers: state.client_groups.iter().map(layer).collect(),
-            each: state.client_groups.iter().flat_map(|group| group.clients.iter().take(SHOWN)).map(client).collect(),
+            each: state
+                .client_groups
+                .iter()
+                .flat_map(|group| group.clients.iter().take(SHOWN))
+                .map(client)
+                .collect(),
             trend: tally.trend.until(self.now),
-            abandoned: state.attempts.iter().filter(|(_, attempt)| !attempt.awaited).map(|(task, _)| task).collect(),
+            abandoned: state
+                .attempts
+                .iter()
+                .filter(|(_, attempt)| !attempt.awaited)
+                .map(|(task, _)| task)
+                .collect(),
         }
     }
 }

@@ -70,11 +70,14 @@ impl Detection {
 impl World {
     /// Replaces the failure detector with the one in the active policies. The metrics keep accumulating.
     pub(super) fn install_detector(&mut self) {
-        let Some(detector) = self.active_policies.policies.detector.as_ref().map(|policy| *policy.build()) else {
+        let Some(detector) =
+            self.active_policies.policies.detector.as_ref().map(|policy| *policy.build())
+        else {
             return;
         };
         let period = detector.period;
-        self.active_policies.heartbeat = matches!(detector.method, Method::Heartbeats(_)).then_some(period);
+        self.active_policies.heartbeat =
+            matches!(detector.method, Method::Heartbeats(_)).then_some(period);
         let timer = self.set_timer_at(self.now + Duration(period.0 / 2), Timer::Detect);
         let detection = state!(self).detection.get_or_insert_with(|| Detection {
             detector: detector.clone(),
@@ -102,8 +105,11 @@ impl World {
         }
         for control in (0..self.control_nodes.len() as u8).map(ReplicaId) {
             self.unwatch_all(control);
-            for node in (0..self.control_nodes[control.index()].dispatcher.liveness.len() as u16).map(NodeId) {
-                let member = &mut self.control_nodes[control.index()].dispatcher.liveness[node.index()];
+            for node in (0..self.control_nodes[control.index()].dispatcher.liveness.len() as u16)
+                .map(NodeId)
+            {
+                let member =
+                    &mut self.control_nodes[control.index()].dispatcher.liveness[node.index()];
                 member.monitor = None;
                 member.last_heard = self.now;
                 self.watch_node(control, node);
@@ -124,7 +130,12 @@ impl World {
     }
 
     /// Calls `read` with the heartbeat monitor of `node`. Before the first heartbeat, it uses a new monitor that starts when the worker was last heard from.
-    fn with_monitor<T>(&self, control: ReplicaId, node: NodeId, read: impl Fn(&dyn Monitor) -> T) -> Option<T> {
+    fn with_monitor<T>(
+        &self,
+        control: ReplicaId,
+        node: NodeId,
+        read: impl Fn(&dyn Monitor) -> T,
+    ) -> Option<T> {
         let member = self.control_nodes[control.index()].dispatcher.liveness.get(node.index())?;
         member.monitor.as_deref().map(&read).or_else(|| {
             let mut fresh = self.fresh_monitor()?;
@@ -135,17 +146,28 @@ impl World {
 
     /// Returns the time at which a heartbeat-based detector declares `node` down.
     #[inline(never)]
-    pub(in crate::world) fn monitor_deadline(&self, control: ReplicaId, node: NodeId) -> Option<Time> {
+    pub(in crate::world) fn monitor_deadline(
+        &self,
+        control: ReplicaId,
+        node: NodeId,
+    ) -> Option<Time> {
         self.with_monitor(control, node, |monitor| Time(monitor.deadline().ceil() as u64))
     }
 
     /// Passes a heartbeat sent at `sent` to the monitor of `node`. `None` means that the worker was started, and resets the monitor. Returns whether the worker now counts as alive.
     #[inline(never)]
-    pub(in crate::world) fn feed_monitor(&mut self, control: ReplicaId, node: NodeId, sent: Option<Time>) -> bool {
+    pub(in crate::world) fn feed_monitor(
+        &mut self,
+        control: ReplicaId,
+        node: NodeId,
+        sent: Option<Time>,
+    ) -> bool {
         let (now, Some(fresh)) = (self.now, self.fresh_monitor()) else { return false };
         self.plot_suspicion(control, node);
         self.record_silence(control, node);
-        let Some(member) = self.control_nodes[control.index()].dispatcher.liveness.get_mut(node.index()) else {
+        let Some(member) =
+            self.control_nodes[control.index()].dispatcher.liveness.get_mut(node.index())
+        else {
             return false;
         };
         member.last_heard = now;
@@ -168,7 +190,8 @@ impl World {
 
     fn plot_suspicion(&mut self, control: ReplicaId, node: NodeId) {
         if node.index() < PLOTTED_MAX
-            && let Some(suspicion) = self.with_monitor(control, node, |monitor| monitor.suspicion(self.now))
+            && let Some(suspicion) =
+                self.with_monitor(control, node, |monitor| monitor.suspicion(self.now))
             && let Some(detection) = &mut state!(self).detection
         {
             detection.add_suspicion_point(node, self.now, suspicion);
@@ -177,11 +200,13 @@ impl World {
 
     /// Returns the suspicion curve of `node` since its last heartbeat. Samples are densest around the deadline, where the φ accrual curve is steep.
     pub(super) fn silence(&self, control: ReplicaId, node: NodeId) -> Option<Silence> {
-        let from = self.control_nodes[control.index()].dispatcher.liveness.get(node.index())?.last_heard;
+        let from =
+            self.control_nodes[control.index()].dispatcher.liveness.get(node.index())?.last_heard;
         self.with_monitor(control, node, |monitor| {
             let span = Time(monitor.deadline().ceil() as u64).min(self.now).since(from).0 as f64;
             let fractions = [0.0, 0.4, 0.6, 0.75, 0.85, 0.93, 1.0, 1.04, 1.25, f64::MAX];
-            let sample_times = fractions.map(|fraction| (from + Duration((span * fraction) as u64)).min(self.now));
+            let sample_times =
+                fractions.map(|fraction| (from + Duration((span * fraction) as u64)).min(self.now));
             sample_times.map(|at| (at, monitor.suspicion(at) as f32))
         })
     }
@@ -200,10 +225,12 @@ impl World {
     }
 
     pub(super) fn on_half_period(&mut self, sink: &mut AnySink<'_>) {
-        let nodes =
-            self.workers.iter().filter(|worker| worker.is_healthy()).count() as u64 + u64::from(self.has_peers());
-        let Some(half_period) =
-            state!(self).detection.as_ref().map(|detection| Duration(detection.detector.period.0 / 2))
+        let nodes = self.workers.iter().filter(|worker| worker.is_healthy()).count() as u64
+            + u64::from(self.has_peers());
+        let Some(half_period) = state!(self)
+            .detection
+            .as_ref()
+            .map(|detection| Duration(detection.detector.period.0 / 2))
         else {
             return;
         };

@@ -42,11 +42,10 @@ impl super::Resilience {
     /// Returns the canary balancer and its index in the policy table, if it is the one to place `task`.
     #[inline(never)]
     pub fn canary_for(&mut self, task: TaskId, seed: u64) -> Option<(&mut Balancers, usize)> {
-        let trial = self
-            .healing
-            .canary
-            .as_mut()
-            .filter(|trial| Rng::at(seed, [task.0.into(), 0]).below(100) < trial.percent.into())?;
+        let trial =
+            self.healing.canary.as_mut().filter(|trial| {
+                Rng::at(seed, [task.0.into(), 0]).below(100) < trial.percent.into()
+            })?;
         self.task_flags.entry(task).or_default().canary = true;
         let index = trial.balancer.policy.index();
         Some((&mut trial.balancer, index))
@@ -77,7 +76,12 @@ impl World {
         }
     }
 
-    pub(super) fn signal_healers(&mut self, signal: Signal, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    pub(super) fn signal_healers(
+        &mut self,
+        signal: Signal,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
         if state!(self).healing.rules.is_empty() {
             return;
         }
@@ -85,7 +89,13 @@ impl World {
         let mut loads = Vec::new();
         if signal == Signal::Due {
             state!(self).healing.timer = None;
-            loads.extend(self.dispatcher().nodes.iter().filter(|node| node.up).map(|node| (node.id, node.active)));
+            loads.extend(
+                self.dispatcher()
+                    .nodes
+                    .iter()
+                    .filter(|node| node.up)
+                    .map(|node| (node.id, node.active)),
+            );
         }
         let nodes = self.workers.iter().filter(|worker| !worker.removed).count();
         for index in 0..state!(self).healing.rules.len() {
@@ -96,7 +106,8 @@ impl World {
             }
             for remedy in cx.remedies {
                 let site = self.serving_control().map_or(Site::Gateway, Site::Control);
-                let event_seq = self.emit_incident(sink, site, cause, Incident::Healed { heal, remedy });
+                let event_seq =
+                    self.emit_incident(sink, site, cause, Incident::Healed { heal, remedy });
                 self.start_remedy(remedy, event_seq);
             }
         }
@@ -104,8 +115,15 @@ impl World {
     }
 
     /// Signals the outcome of `task` to the healing rules, if the task has a worker.
-    pub(super) fn signal_answer(&mut self, task: TaskId, ok: bool, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let Some((node, took)) = self.ledger().get(task).and_then(|record| record.node).zip(self.response_time(task))
+    pub(super) fn signal_answer(
+        &mut self,
+        task: TaskId,
+        ok: bool,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let Some((node, took)) =
+            self.ledger().get(task).and_then(|record| record.node).zip(self.response_time(task))
         else {
             return;
         };
@@ -118,7 +136,12 @@ impl World {
         self.signal_healers(Signal::Answer { node, ok, took, canary }, cause, sink);
     }
 
-    pub(super) fn on_task_lost(&mut self, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    pub(super) fn on_task_lost(
+        &mut self,
+        task: TaskId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
         if self.tasks.get(task).is_some_and(|task| task.first_run.is_some())
             && let Some(flags) = self.flags_mut(task)
         {
@@ -132,7 +155,8 @@ impl World {
     pub(super) fn try_canary(&mut self, policy: &BalancePolicy, sink: &mut AnySink<'_>) -> bool {
         let mut policy = policy.clone();
         crate::world::scripts::share_names(&mut policy, &self.setup.classes, &self.setup.tenants);
-        state!(self).healing.canary = Some(Canary { balancer: Balancers::new(&policy), percent: 0 });
+        state!(self).healing.canary =
+            Some(Canary { balancer: Balancers::new(&policy), percent: 0 });
         self.signal_healers(Signal::Change, None, sink);
         state!(self).healing.canary.take_if(|trial| trial.percent == 0).is_none()
     }
@@ -151,7 +175,9 @@ impl World {
                 metrics.rollbacks += 1;
                 *canary = None;
             }
-            Remedy::Trial { percent } => canary.iter_mut().for_each(|canary| canary.percent = percent),
+            Remedy::Trial { percent } => {
+                canary.iter_mut().for_each(|canary| canary.percent = percent)
+            }
             Remedy::Eject { node, .. } => {
                 metrics.ejections += 1;
                 ejected.push(node);
@@ -164,17 +190,26 @@ impl World {
             }
             Remedy::Quarantine { task, .. } => {
                 metrics.quarantines += 1;
-                self.flags_mut(task).into_iter().for_each(|flags| flags.dropped = Some((Failure::Quarantined, cause)));
+                self.flags_mut(task)
+                    .into_iter()
+                    .for_each(|flags| flags.dropped = Some((Failure::Quarantined, cause)));
             }
             Remedy::Migrate { .. } | Remedy::Uncordon { .. } => {}
         }
         self.defer(Duration::ZERO, Action::Remedy(remedy), cause);
     }
 
-    pub(super) fn apply_remedy(&mut self, remedy: Remedy, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    pub(super) fn apply_remedy(
+        &mut self,
+        remedy: Remedy,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
         let name = |node| self.node_name(node);
         let inputs = match remedy {
-            Remedy::Restart { node, .. } => vec![Input::Crash(name(node)), Input::Restart(name(node))],
+            Remedy::Restart { node, .. } => {
+                vec![Input::Crash(name(node)), Input::Restart(name(node))]
+            }
             Remedy::Replace { node } => return self.replace(node, cause, sink),
             Remedy::Drain { node } => vec![Input::Drain(name(node))],
             Remedy::Uncordon { node } => vec![Input::Uncordon(name(node))],
@@ -194,10 +229,19 @@ impl World {
     }
 
     /// Recalls the newest `max_tasks` tasks of `node`, so that they are dispatched to other workers.
-    fn migrate(&mut self, node: NodeId, max_tasks: usize, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    fn migrate(
+        &mut self,
+        node: NodeId,
+        max_tasks: usize,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
         let Some(ReplicaId(control)) = self.serving_control() else { return };
-        let held: Vec<_> =
-            self.control_nodes[usize::from(control)].ledger.assigned_to(node).map(|(task, _)| task).collect();
+        let held: Vec<_> = self.control_nodes[usize::from(control)]
+            .ledger
+            .assigned_to(node)
+            .map(|(task, _)| task)
+            .collect();
         for &task in &held[held.len().saturating_sub(max_tasks)..] {
             self.flags_mut(task).into_iter().for_each(|flags| flags.avoids = Some(node));
             state!(self).healing.metrics.get_or_insert_default().migrations += 1;
@@ -211,7 +255,11 @@ impl World {
         let add = Input::AddNode(self.replacement_spec(node));
         self.on_input(&add, cause, sink);
         if self.workers.len() > new_node.index() {
-            for group in state!(self).client_groups.iter_mut().filter(|group| group.spec.nodes.contains(&node)) {
+            for group in state!(self)
+                .client_groups
+                .iter_mut()
+                .filter(|group| group.spec.nodes.contains(&node))
+            {
                 std::sync::Arc::make_mut(&mut group.spec).nodes.push(new_node);
             }
             self.on_input(&Input::RemoveNode(self.node_name(node)), cause, sink);
@@ -232,7 +280,8 @@ impl World {
             speed: f64::from(worker.nominal_speed.0) / 1_000.0,
             weight: worker.weight,
             price: Some(worker.price),
-            region: Some(self.setup.regions[worker.region.index()].clone()).filter(|name| !name.is_empty()),
+            region: Some(self.setup.regions[worker.region.index()].clone())
+                .filter(|name| !name.is_empty()),
             taints: worker.attributes.taints.clone(),
             containers: worker.attributes.containers_max,
             extended: worker.attributes.extended_resources.clone(),

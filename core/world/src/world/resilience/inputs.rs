@@ -37,7 +37,9 @@ impl World {
         let mut nodes = errors.nodes.clone();
         nodes.retain(|name, _| self.node_by_name(name).is_ok());
         for (selector, &rate) in &errors.nodes {
-            for name in self.selected_workers(selector).filter(|name| !errors.nodes.contains_key(name)) {
+            for name in
+                self.selected_workers(selector).filter(|name| !errors.nodes.contains_key(name))
+            {
                 let highest = nodes.entry(name).or_insert(rate);
                 *highest = highest.max(rate);
             }
@@ -53,15 +55,22 @@ impl World {
             has_graph: self.setup.graph.is_some(),
             is_redundant: self.resilience.as_ref().is_some_and(|state| state.units.is_some()),
             workers: self.workers.len(),
-            is_worker: &|name| self.node_by_name(name).is_ok() || self.selected_workers(name).next().is_some(),
+            is_worker: &|name| {
+                self.node_by_name(name).is_ok() || self.selected_workers(name).next().is_some()
+            },
         };
         context.check_input(input).map_err(|problem| problem.to_string())?;
         match input {
-            Input::Stall(TimedCondition { node, .. }) => self.check_input(&Input::Pause(node.clone())),
-            Input::Warn(TimedCondition { node, .. }) => self.check_input(&Input::Crash(node.clone())),
-            Input::Cancel(class) => {
-                self.class_by_name(class).map(drop).ok_or_else(|| format!("there is no class {class:?}"))
+            Input::Stall(TimedCondition { node, .. }) => {
+                self.check_input(&Input::Pause(node.clone()))
             }
+            Input::Warn(TimedCondition { node, .. }) => {
+                self.check_input(&Input::Crash(node.clone()))
+            }
+            Input::Cancel(class) => self
+                .class_by_name(class)
+                .map(drop)
+                .ok_or_else(|| format!("there is no class {class:?}")),
             Input::SetErrors(_) => Ok(()),
             _ if self.active_policies.policies.is_changed_by(input) => Ok(()),
             _ => Err("this policy is in force already".to_owned()),
@@ -98,7 +107,11 @@ impl World {
             Input::Cancel(class) => {
                 let class = self.class_by_name(class);
                 // Cancel the newest first. Otherwise cancelling an older request would let one that waits at a guard be sent.
-                let open = state!(self).requests.iter().rev().filter(|(_, request)| Some(request.spec.class) == class);
+                let open = state!(self)
+                    .requests
+                    .iter()
+                    .rev()
+                    .filter(|(_, request)| Some(request.spec.class) == class);
                 for request in open.map(|(id, _)| id).collect::<Vec<_>>() {
                     self.give_up(request, Failure::Cancelled, sink);
                 }

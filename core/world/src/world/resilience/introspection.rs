@@ -60,8 +60,11 @@ impl<'a> Clients<'a> {
 
     /// Returns the number of requests that are between a failed attempt and the next.
     pub fn backing_off(self) -> usize {
-        let requests =
-            self.state.requests.values().filter(|request| usize::from(request.spec.client.source) == self.source);
+        let requests = self
+            .state
+            .requests
+            .values()
+            .filter(|request| usize::from(request.spec.client.source) == self.source);
         requests.filter(|request| request.attempts > 0 && request.live_attempts.is_empty()).count()
     }
 
@@ -76,8 +79,12 @@ impl<'a> Clients<'a> {
     pub fn admission(self, index: usize) -> Option<[f64; 2]> {
         let world = self.world;
         let priority = self.world.setup.sources.get(self.source)?.attributes.priority;
-        let arrival =
-            Arrival { now: world.now, queue: world.backlog_of(self.class(), self.nodes()), priority, draw: 1.0 };
+        let arrival = Arrival {
+            now: world.now,
+            queue: world.backlog_of(self.class(), self.nodes()),
+            priority,
+            draw: 1.0,
+        };
         self.state.admission_rules.get(self.depth())?.get(index)?.1.level(&arrival)
     }
 }
@@ -86,33 +93,53 @@ impl<'a> Clients<'a> {
 impl World {
     /// Returns the clients of each source, if the run has clients that wait for answers.
     pub fn clients(&self) -> impl Iterator<Item = Clients<'_>> {
-        let groups =
-            self.resilience.iter().flat_map(|state| state.client_groups.iter().map(move |group| (state, group)));
-        groups.enumerate().map(|(source, (state, group))| Clients { world: self, state, group, source })
+        let groups = self
+            .resilience
+            .iter()
+            .flat_map(|state| state.client_groups.iter().map(move |group| (state, group)));
+        groups.enumerate().map(|(source, (state, group))| Clients {
+            world: self,
+            state,
+            group,
+            source,
+        })
     }
 
     /// Returns the admitted attempts that wait for a worker, oldest first, as `(task, class, attempt number)`.
     pub fn waiting_attempts(&self) -> impl Iterator<Item = (TaskId, ClassId, u32)> {
         let is_waiting = |task| {
-            self.ledger().get(task).is_some() && self.tasks.get(task).is_some_and(|task| task.running_count == 0)
+            self.ledger().get(task).is_some()
+                && self.tasks.get(task).is_some_and(|task| task.running_count == 0)
         };
         let attempts = self.resilience.iter().flat_map(|state| state.attempts.iter());
-        let waiting = attempts.filter(move |(task, attempt)| attempt.stage == AttemptStage::Open && is_waiting(*task));
+        let waiting = attempts.filter(move |(task, attempt)| {
+            attempt.stage == AttemptStage::Open && is_waiting(*task)
+        });
         waiting.map(|(task, attempt)| (task, attempt.class, attempt.number))
     }
 
     /// Returns the opinion that `observer` has of worker `subject` under a membership protocol. `None` as `observer` means the control plane.
     pub fn opinion(&self, observer: Option<NodeId>, subject: NodeId) -> Option<Opinion> {
-        let Method::Peers(protocol) = &self.resilience.as_ref()?.detection.as_ref()?.detector.method else {
+        let Method::Peers(protocol) =
+            &self.resilience.as_ref()?.detection.as_ref()?.detector.method
+        else {
             return None;
         };
-        Some(protocol.opinion(observer.map_or(OBSERVER, |node| node.index() + 1), subject.index() + 1, self.now))
+        Some(protocol.opinion(
+            observer.map_or(OBSERVER, |node| node.index() + 1),
+            subject.index() + 1,
+            self.now,
+        ))
     }
 
     /// Returns the leader's suspicion of `node` over each recent gap between heartbeats, scaled to 1 at the deadline. The last gap is still open. Earlier gaps are kept only for the first workers.
     pub fn silences(&self, node: NodeId) -> Vec<Silence> {
         let detection = self.resilience.as_ref().and_then(|state| state.detection.as_ref());
-        let past = detection.and_then(|detection| detection.silences.get(node.index())).into_iter().flatten().copied();
+        let past = detection
+            .and_then(|detection| detection.silences.get(node.index()))
+            .into_iter()
+            .flatten()
+            .copied();
         past.chain(self.serving_control().and_then(|control| self.silence(control, node))).collect()
     }
 

@@ -34,7 +34,8 @@ impl Outages {
 
     /// Closes `seconds` consecutive seconds that have the same outcome. Seconds that begin before `warm_up_end` do not add to the total.
     fn close(&mut self, seconds: u64, warm_up_end: Time) {
-        let was_down = self.current_second > 0 && self.healthy_since.0 == self.current_second * SECOND;
+        let was_down =
+            self.current_second > 0 && self.healthy_since.0 == self.current_second * SECOND;
         let outage_continues = was_down && self.stalled > 0 && self.answered == 0;
         let first_counted = self.current_second.max(warm_up_end.0.div_ceil(SECOND));
         self.current_second += seconds;
@@ -51,13 +52,16 @@ impl World {
     /// Closes the whole seconds up to `now`, and must be called before any state changes at `now`. Returns the end of the next second.
     #[inline(never)]
     pub(in crate::world) fn close_seconds(&mut self, now: Time) -> Time {
-        let Some(state) = self.resilience.as_deref().filter(|_| self.has_clients()) else { return Time::NEVER };
+        let Some(state) = self.resilience.as_deref().filter(|_| self.has_clients()) else {
+            return Time::NEVER;
+        };
         let (mut outages, stalled) = self.outages_until(state, now);
         let state = state!(self);
         for id in stalled {
             state.requests.modify(id, |request| request.is_stalled = true);
         }
-        outages.first_unmarked = unmarked_requests(state).next().map_or(state.next_request, |(id, _)| id.0);
+        outages.first_unmarked =
+            unmarked_requests(state).next().map_or(state.next_request, |(id, _)| id.0);
         state.tally.outages = outages;
         outages.end_of_current()
     }
@@ -70,16 +74,19 @@ impl World {
             return (outages, newly_stalled);
         }
         let survey = StallSurvey::new(self, state);
-        let requests = survey.may_be_stuck().then(|| unmarked_requests(state)).into_iter().flatten();
-        let mut stuck = requests.filter(|(_, request)| survey.is_stuck(request, Retries::Stuck)).peekable();
+        let requests =
+            survey.may_be_stuck().then(|| unmarked_requests(state)).into_iter().flatten();
+        let mut stuck =
+            requests.filter(|(_, request)| survey.is_stuck(request, Retries::Stuck)).peekable();
         // After 2 seconds every request is old enough to stall, so all remaining seconds have the same outcome.
         for _ in 0..(now.0 / SECOND - outages.current_second).min(2) {
-            while let Some((id, request)) =
-                stuck.next_if(|(_, request)| request.began + Duration::SECOND <= outages.end_of_current())
-            {
+            while let Some((id, request)) = stuck.next_if(|(_, request)| {
+                request.began + Duration::SECOND <= outages.end_of_current()
+            }) {
                 newly_stalled.push(id);
                 outages.stalled += 1;
-                outages.failed += u64::from(outages.answered == 0 || survey.is_stuck(request, Retries::Excused));
+                outages.failed +=
+                    u64::from(outages.answered == 0 || survey.is_stuck(request, Retries::Excused));
             }
             outages.close(1, self.setup.warm_up_end);
         }

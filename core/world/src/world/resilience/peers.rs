@@ -10,8 +10,12 @@ use std::collections::BTreeMap;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::{NodeId, ReplicaId, Seq};
 use switchyard_base::rng::Rng;
-use switchyard_policies::detect::{Context, Kind, Membership, Message, Method, OBSERVER, PEERS_MAX};
-use switchyard_trace::trace::{AnySink, DropReason, EventKind, Incident, MessageKind, ResilienceMessage, Site};
+use switchyard_policies::detect::{
+    Context, Kind, Membership, Message, Method, OBSERVER, PEERS_MAX,
+};
+use switchyard_trace::trace::{
+    AnySink, DropReason, EventKind, Incident, MessageKind, ResilienceMessage, Site,
+};
 
 /// The suspicion level below which a worker counts as just heard from.
 const NEGLIGIBLE_SUSPICION: f64 = 0.1;
@@ -61,10 +65,15 @@ impl World {
 
     /// Returns the mean time until a membership protocol readmits a live worker that it has declared down.
     pub(in crate::world) fn time_to_rejoin(&self) -> Duration {
-        let detector =
-            self.resilience.as_ref().and_then(|state| state.detection.as_ref()).map(|detection| &detection.detector);
+        let detector = self
+            .resilience
+            .as_ref()
+            .and_then(|state| state.detection.as_ref())
+            .map(|detection| &detection.detector);
         match detector.map(|detector| (&detector.method, detector.period)) {
-            Some((Method::Peers(protocol), period)) => Duration(period.0.saturating_mul(protocol.periods_to_rejoin())),
+            Some((Method::Peers(protocol), period)) => {
+                Duration(period.0.saturating_mul(protocol.periods_to_rejoin()))
+            }
             _ => Duration(0),
         }
     }
@@ -95,14 +104,26 @@ impl World {
         sink: &mut AnySink<'_>,
         step: &dyn Fn(&mut dyn Membership, &mut Context),
     ) {
-        let (members @ 2.., (site, true)) = (self.peer_count(), self.member_site(me)) else { return };
+        let (members @ 2.., (site, true)) = (self.peer_count(), self.member_site(me)) else {
+            return;
+        };
         let Some(detection) = &mut state!(self).detection else { return };
         let Method::Peers(protocol) = &mut detection.detector.method else { return };
         let rng = &mut detection.datagrams.rng;
-        let mut cx = Context { now: self.now, me, members, rng, sends: Vec::new(), suspects: None, refutes: None };
+        let mut cx = Context {
+            now: self.now,
+            me,
+            members,
+            rng,
+            sends: Vec::new(),
+            suspects: None,
+            refutes: None,
+        };
         step(&mut **protocol, &mut cx);
         let Context { sends, suspects, refutes, .. } = cx;
-        if let Some(node) = suspects.and_then(|member| member.checked_sub(1)).map(|index| NodeId(index as u16)) {
+        if let Some(node) =
+            suspects.and_then(|member| member.checked_sub(1)).map(|index| NodeId(index as u16))
+        {
             detection.count_suspicion(node, self.now);
             self.emit_incident(sink, site, cause, Incident::NodeSuspected { node });
         }
@@ -117,30 +138,54 @@ impl World {
         }
     }
 
-    fn send_datagram(&mut self, members: [usize; 2], message: Message, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    fn send_datagram(
+        &mut self,
+        members: [usize; 2],
+        message: Message,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
         let sites @ [from, to] = members.map(|member| self.member_site(member).0);
-        let region_latency = self.setup.region_latency(self.region_of(from, None), self.region_of(to, None));
+        let region_latency =
+            self.setup.region_latency(self.region_of(from, None), self.region_of(to, None));
         let Some(detection) = &mut state!(self).detection else { return };
         detection.messages += 1;
         let Datagrams { rng, next, .. } = &mut detection.datagrams;
-        let mut due = self.now + region_latency + self.network.sample_latency(rng).unwrap_or_default();
+        let mut due =
+            self.now + region_latency + self.network.sample_latency(rng).unwrap_or_default();
         let mut lost = self.network.draw_loss_with(rng);
         if let Some(impairment) = self.network.impairment(from, to) {
             due = due + Duration(rng.below(impairment.delay.0 + 1));
             lost |= rng.unit() < impairment.loss;
         }
         let number = std::mem::replace(next, next.wrapping_add(1));
-        let sent = self.emit(sink, from, cause, EventKind::MessageSent { to, due, what: kind(&message), task: None });
+        let sent = self.emit(
+            sink,
+            from,
+            cause,
+            EventKind::MessageSent { to, due, what: kind(&message), task: None },
+        );
         self.set_timer_at(due, Timer::Datagram(number));
         if let Some(detection) = &mut state!(self).detection {
-            detection.datagrams.in_flight.insert(number, Datagram { members, sites, message, lost, sent });
+            detection
+                .datagrams
+                .in_flight
+                .insert(number, Datagram { members, sites, message, lost, sent });
         }
     }
 
     pub(super) fn on_datagram(&mut self, number: u32, sink: &mut AnySink<'_>) {
-        let datagram =
-            state!(self).detection.as_mut().and_then(|detection| detection.datagrams.in_flight.remove(&number));
-        let Some(Datagram { members: [sender, receiver], sites: [from, to], message: body, lost, sent }) = datagram
+        let datagram = state!(self)
+            .detection
+            .as_mut()
+            .and_then(|detection| detection.datagrams.in_flight.remove(&number));
+        let Some(Datagram {
+            members: [sender, receiver],
+            sites: [from, to],
+            message: body,
+            lost,
+            sent,
+        }) = datagram
         else {
             return;
         };
@@ -153,10 +198,22 @@ impl World {
         } else if self.member_site(receiver) != (to, true) {
             DropReason::ReceiverDown
         } else {
-            let cause = self.emit(sink, to, sent, EventKind::MessageDelivered { message, what: message_kind });
-            return self.step_member(receiver, cause, sink, &|protocol, cx| protocol.on_message(cx, sender, &body));
+            let cause = self.emit(
+                sink,
+                to,
+                sent,
+                EventKind::MessageDelivered { message, what: message_kind },
+            );
+            return self.step_member(receiver, cause, sink, &|protocol, cx| {
+                protocol.on_message(cx, sender, &body)
+            });
         };
-        self.emit(sink, to, sent, EventKind::MessageDropped { message, what: message_kind, reason });
+        self.emit(
+            sink,
+            to,
+            sent,
+            EventKind::MessageDropped { message, what: message_kind, reason },
+        );
     }
 
     /// Proposes `NodeDown` or `NodeUp` for each worker on which the observer and the ledger disagree.
@@ -166,7 +223,9 @@ impl World {
             let Method::Peers(protocol) = &detection.detector.method else { return };
             let suspicion = protocol.suspicion(node.index() + 1, self.now);
             detection.add_suspicion_point(node, self.now, suspicion);
-            let Some(member) = self.control_nodes[control.index()].dispatcher.liveness.get_mut(node.index()) else {
+            let Some(member) =
+                self.control_nodes[control.index()].dispatcher.liveness.get_mut(node.index())
+            else {
                 return;
             };
             // The `silence` reported in `NodeDown` counts from the last check that found the worker unsuspected.
@@ -175,9 +234,13 @@ impl World {
             }
             let command = match (suspicion >= 1.0, member.suspected) {
                 _ if member.removed => continue,
-                (true, false) => Command::NodeDown { node, silence: self.now.since(member.last_heard) },
+                (true, false) => {
+                    Command::NodeDown { node, silence: self.now.since(member.last_heard) }
+                }
                 // A new table starts with every member alive, which must not revive a worker that is actually down.
-                (false, true) if self.workers[node.index()].is_healthy() => Command::NodeUp { node },
+                (false, true) if self.workers[node.index()].is_healthy() => {
+                    Command::NodeUp { node }
+                }
                 _ => continue,
             };
             self.propose(control, command, ProposalContext::caused_by(cause), sink);

@@ -83,7 +83,10 @@ pub(super) struct Domain {
 impl RedundantUnits {
     /// Returns the units that are not serving.
     pub fn idle(&self) -> impl Iterator<Item = NodeId> {
-        (0..).zip(&self.all).filter(|(_, unit)| unit.role != Role::Serving).map(|(node, _)| NodeId(node))
+        (0..)
+            .zip(&self.all)
+            .filter(|(_, unit)| unit.role != Role::Serving)
+            .map(|(node, _)| NodeId(node))
     }
 }
 
@@ -109,7 +112,10 @@ impl World {
             _ if unit.repair_time.is_some() => UnitState::InRepair,
             _ => UnitState::Down,
         };
-        let zone = ZONE_LABELS.iter().chain(&[REGION]).find_map(|label| worker.attributes.labels.get(*label));
+        let zone = ZONE_LABELS
+            .iter()
+            .chain(&[REGION])
+            .find_map(|label| worker.attributes.labels.get(*label));
         Some((state, zone.map(String::as_str)))
     }
 
@@ -118,14 +124,29 @@ impl World {
     }
 
     pub(super) fn init_units(&mut self, spec: Redundancy) {
-        let spare = self.active_policies.policies.standby.as_ref().map(|policy| *policy.build()).unwrap_or_default();
-        let stream = |prefix, index: usize| Rng::stream(self.setup.seed, &format!("{prefix}/{index}"));
-        let role = |index| if spare.serves || index < spec.needed as usize { Role::Serving } else { Role::Idle };
+        let spare = self
+            .active_policies
+            .policies
+            .standby
+            .as_ref()
+            .map(|policy| *policy.build())
+            .unwrap_or_default();
+        let stream =
+            |prefix, index: usize| Rng::stream(self.setup.seed, &format!("{prefix}/{index}"));
+        let role = |index| {
+            if spare.serves || index < spec.needed as usize { Role::Serving } else { Role::Idle }
+        };
         let mut all: Vec<_> = (0..self.workers.len())
             .map(|index| Unit { role: role(index), repair_time: None, rng: stream("unit", index) })
             .collect();
-        let domain = |(index, (mttf, units))| Domain { units, mttf, down: false, rng: stream("domain", index) };
-        let mut domains: Vec<_> = self.failure_domains(&spec).into_iter().enumerate().map(domain).collect();
+        let domain = |(index, (mttf, units))| Domain {
+            units,
+            mttf,
+            down: false,
+            rng: stream("domain", index),
+        };
+        let mut domains: Vec<_> =
+            self.failure_domains(&spec).into_iter().enumerate().map(domain).collect();
         for (index, unit) in (0..).zip(&mut all) {
             self.set_timer_at(
                 self.now + exponential(&mut unit.rng, spec.mttf.0 as f64),
@@ -133,7 +154,10 @@ impl World {
             );
         }
         for (index, domain) in (0..).zip(&mut domains) {
-            self.set_timer_at(self.now + exponential(&mut domain.rng, domain.mttf), Timer::FailureDomain(index));
+            self.set_timer_at(
+                self.now + exponential(&mut domain.rng, domain.mttf),
+                Timer::FailureDomain(index),
+            );
         }
         state!(self).units = Some(RedundantUnits {
             spec,
@@ -173,11 +197,13 @@ impl World {
 
     pub(super) fn on_failure_timer(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
         let RedundantUnits { spec, spare, all, unrepaired, busy_crews, .. } = self.units();
-        let is_quiescent =
-            !spec.fails_while_down && unrepaired.len() + (*busy_crews + spec.needed) as usize > all.len();
+        let is_quiescent = !spec.fails_while_down
+            && unrepaired.len() + (*busy_crews + spec.needed) as usize > all.len();
         let unit = &mut all[node.index()];
-        let [next_delay, repair] = [spec.mttf, spec.repair].map(|mean| exponential(&mut unit.rng, mean.0 as f64));
-        let failure_probability = (1.0 - spec.common_cause) * if unit.role == Role::Idle { spare.wear } else { 1.0 };
+        let [next_delay, repair] =
+            [spec.mttf, spec.repair].map(|mean| exponential(&mut unit.rng, mean.0 as f64));
+        let failure_probability =
+            (1.0 - spec.common_cause) * if unit.role == Role::Idle { spare.wear } else { 1.0 };
         if unit.rng.unit() < failure_probability && unit.repair_time.is_none() && !is_quiescent {
             unit.repair_time = Some(repair);
             unrepaired.push_back(node);
@@ -210,12 +236,15 @@ impl World {
         let units = self.units();
         let domain = &mut units.domains[usize::from(index)];
         domain.down = !domain.down;
-        let next_delay =
-            exponential(&mut domain.rng, if domain.down { units.spec.repair.0 as f64 } else { domain.mttf });
+        let next_delay = exponential(
+            &mut domain.rng,
+            if domain.down { units.spec.repair.0 as f64 } else { domain.mttf },
+        );
         let nodes = domain.units.clone();
         let down = domain.down;
         let incident = Incident::CommonFailure { units: nodes.len() as u32 };
-        let cause = if down { self.emit_incident(sink, Site::Gateway, None, incident) } else { None };
+        let cause =
+            if down { self.emit_incident(sink, Site::Gateway, None, incident) } else { None };
         nodes.into_iter().for_each(|node| self.crash_or_restart_unit(node, cause, sink));
         self.set_timer_at(self.now + next_delay, Timer::FailureDomain(index));
     }
@@ -225,32 +254,43 @@ impl World {
         let units = self.units();
         let down = units.all[node.index()].repair_time.is_some()
             || units.domains.iter().any(|domain| domain.down && domain.units.contains(&node));
-        self.on_input(&if down { Input::Crash } else { Input::Restart }(self.node_name(node)), cause, sink);
+        self.on_input(
+            &if down { Input::Crash } else { Input::Restart }(self.node_name(node)),
+            cause,
+            sink,
+        );
     }
 
     /// Takes failed units out of service and lets spares take over. Then notes whether the service is up.
     pub(super) fn assign_units(&mut self, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let (now, Some(units)) = (self.now, &mut state!(self).units) else { return };
         let spare = units.spare;
-        let mut units_needed = if spare.serves { units.all.len() } else { units.spec.needed as usize };
-        for (unit, worker) in units.all.iter_mut().zip(&self.workers).filter(|(unit, _)| unit.role != Role::Idle) {
+        let mut units_needed =
+            if spare.serves { units.all.len() } else { units.spec.needed as usize };
+        for (unit, worker) in
+            units.all.iter_mut().zip(&self.workers).filter(|(unit, _)| unit.role != Role::Idle)
+        {
             if worker.is_healthy() && units_needed > 0 {
                 units_needed -= 1;
-            } else if let Role::TakingOver(timer, _) = std::mem::replace(&mut unit.role, Role::Idle) {
+            } else if let Role::TakingOver(timer, _) = std::mem::replace(&mut unit.role, Role::Idle)
+            {
                 self.event_queue.cancel(timer);
             } else {
                 units.last_failure = now;
             }
         }
         let lost_writes = spare.data_loss(units.last_failure);
-        let is_spare =
-            |node: &NodeId| units.all[node.index()].role == Role::Idle && self.workers[node.index()].is_healthy();
+        let is_spare = |node: &NodeId| {
+            units.all[node.index()].role == Role::Idle && self.workers[node.index()].is_healthy()
+        };
         for node in units.idle().filter(is_spare).take(units_needed).collect::<Vec<_>>() {
             if spare.takeover.is_zero() {
                 self.promote(node, lost_writes, cause, sink);
             } else {
-                self.units().all[node.index()].role =
-                    Role::TakingOver(self.set_timer_at(now + spare.takeover, Timer::Takeover(node)), lost_writes);
+                self.units().all[node.index()].role = Role::TakingOver(
+                    self.set_timer_at(now + spare.takeover, Timer::Takeover(node)),
+                    lost_writes,
+                );
             }
         }
         self.note_outage(cause, sink);
@@ -263,7 +303,13 @@ impl World {
         }
     }
 
-    fn promote(&mut self, node: NodeId, lost: Duration, cause: Option<Seq>, sink: &mut AnySink<'_>) -> Option<Seq> {
+    fn promote(
+        &mut self,
+        node: NodeId,
+        lost: Duration,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) -> Option<Seq> {
         self.readmit_worker(node);
         let units = self.units();
         units.all[node.index()].role = Role::Serving;

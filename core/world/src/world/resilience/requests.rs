@@ -117,7 +117,8 @@ impl World {
         state.next_request += 1;
         state.count_request(&spec, self.now);
         let time_limit = self.active_policies.policies.client.and_then(|client| client.deadline);
-        let deadline = time_limit.map_or(upstream_deadline, |time_limit| upstream_deadline.min(self.now + time_limit));
+        let deadline = time_limit
+            .map_or(upstream_deadline, |time_limit| upstream_deadline.min(self.now + time_limit));
         let request = Request {
             spec,
             began: self.now,
@@ -151,7 +152,9 @@ impl World {
     /// Sends the next attempt if the client's guards permit it. A request that is already waiting keeps its position.
     pub(super) fn try_attempt(&mut self, id: RequestId, sink: &mut AnySink<'_>) {
         let state = state!(self);
-        let Some(&Request { spec, attempts, cause, deadline, ref live_attempts, .. }) = state.requests.get(id) else {
+        let Some(&Request { spec, attempts, cause, deadline, ref live_attempts, .. }) =
+            state.requests.get(id)
+        else {
             return;
         };
         let hedged = !live_attempts.is_empty();
@@ -177,7 +180,11 @@ impl World {
                         cause,
                         Incident::RequestHeld { request: id, guard },
                     );
-                    self.set_request_timer(id, self.now + max_wait, Timer::GiveUp(id, Failure::ConcurrencyLimit));
+                    self.set_request_timer(
+                        id,
+                        self.now + max_wait,
+                        Timer::GiveUp(id, Failure::ConcurrencyLimit),
+                    );
                 }
             }
         }
@@ -205,14 +212,24 @@ impl World {
         }
         if self.network.is_dead(site, Site::Gateway) {
             let ended = Ended { sent: now, now, ok: false, in_flight: call.in_flight + 1 };
-            state!(self).caller(spec.client).guards.iter_mut().for_each(|guard| guard.1.on_ended(&ended));
+            state!(self)
+                .caller(spec.client)
+                .guards
+                .iter_mut()
+                .for_each(|guard| guard.1.on_ended(&ended));
             return self.on_attempt_failed(id, None, Failure::Unreachable, cause, sink);
         }
         let hedge_delay = retry.hedge.filter(|_| number < retry.attempts);
-        self.set_request_timer(id, hedge_delay.map_or(Time::NEVER, |delay| now + delay), Timer::Attempt(id));
+        self.set_request_timer(
+            id,
+            hedge_delay.map_or(Time::NEVER, |delay| now + delay),
+            Timer::Attempt(id),
+        );
         self.open_attempt(id, cause);
         let service = state!(self).group(spec.client).spec.service.as_ref().filter(|_| call.retry);
-        let work = service.map_or(spec.work, |service| service.sample(&mut DrawPurpose::Work.rng(spec.key, number)));
+        let work = service.map_or(spec.work, |service| {
+            service.sample(&mut DrawPurpose::Work.rng(spec.key, number))
+        });
         self.submit(spec.class, work, spec.attributes, spec.listed_position, cause, sink);
     }
 
@@ -223,17 +240,26 @@ impl World {
         let client = self.active_policies.policies.client.unwrap_or_default();
         let Some(request) = state.requests.get_mut(id) else { return };
         request.live_attempts.push(task);
-        let Request { spec: RequestSpec { client: client_id, class, key, .. }, attempts: number, deadline, .. } =
-            *request;
+        let Request {
+            spec: RequestSpec { client: client_id, class, key, .. },
+            attempts: number,
+            deadline,
+            ..
+        } = *request;
         let load = &mut state.caller(client_id).load;
         load.in_flight += 1;
         load.unanswered += 1;
         load.retrying += u32::from(number > 1);
-        let timeout =
-            state.group(client_id).spec.timeout.or(client.timeout).map_or(Time::NEVER, |timeout| self.now + timeout);
+        let timeout = state
+            .group(client_id)
+            .spec
+            .timeout
+            .or(client.timeout)
+            .map_or(Time::NEVER, |timeout| self.now + timeout);
         let patience = state.group(client_id).spec.patience.as_ref();
-        let patience = patience
-            .map_or(Time::NEVER, |sampler| self.now + sampler.sample(&mut DrawPurpose::Patience.rng(key, number)));
+        let patience = patience.map_or(Time::NEVER, |sampler| {
+            self.now + sampler.sample(&mut DrawPurpose::Patience.rng(key, number))
+        });
         let attempt = Attempt {
             request: id,
             client: client_id,
@@ -269,9 +295,12 @@ impl World {
         let caller = state.caller(attempt.client);
         for (_, guard) in &mut caller.guards {
             match ok {
-                Some(ok) => {
-                    guard.on_ended(&Ended { sent: attempt.sent, now: self.now, ok, in_flight: caller.load.in_flight })
-                }
+                Some(ok) => guard.on_ended(&Ended {
+                    sent: attempt.sent,
+                    now: self.now,
+                    ok,
+                    in_flight: caller.load.in_flight,
+                }),
                 None => guard.on_withdrawn(attempt.sent),
             }
         }
@@ -287,7 +316,13 @@ impl World {
             self.signal_answer(task, false, attempt.cause, sink);
         }
         if !late || self.active_policies.policies.client.is_some_and(|client| client.cancel) {
-            self.send(Site::Client(attempt.class), Site::Gateway, MessageBody::Cancel { task }, attempt.cause, sink);
+            self.send(
+                Site::Client(attempt.class),
+                Site::Gateway,
+                MessageBody::Cancel { task },
+                attempt.cause,
+                sink,
+            );
         }
         Some(attempt)
     }
@@ -297,7 +332,11 @@ impl World {
     }
 
     pub(super) fn on_patience_end(&mut self, task: TaskId, sink: &mut AnySink<'_>) {
-        if self.tasks.get(task).is_some_and(|task| task.first_run.is_none() && task.ended_at.is_none()) {
+        if self
+            .tasks
+            .get(task)
+            .is_some_and(|task| task.first_run.is_none() && task.ended_at.is_none())
+        {
             self.time_out(task, false, sink);
         }
     }
@@ -331,7 +370,12 @@ impl World {
         state.caller(client).load.unanswered -= 1;
         if (!awaited || failure.is_some()) && !work_done.is_zero() {
             state.tally.wasted += work_done;
-            self.emit_incident(sink, Site::Client(class), cause, Incident::WorkWasted { task, work: work_done });
+            self.emit_incident(
+                sink,
+                Site::Client(class),
+                cause,
+                Incident::WorkWasted { task, work: work_done },
+            );
         }
         match failure {
             _ if !awaited => {}
@@ -377,7 +421,9 @@ impl World {
                 state.count_retry(id);
                 self.set_request_timer(id, self.now + Duration(delay as u64), Timer::Attempt(id));
             }
-            None if request.live_attempts.is_empty() => self.end_request(id, Err((reason, None)), cause, sink),
+            None if request.live_attempts.is_empty() => {
+                self.end_request(id, Err((reason, None)), cause, sink)
+            }
             None => {}
         }
     }
@@ -404,7 +450,9 @@ impl World {
         self.event_queue.cancel(request.deadline_timer);
         let incident = match outcome {
             Ok((task, _)) => Incident::RequestAnswered { request: id, task, attempts, latency },
-            Err((reason, guard)) => Incident::RequestFailed { request: id, reason, attempts, guard },
+            Err((reason, guard)) => {
+                Incident::RequestFailed { request: id, reason, attempts, guard }
+            }
         };
         let cause = self.emit_incident(sink, Site::Client(spec.class), cause, incident);
         let outcome = outcome.map(|answer| answer.1).map_err(|refusal| refusal.0);
@@ -433,8 +481,11 @@ impl World {
     /// Tries a client's held requests again, oldest first, since capacity may have become free.
     fn wake_held_requests(&mut self, client_id: ClientId, sink: &mut AnySink<'_>) {
         let mut last_tried = None;
-        while let Some(&first) =
-            state!(self).caller(client_id).held_requests.first().filter(|first| last_tried != Some(**first))
+        while let Some(&first) = state!(self)
+            .caller(client_id)
+            .held_requests
+            .first()
+            .filter(|first| last_tried != Some(**first))
         {
             last_tried = Some(first);
             self.try_attempt(first, sink);

@@ -40,7 +40,8 @@ pub(super) struct TaskFlags {
 impl World {
     pub(super) fn install_admission(&mut self) {
         let state = state!(self);
-        let layers = state.client_groups.iter().map(|group| group.spec.depth + 1).max().unwrap_or(0);
+        let layers =
+            state.client_groups.iter().map(|group| group.spec.depth + 1).max().unwrap_or(0);
         state.admission_rules = vec![self.active_policies.policies.admit.build(); layers];
     }
 
@@ -62,7 +63,8 @@ impl World {
     /// Returns the number of unfinished attempts that their clients no longer wait for.
     pub(in crate::world) fn abandoned_count(&self) -> u64 {
         let attempts = self.resilience.iter().flat_map(|state| state.attempts.values());
-        attempts.filter(|attempt| !attempt.awaited && attempt.stage == AttemptStage::Open).count() as u64
+        attempts.filter(|attempt| !attempt.awaited && attempt.stage == AttemptStage::Open).count()
+            as u64
     }
 
     /// Returns whether `node` is ejected, a spare, or not among the workers of the task's source.
@@ -72,7 +74,9 @@ impl World {
     }
 
     pub(in crate::world) fn is_barred(&self, node: NodeId) -> bool {
-        self.resilience.as_ref().is_some_and(|state| state.barred_workers().any(|barred| barred == node))
+        self.resilience
+            .as_ref()
+            .is_some_and(|state| state.barred_workers().any(|barred| barred == node))
     }
 
     /// Marks `task` as dropped and returns the drop event. `admit` is the admission rule that decided it, if any. A task that is already dropped keeps its first reason.
@@ -88,17 +92,21 @@ impl World {
             return drop_seq;
         }
         let queue = self.backlog(task);
-        let drop_seq = self.emit_incident(sink, site, cause, Incident::TaskDropped { task, reason, admit, queue });
+        let drop_seq = self.emit_incident(
+            sink,
+            site,
+            cause,
+            Incident::TaskDropped { task, reason, admit, queue },
+        );
         self.flags_mut(task)?.dropped = Some((reason, drop_seq));
         drop_seq
     }
 
     /// Returns the workers that serve the task's source. An empty slice means all workers.
     pub(in crate::world) fn source_workers(&self, task: TaskId) -> &[NodeId] {
-        let group = self
-            .resilience
-            .as_ref()
-            .and_then(|state| state.client_groups.get(usize::from(state.attempts.get(task)?.client.source)));
+        let group = self.resilience.as_ref().and_then(|state| {
+            state.client_groups.get(usize::from(state.attempts.get(task)?.client.source))
+        });
         group.map_or(&[], |group| &group.spec.nodes)
     }
 
@@ -109,15 +117,18 @@ impl World {
 
     /// Returns the backlog that a task of `class` finds on `workers`. An empty slice means all workers.
     pub(super) fn backlog_of(&self, class: ClassId, workers: &[NodeId]) -> u32 {
-        let waiting =
-            |node: &NodeId| self.workers[node.index()].host_server.queue.len() + self.workers[node.index()].inbox.len();
+        let waiting = |node: &NodeId| {
+            self.workers[node.index()].host_server.queue.len()
+                + self.workers[node.index()].inbox.len()
+        };
         match workers {
             _ if self.endpoints_of(class).is_some() => self.waiting_requests(Some(class)),
             [] if self.flow.blocked() == 0 && !self.is_elastic() => self.tally().waiting as u32,
             [] => {
-                let in_io =
-                    self.workers.iter().flat_map(|worker| worker.blocked()).count() + self.dispatcher().blocked.len();
-                (self.tally().waiting as u32).saturating_sub(in_io as u32 + self.waiting_requests(None))
+                let in_io = self.workers.iter().flat_map(|worker| worker.blocked()).count()
+                    + self.dispatcher().blocked.len();
+                (self.tally().waiting as u32)
+                    .saturating_sub(in_io as u32 + self.waiting_requests(None))
             }
             nodes => nodes.iter().map(waiting).sum::<usize>() as u32,
         }
@@ -127,12 +138,17 @@ impl World {
     fn connect_failure(&self, task: TaskId) -> Option<Failure> {
         let source_workers = self.source_workers(task);
         let state = self.resilience.as_ref()?;
-        let all = (0..if source_workers.is_empty() { self.workers.len() as u16 } else { 0 }).map(NodeId);
-        let is_up = |node: &NodeId| self.workers[node.index()].is_reachable() && !self.ledger().node(*node).down;
+        let all =
+            (0..if source_workers.is_empty() { self.workers.len() as u16 } else { 0 }).map(NodeId);
+        let is_up = |node: &NodeId| {
+            self.workers[node.index()].is_reachable() && !self.ledger().node(*node).down
+        };
         let mut up = source_workers.iter().copied().chain(all).filter(is_up).peekable();
         match up.peek() {
             None => Some(Failure::Unreachable),
-            Some(_) => up.all(|node| state.barred_workers().any(|barred| barred == node)).then_some(Failure::Ejected),
+            Some(_) => up
+                .all(|node| state.barred_workers().any(|barred| barred == node))
+                .then_some(Failure::Ejected),
         }
     }
 
@@ -148,7 +164,10 @@ impl World {
             MessageBody::Submit { task } => match self.admission(task, cause) {
                 Ok(0.0) => self.on_submit(ReplicaId(0), task, cause, sink),
                 Ok(delay) => {
-                    self.set_timer_at(self.now + Duration(delay.ceil() as u64), Timer::GatewayRelease(task));
+                    self.set_timer_at(
+                        self.now + Duration(delay.ceil() as u64),
+                        Timer::GatewayRelease(task),
+                    );
                 }
                 Err(refusal) => {
                     let cause = self.drop_task(Site::Gateway, task, refusal, cause, sink);
@@ -156,11 +175,16 @@ impl World {
                 }
             },
             MessageBody::Cancel { task } => {
-                let calls = state!(self).attempts.get(task).map(|attempt| attempt.calls).unwrap_or_default();
+                let calls = state!(self)
+                    .attempts
+                    .get(task)
+                    .map(|attempt| attempt.calls)
+                    .unwrap_or_default();
                 for child in calls.requests() {
                     self.set_timer_at(self.now, Timer::GiveUp(child, Failure::Cancelled));
                 }
-                let cause = self.drop_task(Site::Gateway, task, (Failure::Cancelled, None), cause, sink);
+                let cause =
+                    self.drop_task(Site::Gateway, task, (Failure::Cancelled, None), cause, sink);
                 self.recall_task(task, cause, sink);
             }
             _ => {}
@@ -168,7 +192,11 @@ impl World {
     }
 
     /// Applies the admission rules. Returns the time in microseconds for which the gateway delays `task`, or the reason for refusing it.
-    fn admission(&mut self, task: TaskId, cause: Option<Seq>) -> Result<f64, (Failure, Option<u8>)> {
+    fn admission(
+        &mut self,
+        task: TaskId,
+        cause: Option<Seq>,
+    ) -> Result<f64, (Failure, Option<u8>)> {
         let Some(attempt) = state!(self).attempts.get_mut(task) else { return Ok(0.0) };
         attempt.cause = cause;
         let client = attempt.client;
@@ -182,7 +210,9 @@ impl World {
         let depth = state.group(client).spec.depth;
         state.admission_rules[depth].iter_mut().try_fold(0.0, |delay: f64, (rule_index, rule)| {
             let arrival = Arrival { now: self.now, queue, priority, draw: rng.unit() };
-            rule.admit(&arrival).map(|rule_delay| delay.max(rule_delay)).map_err(|reason| (reason, Some(*rule_index)))
+            rule.admit(&arrival)
+                .map(|rule_delay| delay.max(rule_delay))
+                .map_err(|reason| (reason, Some(*rule_index)))
         })
     }
 
@@ -218,7 +248,9 @@ impl World {
     #[inline(never)]
     pub(in crate::world) fn exclude_ejected_workers(&mut self, control: ReplicaId) {
         for node in state!(self).barred_workers() {
-            if let Some(node_state) = self.control_nodes[control.index()].dispatcher.nodes.get_mut(node.index()) {
+            if let Some(node_state) =
+                self.control_nodes[control.index()].dispatcher.nodes.get_mut(node.index())
+            {
                 node_state.up = false;
             }
         }
@@ -237,14 +269,25 @@ impl World {
 
     /// Excludes the candidates that have a copy of `task` or that it is migrating from, as long as one eligible candidate remains.
     #[inline(never)]
-    pub(in crate::world) fn avoid_copies(&mut self, control: ReplicaId, task: TaskId, mut route: Option<&mut Route>) {
+    pub(in crate::world) fn avoid_copies(
+        &mut self,
+        control: ReplicaId,
+        task: TaskId,
+        mut route: Option<&mut Route>,
+    ) {
         let state = state!(self);
         let control = &mut self.control_nodes[control.index()];
-        let request = state.attempts.get(task).and_then(|attempt| state.requests.get(attempt.request));
-        let copies = request.into_iter().flat_map(|request| &request.live_attempts).filter(|copy| **copy != task);
-        let copy_hosts =
-            copies.filter_map(|copy| Some((control.ledger.get(*copy)?.node?, self.tasks.get(*copy)?.container)));
-        let migration_source = state.task_flags.get_mut(&task).and_then(|flags| Some((flags.avoids.take()?, None)));
+        let request =
+            state.attempts.get(task).and_then(|attempt| state.requests.get(attempt.request));
+        let copies = request
+            .into_iter()
+            .flat_map(|request| &request.live_attempts)
+            .filter(|copy| **copy != task);
+        let copy_hosts = copies.filter_map(|copy| {
+            Some((control.ledger.get(*copy)?.node?, self.tasks.get(*copy)?.container))
+        });
+        let migration_source =
+            state.task_flags.get_mut(&task).and_then(|flags| Some((flags.avoids.take()?, None)));
         for (node, container) in copy_hosts.chain(migration_source) {
             let (candidates, hosts): (_, &[Host]) = match &mut route {
                 Some(route) => (&mut route.candidates, &route.hosts),
@@ -255,14 +298,21 @@ impl World {
                 host.0 != node || container.is_some() && host.1 != container
             };
             if candidates.iter().any(|candidate| candidate.eligible && is_other(candidate.id)) {
-                candidates.iter_mut().for_each(|candidate| candidate.eligible &= is_other(candidate.id));
+                candidates
+                    .iter_mut()
+                    .for_each(|candidate| candidate.eligible &= is_other(candidate.id));
             }
         }
     }
 
     /// Checks a task that a server is about to run. Returns `true` if the server sends it back instead.
     #[inline(never)]
-    pub(in crate::world) fn try_decline(&mut self, id: ServerId, item: &Item, sink: &mut AnySink<'_>) -> bool {
+    pub(in crate::world) fn try_decline(
+        &mut self,
+        id: ServerId,
+        item: &Item,
+        sink: &mut AnySink<'_>,
+    ) -> bool {
         // The candidates that the queue compared belong to the task's start event, so keep them out of the events of a drop.
         let node = id.node;
         let task = item.task;
@@ -270,14 +320,21 @@ impl World {
         if self.is_elastic() && self.drop_reason(task).is_none() {
             match self.read_shard(node, task, sink) {
                 ShardRead::Served => {}
-                ShardRead::Failed => drop(self.drop_task(Site::Worker(node), task, (Failure::Error, None), None, sink)),
+                ShardRead::Failed => drop(self.drop_task(
+                    Site::Worker(node),
+                    task,
+                    (Failure::Error, None),
+                    None,
+                    sink,
+                )),
                 ShardRead::Misdirected(cause) => {
                     self.send_back(id, item, ReturnReason::Dropped, cause, sink);
                     return true;
                 }
             }
         }
-        if let Some(&attempt) = state!(self).attempts.get(task).filter(|attempt| attempt.stage == AttemptStage::Open)
+        if let Some(&attempt) =
+            state!(self).attempts.get(task).filter(|attempt| attempt.stage == AttemptStage::Open)
             && self.drop_reason(task).is_none()
             && let Err(refusal) = self.check_attempt(id, item, &attempt)
         {
@@ -292,13 +349,20 @@ impl World {
     }
 
     /// Checks whether an attempt may run, draws whether it will fail or crash its worker, and sets its expiry timer.
-    fn check_attempt(&mut self, id: ServerId, item: &Item, attempt: &Attempt) -> Result<(), (Failure, Option<u8>)> {
+    fn check_attempt(
+        &mut self,
+        id: ServerId,
+        item: &Item,
+        attempt: &Attempt,
+    ) -> Result<(), (Failure, Option<u8>)> {
         if self.now >= attempt.deadline {
             return Err((Failure::Deadline, None));
         }
         let node = id.node;
         // Workers and containers are both numbered from 0, so workers' queues get even numbers and containers' queues odd ones.
-        let number = self.replica_at(id).map_or(2 * node.index(), |replica| 2 * replica.container.index() + 1);
+        let number = self
+            .replica_at(id)
+            .map_or(2 * node.index(), |replica| 2 * replica.container.index() + 1);
         let (queue, behind, since) = if self.active_policies.is_late_binding() {
             (0, self.dispatcher().central_queue.len(), item.arrival)
         } else {
@@ -318,7 +382,11 @@ impl World {
             }
             let errors = &state.errors;
             let default_rate = if spec.calls.is_empty() { errors.rate } else { 0.0 };
-            let rate = errors.nodes.get(&*self.workers[node.index()].name).copied().unwrap_or(default_rate);
+            let rate = errors
+                .nodes
+                .get(&*self.workers[node.index()].name)
+                .copied()
+                .unwrap_or(default_rate);
             let fails = attempt.rng_for(DrawPurpose::Error).unit() < rate
                 || errors.overload.is_some_and(|queue_limit| behind >= queue_limit as usize);
             if fails && errors.fast {
@@ -343,11 +411,15 @@ impl World {
     }
 
     pub(super) fn on_expiry(&mut self, node: NodeId, task: TaskId, sink: &mut AnySink<'_>) {
-        let found =
-            self.find_in_servers(node, |server| server.running.iter().position(|running| running.item.task == task));
-        let Some((id, index)) = found.filter(|(id, _)| !self.workers[*id].is_suspended) else { return };
+        let found = self.find_in_servers(node, |server| {
+            server.running.iter().position(|running| running.item.task == task)
+        });
+        let Some((id, index)) = found.filter(|(id, _)| !self.workers[*id].is_suspended) else {
+            return;
+        };
         let started = self.workers[id].running[index].start_event;
-        let cause = self.drop_task(Site::Worker(node), task, (Failure::Deadline, None), started, sink);
+        let cause =
+            self.drop_task(Site::Worker(node), task, (Failure::Deadline, None), started, sink);
         self.stop_task(id, index, None, Rule::Order, ReturnReason::Dropped, cause, sink);
     }
 
@@ -359,20 +431,28 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let worked =
-            self.ledger().get(task).map_or(Duration::ZERO, |record| record.work.saturating_sub(record.remaining));
-        let refusal = worker.is_none().then(|| self.drop_reason(task).map_or(Failure::Shed, |dropped| dropped.0));
+        let worked = self
+            .ledger()
+            .get(task)
+            .map_or(Duration::ZERO, |record| record.work.saturating_sub(record.remaining));
+        let refusal = worker
+            .is_none()
+            .then(|| self.drop_reason(task).map_or(Failure::Shed, |dropped| dropped.0));
         let state = state!(self);
         let mut failure = refusal;
         let mut awaited = true;
-        if let Some(attempt) = state.attempts.get_mut(task).filter(|attempt| attempt.stage == AttemptStage::Open) {
+        if let Some(attempt) =
+            state.attempts.get_mut(task).filter(|attempt| attempt.stage == AttemptStage::Open)
+        {
             failure = refusal.or(attempt.failure);
             awaited = attempt.awaited;
             attempt.stage = AttemptStage::Recorded;
             attempt.failure = failure;
             attempt.work_done += worked;
             self.event_queue.cancel(attempt.expiry_timer);
-            if worker.is_some() && state.client_groups[usize::from(attempt.client.source)].spec.depth == 0 {
+            if worker.is_some()
+                && state.client_groups[usize::from(attempt.client.source)].spec.depth == 0
+            {
                 state.tally.count(self.now, TrendLine::Served);
             }
         }
@@ -392,16 +472,25 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         match self.replicated_plane {
-            Some(_) if self.has_clients() => {
-                self.send(Site::Control(control), Site::Gateway, MessageBody::Reply { task }, cause, sink)
-            }
+            Some(_) if self.has_clients() => self.send(
+                Site::Control(control),
+                Site::Gateway,
+                MessageBody::Reply { task },
+                cause,
+                sink,
+            ),
             _ => drop(self.pass_reply(task, cause, sink)),
         }
     }
 
     /// Notifies the gateway that `task` has ended. Returns `false` if the task is not an attempt of a request.
     #[inline(never)]
-    pub(in crate::world) fn pass_reply(&mut self, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) -> bool {
+    pub(in crate::world) fn pass_reply(
+        &mut self,
+        task: TaskId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) -> bool {
         let state = state!(self);
         let Some(attempt) = state.attempts.get_mut(task) else { return false };
         if attempt.stage == AttemptStage::Recorded {
@@ -414,7 +503,11 @@ impl World {
 
     /// Passes on the replies that were lost with the previous leader. It is called when a new leader announces itself.
     #[inline(never)]
-    pub(in crate::world) fn pass_lost_replies(&mut self, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn pass_lost_replies(
+        &mut self,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
         let open: Vec<_> = state!(self).attempts.iter().map(|(task, _)| task).collect();
         for task in open {
             self.pass_reply(task, cause, sink);

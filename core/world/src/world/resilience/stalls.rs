@@ -34,17 +34,23 @@ pub(super) struct StallSurvey<'a> {
 
 impl<'a> StallSurvey<'a> {
     pub fn new(world: &'a World, state: &'a Resilience) -> Self {
-        let mut survey = Self { world, state, blocked_servers: Vec::new(), has_working_node: false };
+        let mut survey =
+            Self { world, state, blocked_servers: Vec::new(), has_working_node: false };
         if state.client_groups.iter().any(|group| group.spec.holds_worker) {
-            let servers = (0..world.workers.len() as u16).flat_map(|node| world.server_ids(NodeId(node)));
-            let only_waits =
-                |id: &ServerId| world.workers[*id].awaits_calls() && !world.workers[*id].has_pending_stop();
+            let servers =
+                (0..world.workers.len() as u16).flat_map(|node| world.server_ids(NodeId(node)));
+            let only_waits = |id: &ServerId| {
+                world.workers[*id].awaits_calls() && !world.workers[*id].has_pending_stop()
+            };
             survey.blocked_servers = servers.filter(only_waits).collect();
         }
         // Each round but the last releases at least one server.
         loop {
-            survey.has_working_node =
-                world.dispatcher().nodes.iter().any(|node| node.up && survey.is_working(ServerId::of_worker(node.id)));
+            survey.has_working_node = world
+                .dispatcher()
+                .nodes
+                .iter()
+                .any(|node| node.up && survey.is_working(ServerId::of_worker(node.id)));
             let mut still_blocked = survey.blocked_servers.clone();
             still_blocked.retain(|id| survey.holds_only_stuck_tasks(*id));
             if still_blocked.len() == survey.blocked_servers.len() {
@@ -70,7 +76,8 @@ impl<'a> StallSurvey<'a> {
 
     /// Returns whether none of the attempts of `request` can make progress.
     pub fn is_stuck(&self, request: &Request, retries: Retries) -> bool {
-        let has_failed = retries == Retries::Stuck && request.attempts as usize > request.live_attempts.len();
+        let has_failed =
+            retries == Retries::Stuck && request.attempts as usize > request.live_attempts.len();
         let is_attempt_stuck = |task: &TaskId| {
             let Some(attempt) = self.state.attempts.get(*task) else { return false };
             let mut calls = self.state.open_calls(attempt).peekable();
@@ -85,14 +92,16 @@ impl<'a> StallSurvey<'a> {
                 self.is_stranded(*task) || has_failed && self.world.is_task_waiting(*task)
             }
         };
-        (has_failed || !request.live_attempts.is_empty()) && request.live_attempts.iter().all(is_attempt_stuck)
+        (has_failed || !request.live_attempts.is_empty())
+            && request.live_attempts.iter().all(is_attempt_stuck)
     }
 
     fn holds_only_stuck_tasks(&self, server: ServerId) -> bool {
         self.world.workers[server].running.iter().all(|running| {
             let attempt = self.state.attempts.get(running.item.task);
-            attempt
-                .is_some_and(|attempt| self.state.open_calls(attempt).any(|call| self.is_stuck(call, Retries::Excused)))
+            attempt.is_some_and(|attempt| {
+                self.state.open_calls(attempt).any(|call| self.is_stuck(call, Retries::Excused))
+            })
         })
     }
 
@@ -102,14 +111,18 @@ impl<'a> StallSurvey<'a> {
         if self.is_control_down() {
             true
         } else if let Some(server) = world.assigned_server(task) {
-            !self.is_reachable(server) || self.is_blocked(server) && self.has_no_capacity_for(task, server)
+            !self.is_reachable(server)
+                || self.is_blocked(server) && self.has_no_capacity_for(task, server)
         } else if world.ledger().get(task).is_none() {
-            world.serving_control().is_none_or(|control| self.is_cut(Site::Gateway, Site::Control(control)))
+            world
+                .serving_control()
+                .is_none_or(|control| self.is_cut(Site::Gateway, Site::Control(control)))
         } else if world.active_policies.is_late_binding() {
             !self.has_working_node
         } else {
             // With early binding a task stays at the dispatcher only for lack of a candidate.
-            !world.dispatcher().parked.is_empty() && world.unmet_dependencies_in(world.ledger(), task) == 0
+            !world.dispatcher().parked.is_empty()
+                && world.unmet_dependencies_in(world.ledger(), task) == 0
         }
     }
 
@@ -118,7 +131,11 @@ impl<'a> StallSurvey<'a> {
     fn has_no_capacity_for(&self, task: TaskId, server: ServerId) -> bool {
         let server = &self.world.workers[server];
         let has_started = self.world.tasks.get(task).is_some_and(|task| task.first_run.is_some());
-        if has_started { server.find(|item| item.task == task).is_some() } else { !server.queue.is_empty() }
+        if has_started {
+            server.find(|item| item.task == task).is_some()
+        } else {
+            !server.queue.is_empty()
+        }
     }
 
     fn is_control_down(&self) -> bool {
@@ -147,7 +164,11 @@ impl<'a> StallSurvey<'a> {
 impl World {
     /// Returns the server to which the ledger has assigned `task`: its container's, or else its worker's.
     pub(super) fn assigned_server(&self, task: TaskId) -> Option<ServerId> {
-        let node = self.ledger().get(task).filter(|record| record.status == Some(TaskStatus::Assigned))?.node?;
+        let node = self
+            .ledger()
+            .get(task)
+            .filter(|record| record.status == Some(TaskStatus::Assigned))?
+            .node?;
         let replica = self.tasks.get(task).and_then(|task| self.server_of(node, task.container?));
         Some(replica.unwrap_or(ServerId::of_worker(node)))
     }

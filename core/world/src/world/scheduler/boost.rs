@@ -36,7 +36,8 @@ impl World {
     pub(in crate::world) fn cancel_central_boost(&mut self, control: ReplicaId) {
         let node = &mut self.control_nodes[control.index()];
         if node.dispatcher.boost_timer != TimerId::NONE && node.ledger.open().next().is_none() {
-            self.event_queue.cancel(std::mem::replace(&mut node.dispatcher.boost_timer, TimerId::NONE));
+            self.event_queue
+                .cancel(std::mem::replace(&mut node.dispatcher.boost_timer, TimerId::NONE));
         }
     }
 
@@ -69,13 +70,18 @@ impl World {
         if dispatcher.boost_timer == TimerId::NONE
             && let Some(at) = dispatcher.central_queue.next_boost(self.now)
         {
-            dispatcher.boost_timer = self.event_queue.set(at, Rank::Boost, Timer::BoostCentral(control));
+            dispatcher.boost_timer =
+                self.event_queue.set(at, Rank::Boost, Timer::BoostCentral(control));
         }
     }
 
     /// Boosts the central queue. Waiting tasks are reordered at once; dispatched tasks are affected when they return to the queue.
     #[inline(never)]
-    pub(in crate::world) fn on_boost_central(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn on_boost_central(
+        &mut self,
+        control: ReplicaId,
+        sink: &mut AnySink<'_>,
+    ) {
         let node = &mut self.control_nodes[control.index()];
         node.dispatcher.boost_timer = TimerId::NONE;
         let open: Vec<TaskId> = node.ledger.open().map(|(task, _)| task).collect();
@@ -87,7 +93,9 @@ impl World {
             let Some(mut item) = self.queue_item(control, task) else { continue };
             let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
             dispatcher.central_queue.boosted(&mut item);
-            if let Some(dispatched) = dispatcher.dispatched.iter_mut().find(|dispatched| dispatched.item.task == task) {
+            if let Some(dispatched) =
+                dispatcher.dispatched.iter_mut().find(|dispatched| dispatched.item.task == task)
+            {
                 dispatched.item.mark = item.mark;
             }
             if let Some(task) = self.tasks.get_mut(task) {
@@ -95,8 +103,10 @@ impl World {
                 task.unspent_slice = item.unspent;
             }
         }
-        let is_healthy =
-            self.control_nodes[control.index()].replica.as_ref().is_none_or(|replica| replica.is_healthy());
+        let is_healthy = self.control_nodes[control.index()]
+            .replica
+            .as_ref()
+            .is_none_or(|replica| replica.is_healthy());
         self.control_nodes[control.index()].dispatcher.needs_decision |= is_healthy;
         self.emit(sink, Site::Control(control), None, EventKind::QueueBoosted);
         self.schedule_central_boost(control);

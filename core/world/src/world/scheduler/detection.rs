@@ -73,15 +73,24 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        if self.active_policies.policies.detector.is_some() && !self.feed_monitor(control, node, sent) {
+        if self.active_policies.policies.detector.is_some()
+            && !self.feed_monitor(control, node, sent)
+        {
             return;
         }
-        let Some(member) = self.control_nodes[control.index()].dispatcher.liveness.get_mut(node.index()) else {
+        let Some(member) =
+            self.control_nodes[control.index()].dispatcher.liveness.get_mut(node.index())
+        else {
             return;
         };
         member.last_heard = self.now;
         if member.suspected && !member.removed {
-            self.propose(control, Command::NodeUp { node }, ProposalContext::caused_by(cause), sink);
+            self.propose(
+                control,
+                Command::NodeUp { node },
+                ProposalContext::caused_by(cause),
+                sink,
+            );
         }
     }
 
@@ -124,19 +133,33 @@ impl World {
                 return;
             }
             let at = deadline.max(self.now);
-            member.watch_timer = self.event_queue.set(at, Rank::Timer, Timer::Suspect { control, node });
+            member.watch_timer =
+                self.event_queue.set(at, Rank::Timer, Timer::Suspect { control, node });
             self.periodic_timers += 1;
         }
     }
 
-    pub(in crate::world) fn on_suspect(&mut self, control: ReplicaId, node: NodeId, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn on_suspect(
+        &mut self,
+        control: ReplicaId,
+        node: NodeId,
+        sink: &mut AnySink<'_>,
+    ) {
         self.periodic_timers -= 1;
         let Some(deadline) = self.deadline(control, node) else { return };
-        let Some(member) = self.control_nodes[control.index()].dispatcher.liveness.get(node.index()) else { return };
+        let Some(member) =
+            self.control_nodes[control.index()].dispatcher.liveness.get(node.index())
+        else {
+            return;
+        };
         if member.suspected || member.removed {
             return;
         }
-        if self.control_nodes[control.index()].replica.as_ref().is_some_and(|replica| replica.paused) {
+        if self.control_nodes[control.index()]
+            .replica
+            .as_ref()
+            .is_some_and(|replica| replica.paused)
+        {
             // A frozen node suspects no worker: the heartbeats may be in its inbox.
             let member = &mut self.control_nodes[control.index()].dispatcher.liveness[node.index()];
             member.last_heard = self.now;
@@ -148,7 +171,12 @@ impl World {
         if self.now < deadline {
             return self.watch_node(control, node);
         }
-        self.propose(control, Command::NodeDown { node, silence }, ProposalContext::default(), sink);
+        self.propose(
+            control,
+            Command::NodeDown { node, silence },
+            ProposalContext::default(),
+            sink,
+        );
     }
 
     /// Follows a committed `NodeDown`: the node's tasks and containers go elsewhere.
@@ -169,8 +197,9 @@ impl World {
     /// Cancels the timeouts of all nodes.
     pub(in crate::world) fn unwatch_all(&mut self, control: ReplicaId) {
         for member in &mut self.control_nodes[control.index()].dispatcher.liveness {
-            self.periodic_timers -=
-                usize::from(self.event_queue.cancel(std::mem::replace(&mut member.watch_timer, TimerId::NONE)));
+            self.periodic_timers -= usize::from(
+                self.event_queue.cancel(std::mem::replace(&mut member.watch_timer, TimerId::NONE)),
+            );
         }
     }
 
@@ -225,12 +254,14 @@ impl World {
     /// Returns whether the ledger has the real state of every node, or no heartbeats are monitored.
     pub(in crate::world) fn detector_is_accurate(&self) -> bool {
         let cut_off = |node| {
-            self.replicated_plane.is_none() && self.network.is_dead(Site::Worker(node), Site::Control(ReplicaId(0)))
+            self.replicated_plane.is_none()
+                && self.network.is_dead(Site::Worker(node), Site::Control(ReplicaId(0)))
         };
         let is_accurate = |(index, worker): (u16, &Worker)| {
             let believed = self.ledger().node(NodeId(index));
             believed.removed || believed.down != (worker.is_healthy() && !cut_off(NodeId(index)))
         };
-        self.active_policies.heartbeat_policy().is_none() || (0..).zip(&self.workers).all(is_accurate)
+        self.active_policies.heartbeat_policy().is_none()
+            || (0..).zip(&self.workers).all(is_accurate)
     }
 }

@@ -22,11 +22,13 @@ use switchyard_policies::balance::{BalancePolicy, Context, NodeState};
 use switchyard_policies::detect::Monitor;
 use switchyard_policies::place::{PlacePolicy, Placer, TaskGraphInfo};
 use switchyard_policies::predict::Predictor;
-use switchyard_policies::queue::{Cluster, EnqueueReason, Held, Item, Machine, QueueDiscipline, QueuePolicy};
+use switchyard_policies::queue::{
+    Cluster, EnqueueReason, Held, Item, Machine, QueueDiscipline, QueuePolicy,
+};
 use switchyard_scenario::{Binding, Policies};
 use switchyard_trace::trace::{
-    AnySink, CANDIDATES, Candidate, CandidateId, DecisionReason, EventKind, RejectReason, RequeueReason, Rule, Site,
-    Verdict,
+    AnySink, CANDIDATES, Candidate, CandidateId, DecisionReason, EventKind, RejectReason,
+    RequeueReason, Rule, Site, Verdict,
 };
 
 pub(in crate::world) struct Dispatcher {
@@ -109,7 +111,12 @@ impl Clone for Dispatcher {
 
 impl Dispatcher {
     /// Creates a dispatcher without nodes. `rng` holds the balancer's random streams.
-    pub fn new(policies: &Policies, graph_info: Option<TaskGraphInfo>, rng: BalancerRngs, queue_rng: Rng) -> Self {
+    pub fn new(
+        policies: &Policies,
+        graph_info: Option<TaskGraphInfo>,
+        rng: BalancerRngs,
+        queue_rng: Rng,
+    ) -> Self {
         Self {
             placer: new_placer(&policies.place, graph_info),
             is_late_binding: policies.binding == Binding::Late,
@@ -274,7 +281,10 @@ impl World {
         if self.is_batch_task(task) {
             return self.queue_batch_task(control, task, cause, sink);
         }
-        if dispatcher.queue_limit.is_some_and(|limit| limit > 0 && dispatcher.central_queue.len() >= limit as usize) {
+        if dispatcher
+            .queue_limit
+            .is_some_and(|limit| limit > 0 && dispatcher.central_queue.len() >= limit as usize)
+        {
             return self.reject(control, task, RejectReason::QueueFull, cause, sink);
         }
         self.enqueue_central(control, task, EnqueueReason::Arrived, cause, sink);
@@ -342,7 +352,12 @@ impl World {
         let dispatcher = &self.control_nodes[control.index()].dispatcher;
         if sink.on {
             let length = dispatcher.central_queue.len() as u32;
-            self.emit_routine(sink, Site::Control(control), cause, EventKind::TaskQueued { task, length });
+            self.emit_routine(
+                sink,
+                Site::Control(control),
+                cause,
+                EventKind::TaskQueued { task, length },
+            );
         }
     }
 
@@ -351,8 +366,10 @@ impl World {
     fn predict(&mut self, control: ReplicaId, task: TaskId) {
         let Some(task) = self.tasks.get_mut(task).filter(|task| !task.is_predicted) else { return };
         task.is_predicted = true;
-        task.predicted_work =
-            self.control_nodes[control.index()].dispatcher.predictor.predict(&task.attributes.features(task.class));
+        task.predicted_work = self.control_nodes[control.index()]
+            .dispatcher
+            .predictor
+            .predict(&task.attributes.features(task.class));
     }
 
     /// Trains the predictor with the actual work of a finished task.
@@ -372,11 +389,22 @@ impl World {
         let record = self.control_nodes[control.index()].ledger.get(id)?;
         let mark = task.queue_mark;
         let unspent = task.unspent_slice;
-        Some(Item { queued: self.now, mark, unspent, ..task.item(id, record.remaining, record.attempt) })
+        Some(Item {
+            queued: self.now,
+            mark,
+            unspent,
+            ..task.item(id, record.remaining, record.attempt)
+        })
     }
 
     /// Early binding: chooses a node for a task now.
-    fn bind(&mut self, control: ReplicaId, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    fn bind(
+        &mut self,
+        control: ReplicaId,
+        task: TaskId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
         self.predict(control, task);
         let Some(item) = self.queue_item(control, task) else { return };
         if self.resilience.is_some() {
@@ -394,7 +422,10 @@ impl World {
         if !has_eligible {
             let fits = |node: &NodeState| node.up && node.free.fits(&item.demand);
             let queues_are_full = dispatcher.queue_limit.is_some()
-                && route.map_or_else(|| dispatcher.nodes.iter().any(fits), |route| route.fits_without_queue_limit);
+                && route.map_or_else(
+                    || dispatcher.nodes.iter().any(fits),
+                    |route| route.fits_without_queue_limit,
+                );
             if queues_are_full && item.attempt == 0 {
                 return self.reject(control, task, RejectReason::QueueFull, cause, sink);
             }
@@ -431,17 +462,21 @@ impl World {
             why: if sink.on { Some(&mut self.candidates) } else { None },
         };
         // During a canary trial, the new balancer places a share of the tasks.
-        let canary = self.resilience.as_mut().and_then(|state| state.canary_for(item.task, setup.seed));
+        let canary =
+            self.resilience.as_mut().and_then(|state| state.canary_for(item.task, setup.seed));
         let is_canary = canary.is_some();
-        let (balancer, policy_index) = canary.unwrap_or((balancer, self.active_policies.policies.balance.index()));
+        let (balancer, policy_index) =
+            canary.unwrap_or((balancer, self.active_policies.policies.balance.index()));
         let balancer = balancer.for_set(set);
         if policy_index == switchyard_policies::script::INDEX {
             balancer.show(item);
         }
-        let picked = nodes.show_to_balancer(|nodes, changed| match (&route, changed.filter(|_| !is_canary)) {
-            (Some(route), _) => balancer.pick(&mut cx, &request, &route.candidates),
-            (None, Some(changed)) => balancer.pick_after(&mut cx, &request, nodes, changed),
-            (None, None) => balancer.pick(&mut cx, &request, nodes),
+        let picked = nodes.show_to_balancer(|nodes, changed| {
+            match (&route, changed.filter(|_| !is_canary)) {
+                (Some(route), _) => balancer.pick(&mut cx, &request, &route.candidates),
+                (None, Some(changed)) => balancer.pick_after(&mut cx, &request, nodes, changed),
+                (None, None) => balancer.pick(&mut cx, &request, nodes),
+            }
         });
         if is_canary {
             nodes.forget_changes(); // The regular balancer has not seen these changes.
@@ -506,14 +541,28 @@ impl World {
     }
 
     #[cfg_attr(inline_hot_paths, inline(always))]
-    fn send_order(&mut self, control: ReplicaId, item: Item, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    fn send_order(
+        &mut self,
+        control: ReplicaId,
+        item: Item,
+        node: NodeId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
         let term = self.serving_term(control);
-        self.send(Site::Control(control), Site::Worker(node), MessageBody::Order { term, item }, cause, sink);
+        self.send(
+            Site::Control(control),
+            Site::Worker(node),
+            MessageBody::Order { term, item },
+            cause,
+            sink,
+        );
     }
 
     /// Completes the balancer's list of candidates for the trace: the chosen node comes first, then the bound of a search, and the nodes that were ruled out are appended. Returns the number of nodes present.
     fn explain_nodes(&mut self, control: ReplicaId, chosen: NodeId, demand: &Resources) -> u32 {
-        let has_bound = self.candidates.first().is_some_and(|first| first.who == CandidateId::Bound);
+        let has_bound =
+            self.candidates.first().is_some_and(|first| first.who == CandidateId::Bound);
         let bound = has_bound.then(|| self.candidates.remove(0));
         let is_chosen = |candidate: &Candidate| candidate.who == CandidateId::Node(chosen);
         match self.candidates.iter().position(is_chosen) {
@@ -525,7 +574,8 @@ impl World {
             self.candidates.insert(1, bound);
         }
         self.candidates.truncate(CANDIDATES);
-        let [present, ruled_out] = self.control_nodes[control.index()].dispatcher.nodes.eligibility_counts();
+        let [present, ruled_out] =
+            self.control_nodes[control.index()].dispatcher.nodes.eligibility_counts();
         if ruled_out > 0 {
             self.explain_ruled_out(control, ruled_out, demand);
         }
@@ -535,8 +585,11 @@ impl World {
     /// Adds at most `ruled_out` ineligible nodes to the list of candidates, each with the reason.
     fn explain_ruled_out(&mut self, control: ReplicaId, ruled_out: usize, demand: &Resources) {
         let dispatcher = &self.control_nodes[control.index()].dispatcher;
-        let nodes =
-            dispatcher.nodes.iter().zip(&dispatcher.liveness).filter(|(node, _)| !node.eligible && !node.removed);
+        let nodes = dispatcher
+            .nodes
+            .iter()
+            .zip(&dispatcher.liveness)
+            .filter(|(node, _)| !node.eligible && !node.removed);
         for (node, member) in nodes.take(ruled_out.min(CANDIDATES - self.candidates.len())) {
             let verdict = if member.suspected {
                 Verdict::Down
@@ -549,7 +602,8 @@ impl World {
             } else {
                 Verdict::NoRoom
             };
-            self.candidates.push(Candidate { verdict, ..Candidate::node(node.id, i64::from(node.active)) });
+            self.candidates
+                .push(Candidate { verdict, ..Candidate::node(node.id, i64::from(node.active)) });
         }
     }
 
@@ -568,7 +622,9 @@ impl World {
         task: TaskId,
         response: Option<Duration>,
     ) {
-        let Some((backlog_work, reserved)) = self.tasks.get(task).map(|task| (task.backlog_work, task.reserved)) else {
+        let Some((backlog_work, reserved)) =
+            self.tasks.get(task).map(|task| (task.backlog_work, task.reserved))
+        else {
             return;
         };
         let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
@@ -586,7 +642,9 @@ impl World {
             dispatcher.routed.release(task);
         }
         dispatcher.balancer.for_set(set).finished(self.now, candidate, task, response);
-        while let Some(index) = dispatcher.dispatched.iter().position(|dispatched| dispatched.item.task == task) {
+        while let Some(index) =
+            dispatcher.dispatched.iter().position(|dispatched| dispatched.item.task == task)
+        {
             dispatcher.dispatched.remove(index);
             dispatcher.recalled.retain(|recalled| *recalled != task);
         }
@@ -629,7 +687,9 @@ impl World {
         let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
         let mut new_tasks = Vec::new();
         if dispatcher.recalled.is_empty() && !dispatcher.awaits_record {
-            dispatcher.central_queue.for_each(&mut |item| new_tasks.extend((item.attempt == 0).then_some(item.task)));
+            dispatcher
+                .central_queue
+                .for_each(&mut |item| new_tasks.extend((item.attempt == 0).then_some(item.task)));
         }
         new_tasks.retain(|task| dispatcher.central_queue.remove(*task).is_some());
         dispatcher.needs_decision |= !new_tasks.is_empty();
@@ -646,7 +706,9 @@ impl World {
         loop {
             let dispatcher = &mut self.control_nodes[control_index].dispatcher;
             dispatcher.show_nodes(now);
-            let Some(head) = dispatcher.central_queue.peek(now) else { return self.reclaim(control, sink) };
+            let Some(head) = dispatcher.central_queue.peek(now) else {
+                return self.reclaim(control, sink);
+            };
             let demand = head.demand;
             if !dispatcher.mark_eligible(&demand) {
                 return self.preempt_for_head(control, sink);
@@ -658,20 +720,30 @@ impl World {
     }
 
     /// Restores the reservation of a task that a new leader finds assigned to `node`.
-    pub(in crate::world) fn restore_assignment(&mut self, control: ReplicaId, task: TaskId, node: NodeId) {
+    pub(in crate::world) fn restore_assignment(
+        &mut self,
+        control: ReplicaId,
+        task: TaskId,
+        node: NodeId,
+    ) {
         let Some(item) = self.queue_item(control, task) else { return };
         let host = (node, self.tasks.get(task).and_then(|task| task.container));
         if !self.active_policies.is_late_binding()
             && let Some(route) = self.route_for(control, &item)
             && let Some(index) = route.hosts.iter().position(|other| *other == host)
         {
-            self.control_nodes[control.index()].dispatcher.routed.book(&item, &route, NodeId(index as u16));
+            self.control_nodes[control.index()].dispatcher.routed.book(
+                &item,
+                &route,
+                NodeId(index as u16),
+            );
         }
         let mut previous_attempt = Item { attempt: item.attempt - 1, ..item };
         let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
         let free = dispatcher.nodes[node.index()].free;
         // A ledger that lost the end of a task to a corrupted entry has more on a node than fits.
-        if dispatcher.is_late_binding && !free.fits(&dispatcher.resources_to_reserve(&item.demand)) {
+        if dispatcher.is_late_binding && !free.fits(&dispatcher.resources_to_reserve(&item.demand))
+        {
             previous_attempt.demand = Resources::default();
         }
         let reserved = dispatcher.reserve(&previous_attempt, node, self.now);
@@ -714,7 +786,11 @@ pub(in crate::world) fn capacity(spec: &switchyard_scenario::NodeSpec) -> Resour
 }
 
 /// Replaces the queue `from` with `to`, moving all waiting tasks in the order in which they were enqueued.
-pub(in crate::world) fn move_queue(from: &mut Box<dyn QueueDiscipline>, to: Box<dyn QueueDiscipline>, now: Time) {
+pub(in crate::world) fn move_queue(
+    from: &mut Box<dyn QueueDiscipline>,
+    to: Box<dyn QueueDiscipline>,
+    now: Time,
+) {
     let mut items: Vec<Item> = Vec::with_capacity(from.len());
     from.for_each(&mut |item| items.push(*item));
     sort_by_key(&mut items, |item| (item.queued.0, item.task.0));

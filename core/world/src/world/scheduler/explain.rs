@@ -53,7 +53,9 @@ impl RecentDecisions {
     pub fn push(&mut self, seq: Seq, decision: PlacementDecision) {
         self.total_nodes += decision.node_count();
         self.decisions.push_back((seq, decision));
-        while self.decisions.len() > DECISIONS_MAX || self.total_nodes > NODES_MAX && self.decisions.len() > 1 {
+        while self.decisions.len() > DECISIONS_MAX
+            || self.total_nodes > NODES_MAX && self.decisions.len() > 1
+        {
             let Some((_, decision)) = self.decisions.pop_front() else { return };
             self.total_nodes -= decision.node_count();
         }
@@ -82,7 +84,8 @@ impl World {
                 Some(view(seq, round.funnel(*attempt)?, round.nodes(), round.profile()))
             }
             PlacementDecision::Task(snapshot) => {
-                let nodes: Vec<NodeId> = snapshot.nodes.iter().map(|node_snapshot| node_snapshot.node).collect();
+                let nodes: Vec<NodeId> =
+                    snapshot.nodes.iter().map(|node_snapshot| node_snapshot.node).collect();
                 Some(view(seq, self.replay(snapshot)?, &nodes, &snapshot.profile))
             }
         }
@@ -91,7 +94,8 @@ impl World {
     /// Returns the filter and score results that the kube-scheduler's rules would give if they placed `task` now. Returns `None` if the task is not in the central queue or the placement policy gives no explanations.
     pub fn preview_placement(&self, task: TaskId) -> Option<FunnelView> {
         let snapshot = self.placement_snapshot(task)?;
-        let nodes: Vec<NodeId> = snapshot.nodes.iter().map(|node_snapshot| node_snapshot.node).collect();
+        let nodes: Vec<NodeId> =
+            snapshot.nodes.iter().map(|node_snapshot| node_snapshot.node).collect();
         Some(view(self.next_seq(), self.replay(&snapshot)?, &nodes, &snapshot.profile))
     }
 
@@ -142,8 +146,11 @@ fn view(seq: Seq, funnel: Funnel, nodes: &[NodeId], profile: &Profile) -> Funnel
     };
     let mut left = funnel.nodes.len() as u32;
     let stage = |filter: Filter| {
-        let rejected =
-            funnel.nodes.iter().filter(|node| first_failed_filter(&node.outcome) == Some(filter)).count() as u32;
+        let rejected = funnel
+            .nodes
+            .iter()
+            .filter(|node| first_failed_filter(&node.outcome) == Some(filter))
+            .count() as u32;
         left -= rejected;
         FunnelStage { filter, out: rejected, left }
     };
@@ -154,7 +161,11 @@ fn view(seq: Seq, funnel: Funnel, nodes: &[NodeId], profile: &Profile) -> Funnel
             _ => false,
         })
     };
-    let plugins = profile.weights.iter().copied().filter(|(plugin, weight)| *weight > 0 && has_scored(*plugin));
+    let plugins = profile
+        .weights
+        .iter()
+        .copied()
+        .filter(|(plugin, weight)| *weight > 0 && has_scored(*plugin));
     FunnelView {
         seq,
         pending: funnel.pending(),

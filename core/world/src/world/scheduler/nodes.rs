@@ -12,12 +12,21 @@ const NODES_PER_LISTED_CHANGE: usize = 16;
 /// Number of changes that may be listed however few nodes there are. A task that starts and one that ends make 2.
 const LISTED_CHANGES_MIN: usize = 4;
 
-pub(in crate::world) const UNLIMITED: Resources = Resources { cpu: u32::MAX, memory: u32::MAX, disk: u32::MAX };
+pub(in crate::world) const UNLIMITED: Resources =
+    Resources { cpu: u32::MAX, memory: u32::MAX, disk: u32::MAX };
 
 /// Combines two amounts, resource by resource.
 #[inline]
-pub(in crate::world) fn combine(a: &Resources, b: &Resources, operation: impl Fn(u32, u32) -> u32) -> Resources {
-    Resources { cpu: operation(a.cpu, b.cpu), memory: operation(a.memory, b.memory), disk: operation(a.disk, b.disk) }
+pub(in crate::world) fn combine(
+    a: &Resources,
+    b: &Resources,
+    operation: impl Fn(u32, u32) -> u32,
+) -> Resources {
+    Resources {
+        cpu: operation(a.cpu, b.cpu),
+        memory: operation(a.memory, b.memory),
+        disk: operation(a.disk, b.disk),
+    }
 }
 
 /// The conditions that a node must meet to take a task.
@@ -109,7 +118,8 @@ impl NodeTable {
     #[inline]
     pub fn load_mut(&mut self, node: NodeId) -> &mut NodeState {
         if self.cache.is_some()
-            && self.changed.len() < LISTED_CHANGES_MIN.max(self.states.len() / NODES_PER_LISTED_CHANGE)
+            && self.changed.len()
+                < LISTED_CHANGES_MIN.max(self.states.len() / NODES_PER_LISTED_CHANGE)
         {
             self.changed.push(node)
         } else {
@@ -143,7 +153,12 @@ impl NodeTable {
             }
         }
         self.forget_changes();
-        let cache = self.cache.insert(EligibilityCache { rule, min_free: UNLIMITED, eligible: 0, present: 0 });
+        let cache = self.cache.insert(EligibilityCache {
+            rule,
+            min_free: UNLIMITED,
+            eligible: 0,
+            present: 0,
+        });
         for node in &mut self.states {
             cache.mark(node);
             cache.present += usize::from(!node.removed);
@@ -153,7 +168,10 @@ impl NodeTable {
 
     /// Calls the balancer's `pick` with the nodes and, if known, those that have changed since its last call.
     #[inline]
-    pub fn show_to_balancer<T>(&mut self, pick: impl FnOnce(&[NodeState], Option<&[NodeId]>) -> T) -> T {
+    pub fn show_to_balancer<T>(
+        &mut self,
+        pick: impl FnOnce(&[NodeState], Option<&[NodeId]>) -> T,
+    ) -> T {
         let picked = pick(&self.states, self.is_change_list_complete.then_some(&self.changed));
         self.changed.clear();
         self.is_change_list_complete = self.cache.is_some();
@@ -169,7 +187,9 @@ impl NodeTable {
                 .states
                 .iter()
                 .filter(|node| !node.removed)
-                .fold([0, 0], |[present, ruled_out], node| [present + 1, ruled_out + usize::from(!node.eligible)]),
+                .fold([0, 0], |[present, ruled_out], node| {
+                    [present + 1, ruled_out + usize::from(!node.eligible)]
+                }),
         }
     }
 }

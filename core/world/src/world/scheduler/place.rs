@@ -22,7 +22,10 @@ pub(in crate::world) fn policy_request<'a>(
     let task = tasks.get(item.task);
     Request {
         task: item.task,
-        vertex: setup.graph.as_ref().and_then(|_| Some(setup.vertex(task?.listed_position?) as u32)),
+        vertex: setup
+            .graph
+            .as_ref()
+            .and_then(|_| Some(setup.vertex(task?.listed_position?) as u32)),
         work: item.remaining,
         key: task.map_or(Key::Task(item.task), |task| keys.key(item.task, task.attributes.key)),
         region: task.map(|task| task.attributes.region).unwrap_or_default(),
@@ -40,7 +43,8 @@ impl World {
                 return self.reclaim(control, sink);
             }
             // A discipline with reservations has already chosen the node.
-            if let Some(node) = self.control_nodes[control.index()].dispatcher.central_queue.place() {
+            if let Some(node) = self.control_nodes[control.index()].dispatcher.central_queue.place()
+            {
                 let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
                 if !dispatcher.mark_eligible(&waiting[0].demand) {
                     return self.preempt_for_head(control, sink);
@@ -51,7 +55,8 @@ impl World {
                 continue;
             }
             let setup = &self.setup;
-            let requests = waiting.iter().map(|item| policy_request(&self.keys, &self.tasks, setup, item));
+            let requests =
+                waiting.iter().map(|item| policy_request(&self.keys, &self.tasks, setup, item));
             let requests: Vec<Request> = requests.collect();
             let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
             let mut cx = Context {
@@ -65,14 +70,16 @@ impl World {
                 dispatcher.placer.show(&waiting[0]);
             }
             let profile = if sink.on { dispatcher.placer.profile() } else { None };
-            let Some(placement) = dispatcher.placer.place(&mut cx, &requests, &dispatcher.nodes) else {
+            let Some(placement) = dispatcher.placer.place(&mut cx, &requests, &dispatcher.nodes)
+            else {
                 self.candidates.clear();
                 return self.preempt_for_head(control, sink);
             };
             let chosen = waiting[placement.task].task;
             if let Some(profile) = profile {
                 let demand = requests[placement.task].demand;
-                let snapshot = PlacementSnapshot { profile, demand, nodes: node_snapshots(&dispatcher.nodes) };
+                let snapshot =
+                    PlacementSnapshot { profile, demand, nodes: node_snapshots(&dispatcher.nodes) };
                 self.decision = Some(PlacementDecision::Task(Arc::new(snapshot)));
             }
             // `first_waiting` puts the head of the queue first.
@@ -99,7 +106,11 @@ impl World {
                 demand = Some(item.demand);
             }
         });
-        Some(PlacementSnapshot { profile, demand: demand?, nodes: node_snapshots(&dispatcher.nodes) })
+        Some(PlacementSnapshot {
+            profile,
+            demand: demand?,
+            nodes: node_snapshots(&dispatcher.nodes),
+        })
     }
 
     /// Returns the first tasks of the central queue, up to the placement policy's window size.
@@ -132,5 +143,12 @@ impl World {
 /// Returns snapshots of the dispatcher's nodes, without the removed ones.
 fn node_snapshots(nodes: &[NodeState]) -> Vec<NodeSnapshot> {
     let present = nodes.iter().filter(|state| !state.removed);
-    present.map(|&NodeState { id: node, capacity, free, up, .. }| NodeSnapshot { node, capacity, free, up }).collect()
+    present
+        .map(|&NodeState { id: node, capacity, free, up, .. }| NodeSnapshot {
+            node,
+            capacity,
+            free,
+            up,
+        })
+        .collect()
 }

@@ -56,7 +56,9 @@ impl ActivePolicies {
     /// Returns the cost of a context switch: the discipline's own, or else the scenario's.
     #[inline]
     pub fn context_switch(&self) -> Duration {
-        Some(self.discipline.context_switch()).filter(|cost| !cost.is_zero()).unwrap_or(self.default_switch)
+        Some(self.discipline.context_switch())
+            .filter(|cost| !cost.is_zero())
+            .unwrap_or(self.default_switch)
     }
 
     pub fn heartbeat_policy(&self) -> Option<&Detect> {
@@ -111,13 +113,18 @@ impl World {
         // The first replica on a node uses the same random stream as the node itself.
         let replica = if slot > 1 { format!("/{slot}") } else { String::new() };
         let name = format!("queue/{node}/{boot}/{stream}{replica}");
-        let mut queue = build_queue(&self.active_policies.policies.queue, Rng::stream(self.setup.seed, &name));
+        let mut queue =
+            build_queue(&self.active_policies.policies.queue, Rng::stream(self.setup.seed, &name));
         queue.set_local();
         queue
     }
 
     /// Proposes the policy change of an input.
-    pub(in crate::world) fn propose_policy(&mut self, mut choice: PolicyChoice, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn propose_policy(
+        &mut self,
+        mut choice: PolicyChoice,
+        sink: &mut AnySink<'_>,
+    ) {
         choice.share_names(&self.setup.classes, &self.setup.tenants);
         let family = choice.family();
         let number = self.policy_choices.len() as u16;
@@ -141,7 +148,12 @@ impl World {
             PolicyChoice::Place(policy) => policy.index() as u8,
             PolicyChoice::Predict(policy) => policy.index() as u8,
         };
-        let cause = self.emit(sink, Site::Control(control), cause, EventKind::PolicyChanged { family, index });
+        let cause = self.emit(
+            sink,
+            Site::Control(control),
+            cause,
+            EventKind::PolicyChanged { family, index },
+        );
         match choice {
             PolicyChoice::Balance(policy) => self.active_policies.policies.balance = policy,
             PolicyChoice::Place(policy) => self.active_policies.policies.place = policy,
@@ -160,7 +172,8 @@ impl World {
         self.tasks.forget_marks();
         let stream = self.policy_choices.len();
         self.workers.iter_mut().for_each(|worker| worker.queue_stream = stream);
-        let servers: Vec<_> = (0..self.workers.len() as u16).flat_map(|node| self.server_ids(NodeId(node))).collect();
+        let servers: Vec<_> =
+            (0..self.workers.len() as u16).flat_map(|node| self.server_ids(NodeId(node))).collect();
         for id in servers {
             if is_sharing != was_sharing {
                 self.preempt_all(id, rule, sink);
@@ -170,7 +183,8 @@ impl World {
                 let queue = self.local_queue(id, self.workers[id.node.index()].boot_count, stream);
                 move_queue(&mut self.workers[id].queue, queue, self.now);
                 self.workers[id].clear_discipline_state();
-                self.event_queue.cancel(std::mem::replace(&mut self.workers[id].boost_timer, TimerId::NONE));
+                self.event_queue
+                    .cancel(std::mem::replace(&mut self.workers[id].boost_timer, TimerId::NONE));
                 self.schedule_boost(id);
             }
             self.restart_slices(id);
@@ -179,7 +193,12 @@ impl World {
     }
 
     /// Applies a recorded policy change to the dispatcher of `control`.
-    pub(in crate::world) fn follow_policy(&mut self, control: ReplicaId, family: PolicyFamily, choice: u16) {
+    pub(in crate::world) fn follow_policy(
+        &mut self,
+        control: ReplicaId,
+        family: PolicyFamily,
+        choice: u16,
+    ) {
         let graph_info = self.setup.task_graph_info();
         let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
         match self.policy_choices.get(choice as usize) {
@@ -188,7 +207,8 @@ impl World {
             Some(PolicyChoice::Queue(policy)) => {
                 let name = format!("queue/{}/{choice}", self.replicated_plane.is_some());
                 let rng = Rng::stream(self.setup.seed, &name);
-                self.event_queue.cancel(std::mem::replace(&mut dispatcher.boost_timer, TimerId::NONE));
+                self.event_queue
+                    .cancel(std::mem::replace(&mut dispatcher.boost_timer, TimerId::NONE));
                 dispatcher.set_queue(policy, rng, self.now);
                 self.schedule_central_boost(control);
             }

@@ -13,9 +13,15 @@ use switchyard_trace::trace::{AnySink, Site};
 
 impl World {
     /// Recalls running tasks that rank behind the head of the central queue, unless some are being recalled already.
-    pub(in crate::world) fn preempt_for_head(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn preempt_for_head(
+        &mut self,
+        control: ReplicaId,
+        sink: &mut AnySink<'_>,
+    ) {
         let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
-        if !dispatcher.central_queue.preemptive() || dispatcher.dispatched.is_empty() || !dispatcher.recalled.is_empty()
+        if !dispatcher.central_queue.preemptive()
+            || dispatcher.dispatched.is_empty()
+            || !dispatcher.recalled.is_empty()
         {
             return;
         }
@@ -36,8 +42,10 @@ impl World {
 
     #[inline(never)]
     fn recall_reclaimed(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        let Dispatcher { central_queue, recalled, .. } = &self.control_nodes[control.index()].dispatcher;
-        let victims = central_queue.reclaimed().iter().filter(|held| !recalled.contains(&held.item.task));
+        let Dispatcher { central_queue, recalled, .. } =
+            &self.control_nodes[control.index()].dispatcher;
+        let victims =
+            central_queue.reclaimed().iter().filter(|held| !recalled.contains(&held.item.task));
         self.recall_all(control, &victims.copied().collect::<Vec<_>>(), sink);
     }
 
@@ -84,10 +92,9 @@ impl World {
 impl ControlNode {
     /// Returns the attempt number with which `task` can be recalled from `node`. Returns `None` until its assignment is recorded, since a recall sent before the order would find nothing. The dispatcher then tries again when the next assignment is recorded.
     pub(in crate::world) fn recallable(&mut self, task: TaskId, node: NodeId) -> Option<u32> {
-        let record = self
-            .ledger
-            .get(task)
-            .filter(|record| record.status == Some(TaskStatus::Assigned) && record.node == Some(node));
+        let record = self.ledger.get(task).filter(|record| {
+            record.status == Some(TaskStatus::Assigned) && record.node == Some(node)
+        });
         self.dispatcher.awaits_record |= record.is_none();
         record.map(|record| record.attempt)
     }
@@ -108,15 +115,20 @@ impl Dispatcher {
             (central_queue.key(now, &item), item.arrival, item.task)
         };
         let head_key = central_queue.key(now, head);
-        let mut running: Vec<_> =
-            dispatched.iter().enumerate().map(|(index, dispatched)| (key(dispatched), index)).collect();
+        let mut running: Vec<_> = dispatched
+            .iter()
+            .enumerate()
+            .map(|(index, dispatched)| (key(dispatched), index))
+            .collect();
         running.retain(|((key, ..), _)| *key > head_key);
         let running = sort_last_first(running);
         let mut best = None;
         for node in nodes.iter().filter(|node| node.up) {
             let mut free = node.free;
             let mut victims = Vec::new();
-            for (key, index) in running.iter().filter(|(_, index)| dispatched[*index].node == node.id) {
+            for (key, index) in
+                running.iter().filter(|(_, index)| dispatched[*index].node == node.id)
+            {
                 free.give(&dispatched[*index].item.demand);
                 victims.push(*index);
                 if free.fits(&head.demand) {
@@ -144,7 +156,8 @@ impl World {
         for node in (0..self.workers.len() as u16).map(NodeId) {
             let held = self.control_nodes[control.index()].ledger.assigned_to(node);
             let held = held.filter_map(|(task, _)| self.queue_item(control, task));
-            let dispatched: Vec<_> = held.map(|item| Held { item, node, since: self.now }).collect();
+            let dispatched: Vec<_> =
+                held.map(|item| Held { item, node, since: self.now }).collect();
             self.control_nodes[control.index()].dispatcher.dispatched.extend(dispatched);
         }
     }

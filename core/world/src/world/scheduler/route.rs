@@ -43,12 +43,19 @@ pub(in crate::world) struct Route {
 
 impl Route {
     fn new((candidates, hosts): (Vec<NodeState>, Vec<Host>)) -> Box<Self> {
-        Box::new(Self { candidate_set: 0, candidates, hosts, fits_without_queue_limit: false, tier: Vec::new() })
+        Box::new(Self {
+            candidate_set: 0,
+            candidates,
+            hosts,
+            fits_without_queue_limit: false,
+            tier: Vec::new(),
+        })
     }
 
     /// Returns the nodes of the eligible candidates.
     pub fn eligible_nodes(&self) -> impl Iterator<Item = NodeId> {
-        let eligible = tier_indices(&self.tier, self.candidates.len()).filter(|index| self.candidates[*index].eligible);
+        let eligible = tier_indices(&self.tier, self.candidates.len())
+            .filter(|index| self.candidates[*index].eligible);
         eligible.map(|index| self.hosts[index].0)
     }
 }
@@ -104,7 +111,10 @@ pub(in crate::world) struct BalancerRngs {
 impl BalancerRngs {
     pub fn new(common: Rng, classes: usize) -> Self {
         let seed = common.clone().bits();
-        Self { common, by_class: (1..classes as u64).map(|class| Rng::at(seed, [class, 0])).collect() }
+        Self {
+            common,
+            by_class: (1..classes as u64).map(|class| Rng::at(seed, [class, 0])).collect(),
+        }
     }
 
     #[inline]
@@ -144,7 +154,10 @@ impl RoutedTasks {
     pub fn book(&mut self, item: &Item, route: &Route, candidate: NodeId) {
         self.release(item.task);
         let host = route.hosts[candidate.index()];
-        self.tasks.insert(item.task, Booking { set: route.candidate_set, candidate, host, work: item.remaining });
+        self.tasks.insert(
+            item.task,
+            Booking { set: route.candidate_set, candidate, host, work: item.remaining },
+        );
         if host.1.is_some() {
             let (count, total_work) = self.loads.entry(host).or_default();
             *count += 1;
@@ -167,22 +180,39 @@ impl RoutedTasks {
 impl World {
     /// Returns the candidates for a task with the eligible ones marked, or `None` if the dispatcher's node table can be used as it is.
     #[inline]
-    pub(in crate::world) fn route_for(&mut self, control: ReplicaId, item: &Item) -> Option<Box<Route>> {
-        let fits_all = self.control_nodes[control.index()].dispatcher.min_capacity.fits(&item.demand);
-        if fits_all && self.resilience.is_none() { None } else { self.find_route(control, item, fits_all) }
+    pub(in crate::world) fn route_for(
+        &mut self,
+        control: ReplicaId,
+        item: &Item,
+    ) -> Option<Box<Route>> {
+        let fits_all =
+            self.control_nodes[control.index()].dispatcher.min_capacity.fits(&item.demand);
+        if fits_all && self.resilience.is_none() {
+            None
+        } else {
+            self.find_route(control, item, fits_all)
+        }
     }
 
     #[inline(never)]
-    fn find_route(&mut self, control: ReplicaId, item: &Item, fits_all: bool) -> Option<Box<Route>> {
+    fn find_route(
+        &mut self,
+        control: ReplicaId,
+        item: &Item,
+        fits_all: bool,
+    ) -> Option<Box<Route>> {
         let spare = self.spare_route.take();
         let dispatcher = &self.control_nodes[control.index()].dispatcher;
         let endpoints = self.endpoints_for(item.task);
         let tier = self.source_workers(item.task);
         let holders = self.readable_replicas(control, item.task);
-        let is_unrestricted =
-            endpoints.is_none() && tier.is_empty() && holders.is_none() && dispatcher.routed.loads.is_empty();
+        let is_unrestricted = endpoints.is_none()
+            && tier.is_empty()
+            && holders.is_none()
+            && dispatcher.routed.loads.is_empty();
         if is_unrestricted
-            && (fits_all || !dispatcher.nodes.iter().any(|node| node.up && node.capacity.fits(&item.demand)))
+            && (fits_all
+                || !dispatcher.nodes.iter().any(|node| node.up && node.capacity.fits(&item.demand)))
         {
             return None;
         }
@@ -202,11 +232,12 @@ impl World {
                 candidate.removed = true;
                 candidate.up = false;
             }
-            let is_suitable =
-                candidate.capacity.fits(&item.demand) && holders.as_ref().is_none_or(|holders| holders.contains(node));
+            let is_suitable = candidate.capacity.fits(&item.demand)
+                && holders.as_ref().is_none_or(|holders| holders.contains(node));
             suitable.extend((is_suitable && !candidate.removed).then_some(*node));
             is_narrowed |= !is_suitable && !candidate.removed;
-            fits_without_queue_limit |= is_suitable && Eligibility { limit: None, ..rule }.admits(candidate);
+            fits_without_queue_limit |=
+                is_suitable && Eligibility { limit: None, ..rule }.admits(candidate);
             candidate.eligible = is_suitable && rule.admits(candidate);
         }
         if !is_narrowed {
@@ -225,11 +256,18 @@ impl World {
     /// Builds a route over the nodes of `tier`, or all nodes if it is empty. Their load excludes requests to their replicas, which wait in other queues.
     ///
     /// Balancers identify nodes by ID, so the table has every node. The previous table, `spare`, is reused to avoid copying the nodes of all other tiers for each task.
-    fn node_route(&self, control: ReplicaId, tier: &[NodeId], spare: Option<Box<Route>>) -> Box<Route> {
+    fn node_route(
+        &self,
+        control: ReplicaId,
+        tier: &[NodeId],
+        spare: Option<Box<Route>>,
+    ) -> Box<Route> {
         let Dispatcher { nodes, routed, .. } = &self.control_nodes[control.index()].dispatcher;
-        let fresh = || Route::new((nodes.to_vec(), nodes.iter().map(|node| (node.id, None)).collect()));
-        let mut route =
-            spare.filter(|route| !tier.is_empty() && route.candidates.len() == nodes.len()).unwrap_or_else(fresh);
+        let fresh =
+            || Route::new((nodes.to_vec(), nodes.iter().map(|node| (node.id, None)).collect()));
+        let mut route = spare
+            .filter(|route| !tier.is_empty() && route.candidates.len() == nodes.len())
+            .unwrap_or_else(fresh);
         if !tier.is_empty() {
             let Route { candidates, tier: filled, .. } = &mut *route;
             for index in tier_indices(filled, candidates.len()) {
@@ -239,7 +277,8 @@ impl World {
                 absent.eligible = false;
             }
             tier.clone_into(filled);
-            tier_indices(filled, nodes.len()).for_each(|index| candidates[index].clone_from(&nodes[index]));
+            tier_indices(filled, nodes.len())
+                .for_each(|index| candidates[index].clone_from(&nodes[index]));
         }
         for ((node, _), (count, work)) in &routed.loads {
             let node = &mut route.candidates[node.index()];
@@ -295,7 +334,10 @@ impl World {
             self.candidates.retain_mut(|Candidate { who: candidate_id, .. }| {
                 let CandidateId::Node(id) = candidate_id else { return true };
                 let is_chosen = std::mem::replace(id, route.hosts[id.index()].0) == chosen;
-                is_chosen || is_listed.get_mut(id.index()).is_some_and(|listed| !std::mem::replace(listed, true))
+                is_chosen
+                    || is_listed
+                        .get_mut(id.index())
+                        .is_some_and(|listed| !std::mem::replace(listed, true))
             });
         }
         node

@@ -39,7 +39,9 @@ impl World {
 
     /// Returns the ordinal of a control node's leadership period (term, view or ballot round), counted from 1. The ballots of one round count as one period.
     pub fn period_ordinal(&self, id: ReplicaId) -> u64 {
-        self.replicated_plane.as_ref().map_or(0, |plane| plane.protocol.numbering.ordinal(Term(self.current_term(id))))
+        self.replicated_plane
+            .as_ref()
+            .map_or(0, |plane| plane.protocol.numbering.ordinal(Term(self.current_term(id))))
     }
 
     /// Returns the oldest messages in flight, as many as a view shows.
@@ -53,8 +55,10 @@ impl World {
     fn message_view(&self, flight: &InFlight) -> MessageView {
         let envelope = &flight.envelope;
         let dead = self.network.is_dead(envelope.from, envelope.to);
-        let lost =
-            flight.drops_before_delivery > 0 || flight.drop_reason.is_some() || dead || !self.is_reachable(envelope.to);
+        let lost = flight.drops_before_delivery > 0
+            || flight.drop_reason.is_some()
+            || dead
+            || !self.is_reachable(envelope.to);
         let task = envelope.body.task();
         MessageView {
             id: envelope.cause.unwrap_or_default(),

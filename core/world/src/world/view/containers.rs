@@ -1,7 +1,9 @@
 //! Builds the view of services and containers.
 
 use crate::ledger::ContainerRecord;
-use crate::view::{ContainerStatus, ContainerTally, ContainerView, DependencyView, ProtectedView, ServiceView};
+use crate::view::{
+    ContainerStatus, ContainerTally, ContainerView, DependencyView, ProtectedView, ServiceView,
+};
 use crate::world::World;
 use crate::world::containers::orchestrate::ContainerCensus;
 use crate::world::faults::input::amounts;
@@ -34,12 +36,21 @@ impl World {
             node: record.node,
             attempt: record.attempt,
             restarts: record.restarts,
-            since: self.services.container_info.get(id.index()).map_or(Time::ZERO, |info| info.since),
-            due: hosted.filter(is_waiting).map(|hosted| hosted.due).filter(|due| *due != Time::NEVER),
+            since: self
+                .services
+                .container_info
+                .get(id.index())
+                .map_or(Time::ZERO, |info| info.since),
+            due: hosted
+                .filter(is_waiting)
+                .map(|hosted| hosted.due)
+                .filter(|due| *due != Time::NEVER),
             failed_checks: hosted.map_or(0, |hosted| hosted.run.failed_checks()),
             stop: record.stop,
             ruled_out: match record.status {
-                ContainerStatus::Pending => orchestrator.unplaced.get(&id).cloned().unwrap_or_default(),
+                ContainerStatus::Pending => {
+                    orchestrator.unplaced.get(&id).cloned().unwrap_or_default()
+                }
                 _ => Vec::new(),
             },
             demand: amounts(&self.setup.services[record.service.index()].demand),
@@ -52,7 +63,8 @@ impl World {
 
     pub(in crate::world) fn service_views(&self) -> Vec<ServiceView> {
         let census = ContainerCensus::new(self.ledger().containers(), &self.setup.services);
-        let count = |index: usize, predicate: fn(&ContainerRecord) -> bool| census.count(index, predicate);
+        let count =
+            |index: usize, predicate: fn(&ContainerRecord) -> bool| census.count(index, predicate);
         let view = |index: usize| {
             let setup = &self.setup.services[index];
             let record = census.containers.services()[index];

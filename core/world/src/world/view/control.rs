@@ -1,23 +1,32 @@
 //! Builds the view of the control plane: the nodes with their logs and timers, and the messages between them.
 
 use crate::ledger::{Command, ContainerCommand};
-use crate::view::{ControlTally, ControlView, EntryKind, EntryView, Health, MessageView, TimerView};
+use crate::view::{
+    ControlTally, ControlView, EntryKind, EntryView, Health, MessageView, TimerView,
+};
 use crate::world::World;
 use crate::world::control::host::Process;
 use crate::world::control::node::{ControlNode, Replica};
 use crate::world::network::datagram;
 use switchyard_base::ids::ReplicaId;
-use switchyard_consensus::{Alarm, Boot, Index, LOG_SHOWN, Named as _, Outbox, Payload, Protocol as _, Purpose, Role};
+use switchyard_consensus::{
+    Alarm, Boot, Index, LOG_SHOWN, Named as _, Outbox, Payload, Protocol as _, Purpose, Role,
+};
 use switchyard_trace::trace::Site;
 
 impl World {
     pub(in crate::world) fn control_views(&self) -> Vec<ControlView> {
-        let views = self.control_nodes.iter().zip(0..).filter_map(|(node, id)| self.control_view(ReplicaId(id), node));
+        let views = self
+            .control_nodes
+            .iter()
+            .zip(0..)
+            .filter_map(|(node, id)| self.control_view(ReplicaId(id), node));
         views.collect()
     }
 
     pub(in crate::world) fn control_tally(&self) -> ControlTally {
-        let terms = (0..self.control_nodes.len() as u8).map(|index| self.term_of(ReplicaId(index)).0);
+        let terms =
+            (0..self.control_nodes.len() as u8).map(|index| self.term_of(ReplicaId(index)).0);
         ControlTally {
             term: terms.max().unwrap_or(0),
             offices: self.counts.leaderships,
@@ -38,7 +47,8 @@ impl World {
         // Show a node that is down with the state that a restart would recover.
         let restarted = replica.process.is_none().then(|| {
             let storage = replica.disk.storage.clone();
-            let boot = Boot { id, params: plane.params, membership: plane.initial_membership, storage };
+            let boot =
+                Boot { id, params: plane.params, membership: plane.initial_membership, storage };
             Process::start(boot, &mut Outbox::without_notes())
         });
         let process = replica.process.as_ref().or(restarted.as_ref())?;
@@ -73,7 +83,12 @@ impl World {
             disk_lies: replica.disk.unsynced_max(),
             disk_owes: replica.disk.unsynced_count(),
             disk_forgot: replica.disk.lost_writes,
-            disk_corrupted: replica.disk.corrupted_entries.iter().map(|(index, _)| *index).collect(),
+            disk_corrupted: replica
+                .disk
+                .corrupted_entries
+                .iter()
+                .map(|(index, _)| *index)
+                .collect(),
             disk_misread: replica.disk.misread,
             disk_truncated: replica.disk.truncated,
             repairing: replica.repairing.is_some(),
@@ -148,7 +163,9 @@ fn entry(index: Index, entry: &switchyard_consensus::Entry<Command>) -> EntryVie
         Payload::Command { command, .. } => match command {
             Command::Submit { task, .. } => view_with_task(EntryKind::Submit, task),
             Command::Reject { task } => view_with_task(EntryKind::Reject, task),
-            Command::Assign { task, node } => EntryView { node: Some(node), ..view_with_task(EntryKind::Assign, task) },
+            Command::Assign { task, node } => {
+                EntryView { node: Some(node), ..view_with_task(EntryKind::Assign, task) }
+            }
             Command::Finish { task, node, .. } => {
                 EntryView { node: Some(node), ..view_with_task(EntryKind::Finish, task) }
             }
@@ -156,11 +173,21 @@ fn entry(index: Index, entry: &switchyard_consensus::Entry<Command>) -> EntryVie
                 EntryView { node: Some(node), ..view_with_task(EntryKind::Return, task) }
             }
             Command::Requeue { task, .. } => view_with_task(EntryKind::Requeue, task),
-            Command::Join { node, .. } => EntryView { node: Some(node), ..view_of(EntryKind::Join) },
-            Command::NodeDown { node, .. } => EntryView { node: Some(node), ..view_of(EntryKind::NodeDown) },
-            Command::NodeUp { node } => EntryView { node: Some(node), ..view_of(EntryKind::NodeUp) },
-            Command::RemoveNode { node } => EntryView { node: Some(node), ..view_of(EntryKind::RemoveNode) },
-            Command::Write { letter: ch, .. } => EntryView { letter: ch, ..view_of(EntryKind::Write) },
+            Command::Join { node, .. } => {
+                EntryView { node: Some(node), ..view_of(EntryKind::Join) }
+            }
+            Command::NodeDown { node, .. } => {
+                EntryView { node: Some(node), ..view_of(EntryKind::NodeDown) }
+            }
+            Command::NodeUp { node } => {
+                EntryView { node: Some(node), ..view_of(EntryKind::NodeUp) }
+            }
+            Command::RemoveNode { node } => {
+                EntryView { node: Some(node), ..view_of(EntryKind::RemoveNode) }
+            }
+            Command::Write { letter: ch, .. } => {
+                EntryView { letter: ch, ..view_of(EntryKind::Write) }
+            }
             Command::Register { .. } => view_of(EntryKind::Register),
             Command::SetPolicy { .. } => view_of(EntryKind::SetPolicy),
             Command::Container(ref change) => EntryView {
@@ -173,7 +200,9 @@ fn entry(index: Index, entry: &switchyard_consensus::Entry<Command>) -> EntryVie
                     ContainerCommand::Report { .. } => EntryKind::ReportContainer,
                     ContainerCommand::Displace { .. } => EntryKind::DisplaceContainer,
                     ContainerCommand::Stop { .. } => EntryKind::StopContainer,
-                    ContainerCommand::Scale { .. } | ContainerCommand::Fit { .. } => EntryKind::ScaleService,
+                    ContainerCommand::Scale { .. } | ContainerCommand::Fit { .. } => {
+                        EntryKind::ScaleService
+                    }
                     ContainerCommand::Update { .. } => EntryKind::UpdateService,
                     ContainerCommand::Settle { .. } => EntryKind::SettleService,
                     ContainerCommand::Fail { .. } => EntryKind::FailJob,

@@ -35,7 +35,9 @@ impl Facts for World {
             NodeGroup::Control => {
                 let replicas = self.control_nodes.iter().filter_map(|node| node.replica.as_deref());
                 replicas
-                    .filter(|replica| state.is_none_or(|state| is_true(is_replica_in_state(replica, state))))
+                    .filter(|replica| {
+                        state.is_none_or(|state| is_true(is_replica_in_state(replica, state)))
+                    })
                     .count()
             }
         };
@@ -53,7 +55,9 @@ impl Facts for World {
         let worker = || self.worker_named(name).map(|(_, worker)| worker);
         let control = || self.control_named(name);
         let status = || {
-            control().map(|replica| replica.process.as_ref().map_or_else(Status::default, |process| process.status()))
+            control().map(|replica| {
+                replica.process.as_ref().map_or_else(Status::default, |process| process.status())
+            })
         };
         Some(match gauge {
             Gauge::Queue => worker()?.waiting_count() as f64,
@@ -77,14 +81,16 @@ impl Facts for World {
         Some(match state {
             TaskState::Arrived => true,
             TaskState::Waiting => {
-                matches!(status, Some(TaskStatus::Waiting | TaskStatus::Assigned)) && task.running_count == 0
+                matches!(status, Some(TaskStatus::Waiting | TaskStatus::Assigned))
+                    && task.running_count == 0
             }
             TaskState::Running => task.running_count > 0,
             TaskState::Finished => status == Some(TaskStatus::Completed),
             TaskState::Rejected => status == Some(TaskStatus::Rejected),
-            TaskState::Late => {
-                task.attributes.deadline.is_some_and(|due| task.arrival + due < task.ended_at.unwrap_or(self.now))
-            }
+            TaskState::Late => task
+                .attributes
+                .deadline
+                .is_some_and(|due| task.arrival + due < task.ended_at.unwrap_or(self.now)),
         })
     }
 
@@ -96,9 +102,12 @@ impl Facts for World {
             // The released views have no field for these.
             "tally.interrupted" => Some((self.counts.preempted + self.counts.slices_ended) as f64),
             "control.failovers" => self.failovers().map(|failovers| failovers.count() as f64),
-            "control.reads" => self.replicated_plane.as_ref().map(|plane| plane.read_indices.len() as f64),
-            _ if let Some(service) =
-                name.strip_prefix("autoscalers.").and_then(|rest| rest.strip_suffix(".mean_replicas")) =>
+            "control.reads" => {
+                self.replicated_plane.as_ref().map(|plane| plane.read_indices.len() as f64)
+            }
+            _ if let Some(service) = name
+                .strip_prefix("autoscalers.")
+                .and_then(|rest| rest.strip_suffix(".mean_replicas")) =>
             {
                 self.mean_replicas(service)
             }
@@ -114,17 +123,19 @@ impl World {
         let (group, statistic) = name.rsplit_once('.')?;
         Some(match group.rsplit_once('.')? {
             ("requests", "latency") => self.request_latency(statistic),
-            ("probe", "latency") => {
-                self.replicated_plane.as_ref().and_then(|plane| plane.probe.as_ref()?.latencies.latency(statistic, 0))
-            }
-            ("control", "failover") => {
-                self.failovers().and_then(|failovers| failovers.durations(self.now).latency(statistic, 0))
-            }
+            ("probe", "latency") => self
+                .replicated_plane
+                .as_ref()
+                .and_then(|plane| plane.probe.as_ref()?.latencies.latency(statistic, 0)),
+            ("control", "failover") => self
+                .failovers()
+                .and_then(|failovers| failovers.durations(self.now).latency(statistic, 0)),
             _ if statistic != "p999" => return None,
             ("clients", "latency") => self.answered_latency(statistic),
             ("all", field) => self.all_stats().statistic(field, statistic, 0),
-            (class, field) => self.class_stats[self.class_by_name(class.strip_prefix("classes.")?)?.index()]
-                .statistic(field, statistic, 0),
+            (class, field) => self.class_stats
+                [self.class_by_name(class.strip_prefix("classes.")?)?.index()]
+            .statistic(field, statistic, 0),
         })
     }
 
@@ -133,13 +144,15 @@ impl World {
     }
 
     fn control_named(&self, name: &str) -> Option<&Replica> {
-        let mut replicas = self.control_nodes.iter().filter_map(|node: &ControlNode| node.replica.as_deref());
+        let mut replicas =
+            self.control_nodes.iter().filter_map(|node: &ControlNode| node.replica.as_deref());
         replicas.find(|replica| *replica.name == *name)
     }
 
     /// Returns the task called `name`, if it has arrived.
     fn task_named(&self, name: &str) -> Option<TaskId> {
-        let numbered = name.strip_prefix('T').and_then(|number| number.parse::<u32>().ok()?.checked_sub(1));
+        let numbered =
+            name.strip_prefix('T').and_then(|number| number.parse::<u32>().ok()?.checked_sub(1));
         let arrived = |id: &u32| u64::from(*id) < self.counts.arrived;
         match numbered.filter(arrived).map(TaskId) {
             // A task with an explicit name cannot be referred to by its number.
@@ -175,7 +188,11 @@ fn is_replica_in_state(replica: &Replica, state: NodeState) -> Option<bool> {
         NodeState::Leader => role == Some(Role::Leader),
         NodeState::Candidate => matches!(role, Some(Role::Candidate | Role::PreCandidate)),
         NodeState::Follower => role == Some(Role::Follower),
-        NodeState::Removed | NodeState::Suspected | NodeState::Draining | NodeState::Busy | NodeState::Idle => {
+        NodeState::Removed
+        | NodeState::Suspected
+        | NodeState::Draining
+        | NodeState::Busy
+        | NodeState::Idle => {
             return None;
         }
     })

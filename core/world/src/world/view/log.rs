@@ -21,7 +21,8 @@ impl World {
         let replica = self.control_nodes.get(id.index())?.replica.as_deref()?;
         let restarted = (!replica.is_up() || replica.unsynced() > 0).then(|| {
             let storage = replica.disk.storage.clone();
-            let boot = Boot { id, params: plane.params, membership: plane.initial_membership, storage };
+            let boot =
+                Boot { id, params: plane.params, membership: plane.initial_membership, storage };
             Process::start(boot, &mut Outbox::without_notes())
         });
         Some(ReplicaLog { replica, restarted })

@@ -14,14 +14,19 @@ impl World {
         let Some(worker) = self.workers.get(node.index()) else { return keys };
         let central = &*self.dispatcher().central_queue;
         for server in worker.servers() {
-            let discipline = if self.active_policies.is_late_binding() { central } else { &*server.queue };
+            let discipline =
+                if self.active_policies.is_late_binding() { central } else { &*server.queue };
             let mut record_key = |item: &Item| {
                 if let Some(index) = tasks.iter().position(|task| *task == item.task) {
-                    missing -= usize::from(keys[index].replace(discipline.key(self.now, item)).is_none());
+                    missing -=
+                        usize::from(keys[index].replace(discipline.key(self.now, item)).is_none());
                 }
                 missing == 0
             };
-            let _found_all = server.running.iter().any(|running| record_key(&server.current_item(running, self.now)))
+            let _found_all = server
+                .running
+                .iter()
+                .any(|running| record_key(&server.current_item(running, self.now)))
                 || server.blocked.iter().any(|blocked| record_key(&blocked.item))
                 || server.queue.any(&mut record_key)
                 || central.any(&mut record_key);
@@ -33,15 +38,21 @@ impl World {
     pub fn time_slice(&self, node: NodeId, task: TaskId) -> Option<[Duration; 2]> {
         let (server, running) = self.running_on(node, task)?;
         let left = running.slice.map(|_| server.unspent_slice(running, self.now))?;
-        let discipline =
-            if self.active_policies.is_late_binding() { &self.active_policies.discipline } else { &server.queue };
+        let discipline = if self.active_policies.is_late_binding() {
+            &self.active_policies.discipline
+        } else {
+            &server.queue
+        };
         Some([discipline.slice(&running.item)?.max(left), left])
     }
 
     /// Returns the time at which a running task will end if it keeps a processor of `node` to itself at the current speed.
     pub fn projected_end(&self, node: NodeId, task: TaskId) -> Option<Time> {
         let (server, running) = self.running_on(node, task)?;
-        Some(running.since.max(self.now) + server.time_for(server.remaining(running, self.now)).min(Duration::LONGEST))
+        Some(
+            running.since.max(self.now)
+                + server.time_for(server.remaining(running, self.now)).min(Duration::LONGEST),
+        )
     }
 
     /// Returns the time that a task needs to fetch the outputs of its dependencies before it can work on `node`.

@@ -9,10 +9,13 @@ use switchyard_base::ids::TaskId;
 impl World {
     /// Returns each tenant's name and the processors, memory and disk that its running tasks hold. The first entry has an empty name and covers the tasks without a tenant.
     pub fn tenant_holdings(&self) -> Vec<(&str, [f64; 3])> {
-        let mut holdings: Vec<_> = self.setup.tenants.iter().map(|name| (name.as_str(), [0.0; 3])).collect();
+        let mut holdings: Vec<_> =
+            self.setup.tenants.iter().map(|name| (name.as_str(), [0.0; 3])).collect();
         for (_, running) in self.workers.iter().flat_map(|worker| worker.running()) {
             let Some((_, held)) = holdings.get_mut(running.item.tenant.index()) else { continue };
-            held.iter_mut().zip(amounts(&running.item.demand)).for_each(|(held, amount)| *held += amount);
+            held.iter_mut()
+                .zip(amounts(&running.item.demand))
+                .for_each(|(held, amount)| *held += amount);
         }
         holdings
     }
@@ -24,12 +27,20 @@ impl World {
         }
         // The key of these disciplines is the planned start.
         let queue = &self.dispatcher().central_queue;
-        let starts = queue.first(self.now, SHOWN).into_iter().map(|item| (item.task, queue.key(self.now, &item)));
-        starts.filter(|(_, key)| *key < i64::MAX).map(|(task, key)| (task, Time(key as u64))).collect()
+        let starts = queue
+            .first(self.now, SHOWN)
+            .into_iter()
+            .map(|item| (item.task, queue.key(self.now, &item)));
+        starts
+            .filter(|(_, key)| *key < i64::MAX)
+            .map(|(task, key)| (task, Time(key as u64)))
+            .collect()
     }
 
     /// Returns the number of processors that a task needs and its tenant's index, or `None` if the task ended long ago.
     pub fn width_and_tenant(&self, task: TaskId) -> Option<(f64, usize)> {
-        self.tasks.get(task).map(|task| (amounts(&task.attributes.demand)[0], task.attributes.tenant.index()))
+        self.tasks
+            .get(task)
+            .map(|task| (amounts(&task.attributes.demand)[0], task.attributes.tenant.index()))
     }
 }

@@ -2,8 +2,8 @@
 
 use crate::stats::{ClassStats, Meters, jain};
 use crate::view::{
-    BlockedView, ClassView, Health, Metrics, PolicyView, QueueView, SHOWN, Series, Tally, TaskDetail, TaskStatus,
-    TaskView, View, WorkerView,
+    BlockedView, ClassView, Health, Metrics, PolicyView, QueueView, SHOWN, Series, Tally,
+    TaskDetail, TaskStatus, TaskView, View, WorkerView,
 };
 use crate::world::World;
 use crate::world::clients::keys::TaskKey;
@@ -37,7 +37,9 @@ impl World {
             control_tally: self.control_tally(),
             cuts: self.network.cuts().to_vec(),
             central: Self::with_view_budget(|| self.central_view()),
-            workers: Self::with_view_budget(|| (0..self.workers.len()).map(|index| self.worker_view(index)).collect()),
+            workers: Self::with_view_budget(|| {
+                (0..self.workers.len()).map(|index| self.worker_view(index)).collect()
+            }),
             services: self.service_views(),
             containers: self.container_views(),
             container_tally: self.container_tally(),
@@ -50,7 +52,9 @@ impl World {
 
     /// Returns whether nothing is left to happen before the end of the run.
     pub fn is_over(&self) -> bool {
-        self.now >= self.setup.until || self.script_fault().is_some() || (!self.must_decide() && self.can_stop())
+        self.now >= self.setup.until
+            || self.script_fault().is_some()
+            || (!self.must_decide() && self.can_stop())
     }
 
     /// Returns the task counts by state and outcome.
@@ -77,7 +81,9 @@ impl World {
     pub fn cpu_seconds(&self, worker: NodeId) -> [f64; 2] {
         /// The meters count thousandths of a processor times microseconds.
         const UNITS_PER_CPU_SECOND: f64 = 1e9;
-        self.workers[worker.index()].cpu_meters(self.now).map(|units| units as f64 / UNITS_PER_CPU_SECOND)
+        self.workers[worker.index()]
+            .cpu_meters(self.now)
+            .map(|units| units as f64 / UNITS_PER_CPU_SECOND)
     }
 
     /// Returns the metrics of the run so far.
@@ -90,9 +96,13 @@ impl World {
         let Meters { used, owned } = self.meters(self.now);
         let seconds = self.now.since(self.setup.warm_up_end).as_secs_f64();
         let all = all.summary_with(overdue.iter().map(|(_, lateness)| *lateness));
-        let costs = || self.workers.iter().map(|worker| (worker.cost(self.now), utilisation(worker)));
+        let costs =
+            || self.workers.iter().map(|worker| (worker.cost(self.now), utilisation(worker)));
         Metrics {
-            makespan: self.last_completion.since(self.first_arrival.unwrap_or_default()).as_secs_f64(),
+            makespan: self
+                .last_completion
+                .since(self.first_arrival.unwrap_or_default())
+                .as_secs_f64(),
             throughput: if seconds > 0.0 { all.tasks as f64 / seconds } else { 0.0 },
             utilisation: if owned > 0 { used as f64 / owned as f64 } else { 0.0 },
             mean_in_system: mean_waiting + mean_running + mean_blocked,
@@ -176,8 +186,11 @@ impl World {
 
     /// Returns Jain's fairness index between tenants, or `task_fairness` if fewer than two tenants can be compared.
     fn fairness(&self, task_fairness: f64) -> f64 {
-        let means =
-            self.tenant_slowdowns.iter().filter(|share| share.0 > 0).map(|(tasks, sum)| *sum as f64 / *tasks as f64);
+        let means = self
+            .tenant_slowdowns
+            .iter()
+            .filter(|share| share.0 > 0)
+            .map(|(tasks, sum)| *sum as f64 / *tasks as f64);
         if means.clone().count() < 2 { task_fairness } else { jain(means) }
     }
 
@@ -185,7 +198,8 @@ impl World {
     fn overdue(&self) -> Vec<(ClassId, Duration)> {
         let late = |(id, task): (TaskId, &Task)| {
             let due = task.arrival + task.attributes.deadline?;
-            let has_work = || self.task_detail(id).is_some_and(|detail| !detail.task.remaining.is_zero());
+            let has_work =
+                || self.task_detail(id).is_some_and(|detail| !detail.task.remaining.is_zero());
             (due < self.now || due == self.now && has_work())
                 .then(|| (task.class, self.now.since(due).max(Duration(1))))
         };
@@ -200,13 +214,17 @@ impl World {
         let attempt = record.map_or(0, |record| record.attempt);
         let is_current_attempt = |item: &Item| item.task == id && item.attempt == attempt;
         let begun = self.workers.iter().find_map(|worker| {
-            worker.current_items(self.now).chain(worker.blocked().map(|blocked| blocked.item)).find(is_current_attempt)
+            worker
+                .current_items(self.now)
+                .chain(worker.blocked().map(|blocked| blocked.item))
+                .find(is_current_attempt)
         });
         let remaining = record.map_or(task.work, |record| record.remaining);
         let item = begun.unwrap_or_else(|| task.item(id, remaining, attempt));
         Some(TaskDetail {
             task: self.task_view(&item)?,
-            key: (task.attributes.key != TaskKey::Unique).then(|| self.keys.key(id, task.attributes.key).to_string()),
+            key: (task.attributes.key != TaskKey::Unique)
+                .then(|| self.keys.key(id, task.attributes.key).to_string()),
             status,
             node: record.and_then(|record| record.node),
             first_run: task.first_run,
@@ -222,7 +240,9 @@ impl World {
 
     /// Returns a node's name.
     pub fn node_name(&self, node: NodeId) -> String {
-        self.workers.get(node.index()).map_or_else(|| node.to_string(), |worker| worker.name.to_string())
+        self.workers
+            .get(node.index())
+            .map_or_else(|| node.to_string(), |worker| worker.name.to_string())
     }
 
     /// Returns a class's name.
@@ -243,7 +263,10 @@ impl World {
                 id: ClassId(index as u16),
                 name: name.clone(),
                 metrics: stats.summary_with(
-                    overdue.iter().filter(|(class, _)| class.index() == index).map(|(_, lateness)| *lateness),
+                    overdue
+                        .iter()
+                        .filter(|(class, _)| class.index() == index)
+                        .map(|(_, lateness)| *lateness),
                 ),
             })
             .collect()
@@ -251,7 +274,11 @@ impl World {
 
     fn central_view(&self) -> QueueView {
         let mut view = self.queue_view(&*self.dispatcher().central_queue);
-        let parked = self.dispatcher().parked().filter_map(|task| self.task_detail(task)).map(|detail| detail.task);
+        let parked = self
+            .dispatcher()
+            .parked()
+            .filter_map(|task| self.task_detail(task))
+            .map(|detail| detail.task);
         let parked: Vec<_> = parked.take(SHOWN).collect();
         view.length += self.dispatcher().parked.len();
         view.tasks.extend(parked);
@@ -259,7 +286,8 @@ impl World {
             self.show_batch_tasks(&mut view);
         }
         let blocked = self.dispatcher().blocked.iter();
-        let blocked = blocked.filter_map(|(task, until)| Some((self.task_detail(*task)?.task, *until)));
+        let blocked =
+            blocked.filter_map(|(task, until)| Some((self.task_detail(*task)?.task, *until)));
         view.blocked = blocked_views(blocked);
         if self.active_policies.is_late_binding() {
             view.limit = self.active_policies.policies.queue_limit;
@@ -270,8 +298,14 @@ impl World {
     /// Returns the end time of a task's current I/O, if any.
     fn blocked_until(&self, task: TaskId) -> Option<Time> {
         let on_workers = self.workers.iter().flat_map(Worker::blocked);
-        let local = on_workers.filter(|blocked| blocked.item.task == task).map(|blocked| blocked.until);
-        let central = self.dispatcher().blocked.iter().filter(|(other, _)| *other == task).map(|(_, until)| *until);
+        let local =
+            on_workers.filter(|blocked| blocked.item.task == task).map(|blocked| blocked.until);
+        let central = self
+            .dispatcher()
+            .blocked
+            .iter()
+            .filter(|(other, _)| *other == task)
+            .map(|(_, until)| *until);
         local.chain(central).next()
     }
 
@@ -299,7 +333,9 @@ impl World {
         let mut queue = self.queue_view(&*worker.host_server.queue);
         for replica in &worker.replicas {
             let free_slots = SHOWN - queue.tasks.len();
-            queue.tasks.extend(self.queue_view(&*replica.server.queue).tasks.into_iter().take(free_slots));
+            queue
+                .tasks
+                .extend(self.queue_view(&*replica.server.queue).tasks.into_iter().take(free_slots));
         }
         queue.length = worker.waiting_count();
         let unread = worker.unread_orders().filter_map(|item| self.task_view(item));
@@ -310,8 +346,9 @@ impl World {
             .queue_limit
             .filter(|_| !self.active_policies.is_late_binding() && worker.replicas.len() < 2);
         let blocked = worker.blocked();
-        queue.blocked =
-            blocked_views(blocked.filter_map(|blocked| Some((self.task_view(&blocked.item)?, blocked.until))));
+        queue.blocked = blocked_views(
+            blocked.filter_map(|blocked| Some((self.task_view(&blocked.item)?, blocked.until))),
+        );
         let outbox = self.replicated_plane.as_ref().map(|plane| &plane.outboxes[index]);
         let results = self.results_of(NodeId(index as u16));
         WorkerView {

@@ -87,7 +87,10 @@ impl HostedContainer {
         self.phase == Phase::Running && self.run.serves_at <= now
     }
 
-    fn new((id, attempt): (ContainerId, u32), (service, replica, version): (ServiceId, u16, u16)) -> Self {
+    fn new(
+        (id, attempt): (ContainerId, u32),
+        (service, replica, version): (ServiceId, u16, u16),
+    ) -> Self {
         Self {
             id,
             attempt,
@@ -164,10 +167,17 @@ impl World {
     }
 
     /// Admits the containers that wait for capacity. Returns whether any are still waiting.
-    pub(in crate::world) fn admit_containers(&mut self, node: NodeId, sink: &mut AnySink<'_>) -> bool {
+    pub(in crate::world) fn admit_containers(
+        &mut self,
+        node: NodeId,
+        sink: &mut AnySink<'_>,
+    ) -> bool {
         loop {
             let is_waiting = |hosted: &&HostedContainer| hosted.phase == Phase::Waiting;
-            let Some(hosted) = self.workers[node.index()].agent.hosted.iter().find(is_waiting) else { return false };
+            let Some(hosted) = self.workers[node.index()].agent.hosted.iter().find(is_waiting)
+            else {
+                return false;
+            };
             let id = hosted.id;
             let demand = self.service_demand(hosted.service);
             let now = self.now;
@@ -188,7 +198,8 @@ impl World {
         let Some(hosted) = self.hosted_container(node, container) else { return };
         let service = hosted.service;
         let version = hosted.version;
-        let &crate::world::containers::services::Version { image, pull_time, .. } = self.services.get(service, version);
+        let &crate::world::containers::services::Version { image, pull_time, .. } =
+            self.services.get(service, version);
         let now = self.now;
         let images = &mut self.workers[node.index()].agent.images;
         let pulled_at = match images.iter().find(|(cached, _)| *cached == image) {
@@ -201,15 +212,23 @@ impl World {
         if pulled_at <= now {
             return self.launch(node, container, None, sink);
         }
-        let cause =
-            self.emit(sink, Site::Worker(node), None, EventKind::ContainerPulling { container, node, due: pulled_at });
+        let cause = self.emit(
+            sink,
+            Site::Worker(node),
+            None,
+            EventKind::ContainerPulling { container, node, due: pulled_at },
+        );
         self.set_phase(node, container, Phase::Pulling, pulled_at);
         self.report_state(node, container, ContainerStatus::Pulling, cause, sink);
     }
 
     /// Puts a container into another phase, until `due`.
     fn set_phase(&mut self, node: NodeId, container: ContainerId, phase: Phase, due: Time) {
-        let Some(hosted) = self.workers[node.index()].agent.hosted.iter_mut().find(|hosted| hosted.id == container)
+        let Some(hosted) = self.workers[node.index()]
+            .agent
+            .hosted
+            .iter_mut()
+            .find(|hosted| hosted.id == container)
         else {
             return;
         };
@@ -218,13 +237,20 @@ impl World {
         hosted.due = due;
         hosted.timer = match due {
             Time::NEVER => TimerId::NONE,
-            due => self.event_queue.set(due, Rank::Completion, Timer::Container { node, container }),
+            due => {
+                self.event_queue.set(due, Rank::Completion, Timer::Container { node, container })
+            }
         };
     }
 
     /// Advances a container whose timer has fired.
     #[inline(never)]
-    pub(in crate::world) fn on_container_due(&mut self, node: NodeId, container: ContainerId, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn on_container_due(
+        &mut self,
+        node: NodeId,
+        container: ContainerId,
+        sink: &mut AnySink<'_>,
+    ) {
         let Some(hosted) = self.hosted_container(node, container) else { return };
         hosted.timer = TimerId::NONE;
         hosted.due = Time::NEVER;
@@ -249,7 +275,9 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(hosted) = self.hosted_container(node, container).filter(|hosted| hosted.attempt == attempt) else {
+        let Some(hosted) =
+            self.hosted_container(node, container).filter(|hosted| hosted.attempt == attempt)
+        else {
             return;
         };
         let service = hosted.service;
@@ -260,7 +288,12 @@ impl World {
                 if stop_delay.is_zero() {
                     self.on_container_exit(node, container, Exit::Told, sink)
                 } else {
-                    self.set_phase(node, container, Phase::Terminating(Exit::Told), self.now + stop_delay)
+                    self.set_phase(
+                        node,
+                        container,
+                        Phase::Terminating(Exit::Told),
+                        self.now + stop_delay,
+                    )
                 }
             }
             Phase::Terminating(_) => hosted.phase = Phase::Terminating(Exit::Told),
@@ -314,28 +347,56 @@ impl World {
         if is_terminated && self.replicated_plane.is_none() {
             self.workers[node.index()].agent.hosted.retain(|hosted| hosted.id != container);
         }
-        self.send_report(node, MessageBody::ContainerState { container, attempt, state }, cause, sink);
+        self.send_report(
+            node,
+            MessageBody::ContainerState { container, attempt, state },
+            cause,
+            sink,
+        );
     }
 
     /// Sends a container's last report again.
-    fn repeat_state(&mut self, node: NodeId, container: ContainerId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    fn repeat_state(
+        &mut self,
+        node: NodeId,
+        container: ContainerId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
         let Some(hosted) = self.hosted_container(node, container) else { return };
-        let body = MessageBody::ContainerState { container, attempt: hosted.attempt, state: hosted.reported };
+        let body = MessageBody::ContainerState {
+            container,
+            attempt: hosted.attempt,
+            state: hosted.reported,
+        };
         self.send(Site::Worker(node), self.control_of(node), body, cause, sink);
     }
 
     /// Sends the last report of every container to a new leader, which recalls those that should not be on `node`.
-    pub(in crate::world) fn repeat_states(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let containers: Vec<_> = self.workers[node.index()].agent.hosted.iter().map(|hosted| hosted.id).collect();
+    pub(in crate::world) fn repeat_states(
+        &mut self,
+        node: NodeId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let containers: Vec<_> =
+            self.workers[node.index()].agent.hosted.iter().map(|hosted| hosted.id).collect();
         for container in containers {
             self.repeat_state(node, container, cause, sink);
         }
     }
 
     /// Handles the acknowledgement of a container's report, and forgets the container if that report was its final one.
-    pub(in crate::world) fn on_state_acked(&mut self, node: NodeId, container: ContainerId, serial: u32) {
+    pub(in crate::world) fn on_state_acked(
+        &mut self,
+        node: NodeId,
+        container: ContainerId,
+        serial: u32,
+    ) {
         let done = |hosted: &HostedContainer| {
-            hosted.id == container && hosted.phase == Phase::Terminated && hosted.reported.serial <= serial
+            hosted.id == container
+                && hosted.phase == Phase::Terminated
+                && hosted.reported.serial <= serial
         };
         self.workers[node.index()].agent.hosted.retain(|hosted| !done(hosted));
     }

@@ -13,9 +13,15 @@ use switchyard_trace::trace::{AnySink, Exit};
 impl World {
     /// Puts a task into the queue of a server.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub(in crate::world) fn enqueue_local(&mut self, id: ServerId, mut item: Item, reason: EnqueueReason) {
+    pub(in crate::world) fn enqueue_local(
+        &mut self,
+        id: ServerId,
+        mut item: Item,
+        reason: EnqueueReason,
+    ) {
         self.note_burst(&mut item);
-        let lacks_capacity = id.slot == 0 && self.lacks_capacity(&self.workers[id.node.index()], &item);
+        let lacks_capacity =
+            id.slot == 0 && self.lacks_capacity(&self.workers[id.node.index()], &item);
         self.workers[id.node.index()].must_recheck_fit |= lacks_capacity;
         self.workers[id].queue.enqueue(self.now, item, reason);
     }
@@ -28,14 +34,22 @@ impl World {
 
     /// Returns whether `demand` fits on `worker` once its other tasks, and the containers that were ordered to stop, have ended.
     #[inline(never)]
-    pub(in crate::world) fn fits_beside_containers(&self, worker: &Worker, demand: &Resources) -> bool {
+    pub(in crate::world) fn fits_beside_containers(
+        &self,
+        worker: &Worker,
+        demand: &Resources,
+    ) -> bool {
         let mut available = worker.host_server.capacity;
         for hosted in &worker.agent.hosted {
-            if !matches!(hosted.phase, Phase::Waiting | Phase::Terminating(Exit::Told) | Phase::Terminated) {
+            if !matches!(
+                hosted.phase,
+                Phase::Waiting | Phase::Terminating(Exit::Told) | Phase::Terminated
+            ) {
                 available.take(&self.setup.services[hosted.service.index()].demand);
             }
         }
-        available.fits(&worker.host_server.effective_demand(demand)) && (available.cpu > 0 || demand.cpu == 0)
+        available.fits(&worker.host_server.effective_demand(demand))
+            && (available.cpu > 0 || demand.cpu == 0)
     }
 
     /// Makes the worker run [`Self::recheck_fit`] in its next scheduling pass.
@@ -52,9 +66,17 @@ impl World {
         let worker = &self.workers[node.index()];
         let fits = |item: &Item| self.fits_beside_containers(worker, &item.demand);
         // Under processor sharing, a container may take the last free CPU from running tasks.
-        let mut not_fitting: Vec<_> =
-            worker.host_server.running.iter().map(|running| running.item).filter(|item| !fits(item)).collect();
-        worker.host_server.queue.for_each(&mut |item| not_fitting.extend((!fits(item)).then_some(*item)));
+        let mut not_fitting: Vec<_> = worker
+            .host_server
+            .running
+            .iter()
+            .map(|running| running.item)
+            .filter(|item| !fits(item))
+            .collect();
+        worker
+            .host_server
+            .queue
+            .for_each(&mut |item| not_fitting.extend((!fits(item)).then_some(*item)));
         for Item { task, attempt, .. } in not_fitting {
             self.on_recall(node, task, attempt, None, sink);
             self.request_scheduling(node);

@@ -33,7 +33,13 @@ impl Server {
 
 impl World {
     #[cold]
-    pub(super) fn begin_switch(&mut self, id: ServerId, running: Running, reason: DecisionReason, cause: Option<Seq>) {
+    pub(super) fn begin_switch(
+        &mut self,
+        id: ServerId,
+        running: Running,
+        reason: DecisionReason,
+        cause: Option<Seq>,
+    ) {
         let server = &mut self.workers[id];
         let item = running.item;
         server.switches.push(ContextSwitch {
@@ -52,7 +58,10 @@ impl World {
         let server = &mut self.workers[id];
         server.accrue_busy_time(self.now);
         let Running { item, slice, .. } = server.remove_running(index, self.now);
-        let Some(ContextSwitch { reason, candidates, cause, .. }) = server.take_switch(&item) else { return };
+        let Some(ContextSwitch { reason, candidates, cause, .. }) = server.take_switch(&item)
+        else {
+            return;
+        };
         self.candidates = candidates;
         self.begin_run(id, &item, slice, reason, cause, sink);
         self.candidates.clear();

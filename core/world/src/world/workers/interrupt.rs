@@ -63,10 +63,13 @@ impl World {
     pub(in crate::world) fn resume_server(&mut self, id: ServerId) {
         let worker = &self.workers[id.node.index()];
         let replica = self.replica_at(id);
-        if !worker.is_healthy() || replica.is_some_and(|replica| replica.state == ServingState::Hung) {
+        if !worker.is_healthy()
+            || replica.is_some_and(|replica| replica.state == ServingState::Hung)
+        {
             return;
         }
-        let speed = throttled_speed(worker.speed, replica.map_or(FULL_SPEED, |replica| replica.cpu_share));
+        let speed =
+            throttled_speed(worker.speed, replica.map_or(FULL_SPEED, |replica| replica.cpu_share));
         let server = &mut self.workers[id];
         server.accrue_busy_time(self.now);
         server.is_suspended = false;

@@ -48,7 +48,9 @@ impl IoPlan {
             Self::Periodic(Io { every, .. }) => {
                 done.0.checked_div(every.0).map(|times| (times + 1).saturating_mul(every.0))
             }
-            Self::Bursts(index) => split(&setup.bursts[index], done).1.first().map(|burst| burst.after.0),
+            Self::Bursts(index) => {
+                split(&setup.bursts[index], done).1.first().map(|burst| burst.after.0)
+            }
         };
         next.map_or(Duration::ZERO, |next| work.saturating_sub(Duration(next)))
     }
@@ -59,7 +61,10 @@ impl IoPlan {
             Self::Never => None,
             Self::Periodic(io) => Some((io.length, "")),
             Self::Bursts(index) => {
-                let burst = split(&setup.bursts[index], done).0.last().filter(|burst| burst.after == done)?;
+                let burst = split(&setup.bursts[index], done)
+                    .0
+                    .last()
+                    .filter(|burst| burst.after == done)?;
                 Some((burst.length, &burst.device))
             }
         }
@@ -76,9 +81,13 @@ impl World {
     #[inline]
     pub(in crate::world) fn has_leading_or_trailing_io(&self, item: &Item, left: Duration) -> bool {
         let is_listed = |task: &&Task| matches!(task.attributes.io, IoPlan::Bursts(_));
-        let task = (!self.setup.bursts.is_empty()).then(|| self.tasks.get(item.task).filter(is_listed)).flatten();
+        let task = (!self.setup.bursts.is_empty())
+            .then(|| self.tasks.get(item.task).filter(is_listed))
+            .flatten();
         let task = task.filter(|task| left.is_zero() || left == task.work);
-        task.is_some_and(|task| task.attributes.io.burst_at(&self.setup, task.work.saturating_sub(left)).is_some())
+        task.is_some_and(|task| {
+            task.attributes.io.burst_at(&self.setup, task.work.saturating_sub(left)).is_some()
+        })
     }
 
     /// Passes the end of the task's current CPU burst to the active discipline, if it uses bursts.
@@ -94,17 +103,27 @@ impl World {
         if let Some(task) = self.tasks.get(item.task) {
             let rest = task.attributes.io.left_at_io(&self.setup, task.work, item.left.get());
             // The discipline sees predicted lengths, so the burst is the same share of the predicted work.
-            let burst = u128::from(item.left.get().saturating_sub(rest).0) * u128::from(item.work.0);
-            let burst = burst.checked_div(task.work.0.into()).filter(|_| !matches!(task.attributes.io, IoPlan::Never));
+            let burst =
+                u128::from(item.left.get().saturating_sub(rest).0) * u128::from(item.work.0);
+            let burst = burst
+                .checked_div(task.work.0.into())
+                .filter(|_| !matches!(task.attributes.io, IoPlan::Never));
             let end = burst.map(|burst| item.done + Duration(burst as u64));
             self.active_policies.discipline.note_burst(item, end);
         }
     }
 
     /// Takes the running task at `index` off its processor and begins its next I/O.
-    pub(in crate::world) fn block_on_io(&mut self, id: ServerId, index: usize, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn block_on_io(
+        &mut self,
+        id: ServerId,
+        index: usize,
+        sink: &mut AnySink<'_>,
+    ) {
         let (mut item, start_event) = self.deschedule(id, index);
-        if let Some(task_state) = self.tasks.get(item.task).filter(|_| self.active_policies.is_late_binding()) {
+        if let Some(task_state) =
+            self.tasks.get(item.task).filter(|_| self.active_policies.is_late_binding())
+        {
             item.mark = task_state.queue_mark;
         }
         self.discipline_of(id).block(&mut item);
@@ -113,7 +132,9 @@ impl World {
 
     /// Reserves the device for the I/O that a task requests now. Returns the time at which the I/O ends.
     fn reserve_io(&mut self, item: &Item) -> Time {
-        let burst = |task: &Task| task.attributes.io.burst_at(&self.setup, task.work.saturating_sub(item.left.get()));
+        let burst = |task: &Task| {
+            task.attributes.io.burst_at(&self.setup, task.work.saturating_sub(item.left.get()))
+        };
         let (length, device) = self.tasks.get(item.task).and_then(burst).unwrap_or_default();
         if device.is_empty() {
             return self.now + length;
@@ -160,7 +181,12 @@ impl World {
 
     /// Handles the end of a task's I/O. Under early binding, the task returns to its server's queue, or finishes if no work is left.
     #[inline(never)]
-    pub(in crate::world) fn on_unblock(&mut self, node: NodeId, task: TaskId, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn on_unblock(
+        &mut self,
+        node: NodeId,
+        task: TaskId,
+        sink: &mut AnySink<'_>,
+    ) {
         let now = self.now;
         // A later attempt may be in an I/O of its own.
         let is_over = |task_state: &&mut Task| task_state.io_ends <= now;
@@ -168,12 +194,18 @@ impl World {
             task_state.end_io(&mut self.flow, now);
         }
         let due = |blocked: &BlockedTask| blocked.item.task == task && blocked.until <= now;
-        let Some((id, index)) = self.find_in_servers(node, |server| server.blocked.iter().position(due)) else {
+        let Some((id, index)) =
+            self.find_in_servers(node, |server| server.blocked.iter().position(due))
+        else {
             return;
         };
         let left = self.workers[id].blocked[index].item.left.get();
         if left.is_zero() && self.workers[id].is_suspended {
-            return self.event_queue.push(now + FROZEN_RETRY_DELAY, Rank::Unblock, Timer::Unblock { node, task });
+            return self.event_queue.push(
+                now + FROZEN_RETRY_DELAY,
+                Rank::Unblock,
+                Timer::Unblock { node, task },
+            );
         }
         let BlockedTask { item, cause, .. } = self.workers[id].blocked.swap_remove(index);
         let cause = self.emit(sink, Site::Worker(node), cause, EventKind::TaskUnblocked { task });
@@ -181,7 +213,8 @@ impl World {
             return self.report_finished(id, task, item.attempt, cause, sink);
         }
         // A task that began with an I/O is new to the queue.
-        let reason = if item.done.is_zero() { EnqueueReason::Arrived } else { EnqueueReason::Unblocked };
+        let reason =
+            if item.done.is_zero() { EnqueueReason::Arrived } else { EnqueueReason::Unblocked };
         self.enqueue_local(id, Item { queued: now, ..item }, reason);
         self.schedule_boost(id);
         self.request_scheduling(node);
@@ -191,12 +224,21 @@ impl World {
     pub(in crate::world) fn await_io(&mut self, control: ReplicaId, task: TaskId) {
         let Some(until) = self.tasks.get(task).map(|task| task.io_until) else { return };
         self.control_nodes[control.index()].dispatcher.blocked.push((task, until));
-        self.event_queue.push(until.max(self.now), Rank::Unblock, Timer::CentralUnblock { control, task });
+        self.event_queue.push(
+            until.max(self.now),
+            Rank::Unblock,
+            Timer::CentralUnblock { control, task },
+        );
     }
 
     /// Puts a task whose I/O is done into the central queue. A dispatcher that no longer awaits the task has lost leadership meanwhile, and the current leader awaits it instead.
     #[inline(never)]
-    pub(in crate::world) fn on_central_unblock(&mut self, control: ReplicaId, task: TaskId, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn on_central_unblock(
+        &mut self,
+        control: ReplicaId,
+        task: TaskId,
+        sink: &mut AnySink<'_>,
+    ) {
         let node = &mut self.control_nodes[control.index()];
         if node.replica.as_ref().is_some_and(|replica| replica.paused) {
             return self.event_queue.push(
@@ -205,10 +247,15 @@ impl World {
                 Timer::CentralUnblock { control, task },
             );
         }
-        let position = node.dispatcher.blocked.iter().position(|(other, until)| *other == task && *until <= self.now);
+        let position = node
+            .dispatcher
+            .blocked
+            .iter()
+            .position(|(other, until)| *other == task && *until <= self.now);
         let Some(index) = position else { return };
         node.dispatcher.blocked.swap_remove(index);
-        let cause = self.emit(sink, Site::Control(control), None, EventKind::TaskUnblocked { task });
+        let cause =
+            self.emit(sink, Site::Control(control), None, EventKind::TaskUnblocked { task });
         self.enqueue_central(control, task, EnqueueReason::Unblocked, cause, sink);
     }
 }

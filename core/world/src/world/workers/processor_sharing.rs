@@ -67,7 +67,8 @@ impl Server {
     pub fn has_pending_stop(&self) -> bool {
         let shared = self.processor_share.iter().map(|share| share.timer);
         let mut timers = self.running.iter().map(|running| running.timer).chain(shared);
-        !self.is_suspended && (!self.blocked.is_empty() || timers.any(|timer| timer != TimerId::NONE))
+        !self.is_suspended
+            && (!self.blocked.is_empty() || timers.any(|timer| timer != TimerId::NONE))
     }
 
     /// Returns the total CPU demand under processor sharing, in thousandths of a processor.
@@ -114,14 +115,17 @@ impl Server {
 
     /// Returns the value of [`SharingState::served`] at which a task is done that starts `now` with `left` work remaining.
     pub fn served_target(&self, left: Duration, now: Time) -> u128 {
-        self.processor_share.as_ref().map_or(0, |share| self.served(share, now) + to_fixed_point(left))
+        self.processor_share
+            .as_ref()
+            .map_or(0, |share| self.served(share, now) + to_fixed_point(left))
     }
 
     /// Returns the remaining work of a task under processor sharing.
     pub fn shared_remaining(&self, share: &SharingState, running: &Running, now: Time) -> Duration {
         let left = running.service_goal.saturating_sub(self.served(share, now) + SLACK);
         // Clamp, because the goal of a task that is still fetching its input exceeds its remaining work.
-        Duration(left.div_ceil(1 << FRACTION_BITS) as u64).clamp(running.left_at_io, running.item.left.get())
+        Duration(left.div_ceil(1 << FRACTION_BITS) as u64)
+            .clamp(running.left_at_io, running.item.left.get())
     }
 
     /// Brings [`SharingState::served`] up to `now`. Call it before anything changes the rate of service.
@@ -146,8 +150,10 @@ impl Server {
     }
 
     fn add_last_sharer(&mut self) {
-        if let Some((share, running)) =
-            self.processor_share.as_mut().zip(self.running.last().filter(|running| running.is_sharing()))
+        if let Some((share, running)) = self
+            .processor_share
+            .as_mut()
+            .zip(self.running.last().filter(|running| running.is_sharing()))
         {
             share.load += u64::from(running.item.demand.cpu);
             share.stops.insert((stop_point(running), key(running)));
@@ -171,7 +177,11 @@ impl Server {
     /// Removes and returns the running task at `index`.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn remove_running(&mut self, index: usize, now: Time) -> Running {
-        if self.processor_share.is_none() { self.running.swap_remove(index) } else { self.remove_shared(index, now) }
+        if self.processor_share.is_none() {
+            self.running.swap_remove(index)
+        } else {
+            self.remove_shared(index, now)
+        }
     }
 
     /// Removes a task under processor sharing, and credits any service beyond its goal to the remaining tasks.
@@ -184,14 +194,19 @@ impl Server {
             share.stops.remove(&(stop_point(&running), key(&running)));
             share.positions.remove(&key(&running));
             share.positions.extend(
-                self.running.get(index).filter(|running| running.is_sharing()).map(|moved| (key(moved), index)),
+                self.running
+                    .get(index)
+                    .filter(|running| running.is_sharing())
+                    .map(|moved| (key(moved), index)),
             );
         }
         let (new_numerator, new_denominator) = self.speed_ratio();
         if let Some(share) = self.processor_share.as_mut().filter(|_| running.is_sharing()) {
             let excess = share.served.saturating_sub(stop_point(&running));
             // The credit is at least `excess`, since a departure slows no task down.
-            let credit = (excess * new_numerator * denominator).checked_div(new_denominator * numerator).unwrap_or(0);
+            let credit = (excess * new_numerator * denominator)
+                .checked_div(new_denominator * numerator)
+                .unwrap_or(0);
             share.served += credit.saturating_sub(excess);
         }
         running
@@ -244,9 +259,22 @@ impl World {
     }
 
     /// Preempts all running tasks of a server.
-    pub(in crate::world) fn preempt_all(&mut self, id: ServerId, rule: Rule, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn preempt_all(
+        &mut self,
+        id: ServerId,
+        rule: Rule,
+        sink: &mut AnySink<'_>,
+    ) {
         while !self.workers[id].running.is_empty() {
-            self.stop_task(id, 0, None, rule, crate::world::network::message::ReturnReason::Recalled, None, sink);
+            self.stop_task(
+                id,
+                0,
+                None,
+                rule,
+                crate::world::network::message::ReturnReason::Recalled,
+                None,
+                sink,
+            );
         }
     }
 }

@@ -59,9 +59,15 @@ impl World {
     }
 
     /// Returns the server of a running container. It exists once the container has had a request.
-    pub(in crate::world) fn server_of(&self, node: NodeId, container: ContainerId) -> Option<ServerId> {
-        self.server_ids(node)
-            .find(|id| self.replica_at(*id).is_some_and(|replica| replica.container == container && replica.is_open()))
+    pub(in crate::world) fn server_of(
+        &self,
+        node: NodeId,
+        container: ContainerId,
+    ) -> Option<ServerId> {
+        self.server_ids(node).find(|id| {
+            self.replica_at(*id)
+                .is_some_and(|replica| replica.container == container && replica.is_open())
+        })
     }
 
     /// Returns the server for a request, creating it if needed. It belongs to the container that the dispatcher chose or, if that has ended, to another of the same service.
@@ -71,27 +77,45 @@ impl World {
         let chosen = self.tasks.get(task)?.container;
         let worker = &self.workers[node.index()];
         let service = endpoints.service;
-        let serving =
-            worker.agent.hosted.iter().filter(|hosted| hosted.service == service && hosted.is_listening(self.now));
+        let serving = worker
+            .agent
+            .hosted
+            .iter()
+            .filter(|hosted| hosted.service == service && hosted.is_listening(self.now));
         let hosted = serving.min_by_key(|hosted| Some(hosted.id) != chosen)?;
         if let Some(id) = self.server_of(node, hosted.id) {
             return Some(id);
         }
-        let vacant = worker.replicas.iter().position(|replica| !replica.is_open() && !replica.server.has_tasks());
+        let vacant = worker
+            .replicas
+            .iter()
+            .position(|replica| !replica.is_open() && !replica.server.has_tasks());
         let id = ServerId { node, slot: vacant.unwrap_or(worker.replicas.len()) as u16 + 1 };
         let capacity = endpoints.capacity_on(&worker.host_server.capacity);
-        let mut server =
-            Server::new(capacity, worker.speed, self.local_queue(id, worker.boot_count, worker.queue_stream), self.now);
+        let mut server = Server::new(
+            capacity,
+            worker.speed,
+            self.local_queue(id, worker.boot_count, worker.queue_stream),
+            self.now,
+        );
         server.set_sharing(self.active_policies.discipline.shares(), self.now);
         server.is_suspended = hosted.run.hung;
         let state = if hosted.run.hung { ServingState::Hung } else { ServingState::Serving };
         let [busy, cpu] = [Gauge::default(); 2];
-        let replica =
-            ContainerServer { container: hosted.id, service, state, server, cpu_share: FULL_SPEED, busy, cpu };
+        let replica = ContainerServer {
+            container: hosted.id,
+            service,
+            state,
+            server,
+            cpu_share: FULL_SPEED,
+            busy,
+            cpu,
+        };
         let replicas = &mut self.workers[node.index()].replicas;
         match vacant {
             Some(index) => {
-                self.event_queue.cancel(std::mem::replace(&mut replicas[index], replica).server.boost_timer);
+                self.event_queue
+                    .cancel(std::mem::replace(&mut replicas[index], replica).server.boost_timer);
             }
             None => replicas.push(replica),
         }
@@ -115,10 +139,16 @@ impl World {
     }
 
     /// Marks a container's server as hung or ending. Its requests move in the worker's next scheduling pass, so the dispatcher learns of the end first.
-    pub(super) fn stop_serving(&mut self, node: NodeId, container: ContainerId, state: ServingState) {
+    pub(super) fn stop_serving(
+        &mut self,
+        node: NodeId,
+        container: ContainerId,
+        state: ServingState,
+    ) {
         let Some(id) = self.server_of(node, container) else { return };
         let replica = &mut self.workers[node.index()].replicas[usize::from(id.slot) - 1];
-        replica.state = if replica.state == ServingState::Hung { ServingState::Killed } else { state };
+        replica.state =
+            if replica.state == ServingState::Hung { ServingState::Killed } else { state };
         if state != ServingState::Draining {
             self.hold_server(id);
         }
@@ -139,7 +169,11 @@ impl World {
             let mut leaving = Vec::new();
             if replica.is_killed() {
                 leaving.extend(
-                    server.running.iter().map(|task| task.item).chain(server.blocked.iter().map(|task| task.item)),
+                    server
+                        .running
+                        .iter()
+                        .map(|task| task.item)
+                        .chain(server.blocked.iter().map(|task| task.item)),
                 );
             }
             server.queue.for_each(&mut |item| leaving.push(*item));
@@ -155,14 +189,19 @@ impl World {
         let worker = &self.workers[node.index()];
         let services = &self.setup.services;
         let now = self.now;
-        let holding =
-            worker.agent.hosted.iter().filter(|hosted| !matches!(hosted.phase, Phase::Waiting | Phase::Terminated));
+        let holding = worker
+            .agent
+            .hosted
+            .iter()
+            .filter(|hosted| !matches!(hosted.phase, Phase::Waiting | Phase::Terminated));
         let holding = holding.map(|hosted| &services[hosted.service.index()]);
-        let reserved: u32 = holding.filter(|setup| !setup.is_job()).map(|setup| setup.demand.cpu).sum();
+        let reserved: u32 =
+            holding.filter(|setup| !setup.is_job()).map(|setup| setup.demand.cpu).sum();
         let idle = worker.host_server.capacity.cpu - worker.host_server.cpu_in_use();
         let claim = |ContainerServer { server, service, .. }: &ContainerServer| {
             let setup = &services[service.index()];
-            let limit = if server.is_suspended { 0 } else { setup.spec.limits.cpu.map_or(u32::MAX, milli) };
+            let limit =
+                if server.is_suspended { 0 } else { setup.spec.limits.cpu.map_or(u32::MAX, milli) };
             (u64::from(server.cpu_in_use().min(limit)) * 1_000, u64::from(setup.demand.cpu.max(1)))
         };
         let claims: Vec<_> = worker.replicas.iter().map(claim).collect();
@@ -172,11 +211,15 @@ impl World {
             let used = (granted / 1_000) as u32;
             replica.busy.set(now, replica.server.running.len() as u32);
             replica.cpu.set(now, used);
-            let request = if replica.is_open() { self.setup.services[replica.service.index()].demand.cpu } else { 0 };
+            let request = if replica.is_open() {
+                self.setup.services[replica.service.index()].demand.cpu
+            } else {
+                0
+            };
             reserved_busy += used.saturating_sub(request);
             let cpu_share = (granted * 1_000).checked_div(replica.server.cpu_in_use().into());
-            if let Some(cpu_share) =
-                cpu_share.filter(|cpu_share| *cpu_share != replica.cpu_share && !replica.server.is_suspended)
+            if let Some(cpu_share) = cpu_share
+                .filter(|cpu_share| *cpu_share != replica.cpu_share && !replica.server.is_suspended)
             {
                 replica.cpu_share = cpu_share;
                 self.hold_server(ServerId { node, slot });
@@ -200,7 +243,8 @@ fn fair_shares(mut total: u64, claims: &[(u64, u64)]) -> Vec<u64> {
         let mut weights: u64 = claims.iter().map(|claim| claim.1).sum();
         for index in order {
             let (demand, weight) = claims[index];
-            shares[index] = demand.min((u128::from(total) * u128::from(weight) / u128::from(weights)) as u64);
+            shares[index] =
+                demand.min((u128::from(total) * u128::from(weight) / u128::from(weights)) as u64);
             total -= shares[index];
             weights -= weight;
         }

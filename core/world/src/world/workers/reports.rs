@@ -102,8 +102,12 @@ impl ReportOutbox {
         if !self.unresponsive.is_empty() && !self.unacked.iter().any(is_overdue) {
             return None;
         }
-        let mut others = (1..=node_count).map(|step| ReplicaId((self.leader.0 + step) % node_count));
-        let next = others.clone().find(|node| !self.unresponsive.contains(*node)).or_else(|| others.next())?;
+        let mut others =
+            (1..=node_count).map(|step| ReplicaId((self.leader.0 + step) % node_count));
+        let next = others
+            .clone()
+            .find(|node| !self.unresponsive.contains(*node))
+            .or_else(|| others.next())?;
         let next = self.search.on_timeout(next, node_count);
         self.acknowledged_by = None;
         self.last_tried = Some((next, self.leader));
@@ -149,7 +153,13 @@ impl World {
     }
 
     #[inline(never)]
-    fn report_replicated(&mut self, node: NodeId, body: MessageBody, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    fn report_replicated(
+        &mut self,
+        node: NodeId,
+        body: MessageBody,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
         if let Some(plane) = &mut self.replicated_plane {
             let outbox = &mut plane.outboxes[node.index()];
             if let MessageBody::ContainerState { container, .. } = body {
@@ -157,7 +167,11 @@ impl World {
                 let is_superseded = |report: &MessageBody| matches!(report, MessageBody::ContainerState { container: other, .. } if *other == container);
                 outbox.remove_settled(is_superseded);
             }
-            outbox.unacked.push(UnackedReport { body, notified: ReplicaSet::EMPTY.with(outbox.leader), at: self.now });
+            outbox.unacked.push(UnackedReport {
+                body,
+                notified: ReplicaSet::EMPTY.with(outbox.leader),
+                at: self.now,
+            });
             if let MessageBody::Report { task, attempt, corrupted } = body
                 && plane.disks.is_some_and(|disks| disks.results)
             {
@@ -170,7 +184,11 @@ impl World {
                 }
             }
             if !std::mem::replace(&mut outbox.has_timer, true) {
-                self.event_queue.push_in(Lane::Retransmission, self.now + TIMEOUT, Timer::ResendReports(node));
+                self.event_queue.push_in(
+                    Lane::Retransmission,
+                    self.now + TIMEOUT,
+                    Timer::ResendReports(node),
+                );
             }
         }
         self.send(Site::Worker(node), self.control_of(node), body, cause, sink);
@@ -179,7 +197,11 @@ impl World {
     /// Returns the control node to which a worker sends its messages.
     #[inline]
     pub(in crate::world) fn control_of(&self, node: NodeId) -> Site {
-        Site::Control(self.replicated_plane.as_ref().map_or(ReplicaId(0), |plane| plane.outboxes[node.index()].leader))
+        Site::Control(
+            self.replicated_plane
+                .as_ref()
+                .map_or(ReplicaId(0), |plane| plane.outboxes[node.index()].leader),
+        )
     }
 
     /// Handles a worker's resend timer: repeats the unacknowledged reports if necessary, and sets the timer again.
@@ -193,9 +215,15 @@ impl World {
             return;
         }
         let is_healthy = self.workers[node.index()].is_healthy();
-        let target = if is_healthy { outbox.choose_resend_target(self.now, node_count) } else { None };
+        let target =
+            if is_healthy { outbox.choose_resend_target(self.now, node_count) } else { None };
         // The next check is due when the oldest report that can still be answered times out.
-        let since = outbox.unacked.iter().map(|report| report.at).min().filter(|_| is_healthy && target.is_none());
+        let since = outbox
+            .unacked
+            .iter()
+            .map(|report| report.at)
+            .min()
+            .filter(|_| is_healthy && target.is_none());
         let next = since.unwrap_or(self.now) + TIMEOUT;
         self.event_queue.push_in(Lane::Retransmission, next, Timer::ResendReports(node));
         if let Some(leader) = target {
@@ -212,7 +240,13 @@ impl World {
 
     /// Switches to `leader` and sends it the reports that it has not been sent yet, since those sent only to another node may be lost.
     #[cold]
-    fn adopt_leader(&mut self, node: NodeId, leader: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    fn adopt_leader(
+        &mut self,
+        node: NodeId,
+        leader: ReplicaId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
         if let Some(plane) = &mut self.replicated_plane {
             plane.outboxes[node.index()].leader = leader;
         }
@@ -251,7 +285,8 @@ impl World {
             outbox.silent_beats = 0;
             outbox.redirect_count = 0;
             outbox.acknowledged_by = None;
-            outbox.leader = outbox.search.on_timeout(ReplicaId((outbox.leader.0 + 1) % node_count), node_count);
+            outbox.leader =
+                outbox.search.on_timeout(ReplicaId((outbox.leader.0 + 1) % node_count), node_count);
         }
     }
 
@@ -269,7 +304,14 @@ impl World {
         let outbox = &mut plane.outboxes[node.index()];
         outbox.on_message_from(from);
         let refusal = |task, attempt, term, kind| {
-            move |current| EventKind::OrderRefused { task, node, attempt, term, current, what: kind }
+            move |current| EventKind::OrderRefused {
+                task,
+                node,
+                attempt,
+                term,
+                current,
+                what: kind,
+            }
         };
         match envelope.body {
             MessageBody::Order { term, ref item } => {
@@ -277,12 +319,23 @@ impl World {
                 self.is_current_term(node, from, term, refusal, cause, sink)
                     && self.is_new_order(node, item, cause, sink)
             }
-            MessageBody::Recall { task, attempt, term } => {
-                self.is_current_term(node, from, term, refusal(task, attempt, term, MessageKind::Recall), cause, sink)
-            }
+            MessageBody::Recall { task, attempt, term } => self.is_current_term(
+                node,
+                from,
+                term,
+                refusal(task, attempt, term, MessageKind::Recall),
+                cause,
+                sink,
+            ),
             MessageBody::RunContainer { term, container, attempt, .. }
             | MessageBody::StopContainer { term, container, attempt } => {
-                let refusal = |current| EventKind::ContainerOrderRefused { container, node, attempt, term, current };
+                let refusal = |current| EventKind::ContainerOrderRefused {
+                    container,
+                    node,
+                    attempt,
+                    term,
+                    current,
+                };
                 self.is_current_term(node, from, term, refusal, cause, sink)
             }
             MessageBody::ContainerAck { container, serial } => {
@@ -337,8 +390,11 @@ impl World {
             }
             // The sender knows no leader, or is a deposed one. That is no answer to a heartbeat, and the real leader will soon
             // miss this worker.
-            MessageBody::Redirect { .. } | MessageBody::Announce { .. } if outbox.leader == from => {
-                if let Some(leader) = outbox.acknowledged_by.take().filter(|leader| *leader != from) {
+            MessageBody::Redirect { .. } | MessageBody::Announce { .. }
+                if outbox.leader == from =>
+            {
+                if let Some(leader) = outbox.acknowledged_by.take().filter(|leader| *leader != from)
+                {
                     self.adopt_leader(node, leader, cause, sink);
                 }
                 false
@@ -374,7 +430,13 @@ impl World {
     }
 
     /// Returns whether an order is new to the worker. A duplicate of an ended attempt makes it repeat any unacknowledged report. An earlier attempt at the same task is dropped.
-    fn is_new_order(&mut self, node: NodeId, item: &Item, cause: Option<Seq>, sink: &mut AnySink<'_>) -> bool {
+    fn is_new_order(
+        &mut self,
+        node: NodeId,
+        item: &Item,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) -> bool {
         let Item { task, attempt, .. } = *item;
         let Some(plane) = &mut self.replicated_plane else { return true };
         let outbox = &mut plane.outboxes[node.index()];
@@ -382,8 +444,11 @@ impl World {
             outbox.highest_task = Some(task);
             return true;
         }
-        let report =
-            outbox.unacked.iter().map(|report| report.body).find(|body| attempt_of(body) == Some((task, attempt)));
+        let report = outbox
+            .unacked
+            .iter()
+            .map(|report| report.body)
+            .find(|body| attempt_of(body) == Some((task, attempt)));
         if report.is_some() || outbox.ended_attempts.contains(&(task, attempt)) {
             if let Some(report) = report {
                 self.send(Site::Worker(node), self.control_of(node), report, cause, sink);

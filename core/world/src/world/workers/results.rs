@@ -37,20 +37,42 @@ impl World {
             results += u32::from(!result.corrupted);
             result.corrupted = true;
         }
-        self.note_disk_event(Site::Worker(node), DiskEvent::ResultsCorrupted { node, results }, None, sink);
+        self.note_disk_event(
+            Site::Worker(node),
+            DiskEvent::ResultsCorrupted { node, results },
+            None,
+            sink,
+        );
     }
 
     /// Reports the results on the disk of a worker that is starting.
     #[inline(never)]
-    pub(in crate::world) fn read_results(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn read_results(
+        &mut self,
+        node: NodeId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
         let has_checksums = self.disks().checksums != Checksums::None;
         let Some(plane) = &mut self.replicated_plane else { return };
         // `send_report` stores each result again.
-        for StoredResult { task, attempt, corrupted } in std::mem::take(&mut plane.outboxes[node.index()].results) {
+        for StoredResult { task, attempt, corrupted } in
+            std::mem::take(&mut plane.outboxes[node.index()].results)
+        {
             if corrupted && has_checksums {
-                self.note_disk_event(Site::Worker(node), DiskEvent::ResultDiscarded { task, node }, cause, sink);
+                self.note_disk_event(
+                    Site::Worker(node),
+                    DiskEvent::ResultDiscarded { task, node },
+                    cause,
+                    sink,
+                );
             } else {
-                self.send_report(node, MessageBody::Report { task, attempt, corrupted }, cause, sink);
+                self.send_report(
+                    node,
+                    MessageBody::Report { task, attempt, corrupted },
+                    cause,
+                    sink,
+                );
             }
         }
     }

@@ -18,7 +18,10 @@ impl World {
     pub(in crate::world) fn schedule_worker(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
         let worker = &self.workers[node.index()];
         // Containers go before tasks.
-        if worker.agent.hosted.is_empty() || !worker.is_healthy() || !self.admit_containers(node, sink) {
+        if worker.agent.hosted.is_empty()
+            || !worker.is_healthy()
+            || !self.admit_containers(node, sink)
+        {
             self.start_queued(ServerId::of_worker(node), sink);
         }
         let worker = &self.workers[node.index()];
@@ -78,13 +81,25 @@ impl World {
         let Some(last) = last_victim else { return false };
         let rule = Rule::Queue(self.active_policies.policies.queue.index() as u8);
         for ((key, _, task), _) in &victims[..=last] {
-            let index = self.workers[id].running.iter().position(|running| running.item.task == *task);
+            let index =
+                self.workers[id].running.iter().position(|running| running.item.task == *task);
             if sink.on {
-                self.candidates.push(Candidate { verdict: Verdict::Chosen, ..Candidate::task(head.task, head_key) });
+                self.candidates.push(Candidate {
+                    verdict: Verdict::Chosen,
+                    ..Candidate::task(head.task, head_key)
+                });
                 self.candidates.push(Candidate::task(*task, *key));
             }
             if let Some(index) = index {
-                self.stop_task(id, index, Some(head.task), rule, ReturnReason::Recalled, None, sink);
+                self.stop_task(
+                    id,
+                    index,
+                    Some(head.task),
+                    rule,
+                    ReturnReason::Recalled,
+                    None,
+                    sink,
+                );
             }
         }
         true
@@ -108,14 +123,23 @@ impl World {
         let server = &mut self.workers[id];
         server.accrue_busy_time(now);
         server.free.take(&server.effective_demand(&item.demand));
-        let discipline =
-            if self.active_policies.is_late_binding() { &self.active_policies.discipline } else { &server.queue };
+        let discipline = if self.active_policies.is_late_binding() {
+            &self.active_policies.discipline
+        } else {
+            &server.queue
+        };
         let slice = discipline.slice(item).filter(|_| !is_batch_task);
         let needs_switch = server.last_task.is_some_and(|last| last != item.task);
-        let switch_time = if needs_switch { self.active_policies.context_switch() } else { Duration::ZERO };
+        let switch_time =
+            if needs_switch { self.active_policies.context_switch() } else { Duration::ZERO };
         server.last_task = Some(item.task);
         if !switch_time.is_zero() {
-            return self.begin_switch(id, Running::new(item, slice, now, now + switch_time), decision, cause);
+            return self.begin_switch(
+                id,
+                Running::new(item, slice, now, now + switch_time),
+                decision,
+                cause,
+            );
         }
         self.begin_run(id, item, slice, decision, cause, sink);
     }
@@ -133,7 +157,11 @@ impl World {
     ) {
         let now = self.now;
         let node = id.node;
-        let mut fetch = if self.dependencies.is_empty() { Duration::ZERO } else { self.time_to_fetch(item.task, node) };
+        let mut fetch = if self.dependencies.is_empty() {
+            Duration::ZERO
+        } else {
+            self.time_to_fetch(item.task, node)
+        };
         let mut io_at = Duration::ZERO;
         if let Some(task) = self.tasks.get_mut(item.task) {
             task.begin_run(&mut self.flow, now);
@@ -170,31 +198,45 @@ impl World {
         if server.processor_share.is_some() && running.is_sharing() {
             return self.arm_shared(id);
         }
-        let time_to_stop = server.time_for(running.item.left.get().saturating_sub(running.left_at_io));
+        let time_to_stop =
+            server.time_for(running.item.left.get().saturating_sub(running.left_at_io));
         // An I/O at the end of a slice also ends the slice, so it is ordered against simultaneous arrivals in the same way.
-        let slice_rank =
-            |default_rank| if self.discipline_of(id).arrival_first() { default_rank } else { Rank::EarlySlice };
+        let slice_rank = |default_rank| {
+            if self.discipline_of(id).arrival_first() { default_rank } else { Rank::EarlySlice }
+        };
         let (time, rank) = match running.slice {
             _ if server.switch_index(&running.item).is_some() => (Duration::ZERO, Rank::Completion),
             Some(slice) if slice < time_to_stop => (slice, slice_rank(Rank::Slice)),
-            Some(_) if !running.left_at_io.is_zero() => (time_to_stop, slice_rank(Rank::Completion)),
+            Some(_) if !running.left_at_io.is_zero() => {
+                (time_to_stop, slice_rank(Rank::Completion))
+            }
             _ => (time_to_stop, Rank::Completion),
         };
-        let timer = Timer::TaskStop { node: id.node, task: running.item.task, attempt: running.item.attempt as u8 };
+        let timer = Timer::TaskStop {
+            node: id.node,
+            task: running.item.task,
+            attempt: running.item.attempt as u8,
+        };
         let timer = self.event_queue.set(running.since.max(self.now) + time, rank, timer);
         self.workers[id].running[index].timer = timer;
     }
 
     /// Handles the timer of a running task, which finishes, blocks for I/O, or reaches the end of its slice or context switch.
     #[inline]
-    pub(in crate::world) fn on_run_end(&mut self, node: NodeId, task: TaskId, attempt: u8, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn on_run_end(
+        &mut self,
+        node: NodeId,
+        task: TaskId,
+        attempt: u8,
+        sink: &mut AnySink<'_>,
+    ) {
         let now = self.now;
         let on_own_server = self.workers[node.index()]
             .host_server
             .index_of_due(task, attempt)
             .map(|index| (ServerId::of_worker(node), index));
-        let Some((id, index)) =
-            on_own_server.or_else(|| self.find_in_servers(node, |server| server.index_of_due(task, attempt)))
+        let Some((id, index)) = on_own_server
+            .or_else(|| self.find_in_servers(node, |server| server.index_of_due(task, attempt)))
         else {
             return;
         };
@@ -228,7 +270,9 @@ impl World {
         } else {
             !server.queue.is_empty()
         };
-        if has_waiting_tasks || self.discipline_of(id).requeues_alone() || is_late_binding && self.network.has_latency()
+        if has_waiting_tasks
+            || self.discipline_of(id).requeues_alone()
+            || is_late_binding && self.network.has_latency()
         {
             self.stop_task(id, index, None, Rule::Slice, ReturnReason::SliceOver, None, sink);
             return;
@@ -241,7 +285,8 @@ impl World {
             self.workers[id].queue.renew(now, &item)
         };
         let server = &mut self.workers[id];
-        server.running[index] = Running { item, since: now, slice, ..server.running[index].clone() };
+        server.running[index] =
+            Running { item, since: now, slice, ..server.running[index].clone() };
         self.arm_run_timer(id, index);
     }
 
@@ -250,7 +295,8 @@ impl World {
         let now = self.now;
         let server = &mut self.workers[id];
         server.accrue_busy_time(now);
-        let Running { item: Item { task, attempt, demand, .. }, start_event, .. } = server.running[index];
+        let Running { item: Item { task, attempt, demand, .. }, start_event, .. } =
+            server.running[index];
         server.remove_running(index, now);
         server.free.give(&server.effective_demand(&demand));
         self.end_run(task);
@@ -272,9 +318,17 @@ impl World {
         let cause = self.emit_routine(sink, Site::Worker(id.node), cause, kind);
         self.arm_shared(id);
         self.cancel_boost(id);
-        self.send_report(id.node, MessageBody::Report { task, attempt, corrupted: false }, cause, sink);
+        self.send_report(
+            id.node,
+            MessageBody::Report { task, attempt, corrupted: false },
+            cause,
+            sink,
+        );
         let worker = &self.workers[id.node.index()];
-        if !worker.host_server.queue.is_empty() || !worker.agent.hosted.is_empty() || !worker.replicas.is_empty() {
+        if !worker.host_server.queue.is_empty()
+            || !worker.agent.hosted.is_empty()
+            || !worker.replicas.is_empty()
+        {
             self.request_scheduling(id.node);
         }
     }
@@ -310,29 +364,45 @@ impl World {
         let remaining = item.left.get();
         let decision = DecisionReason { rule, among: self.candidates.len() as u32 };
         let cause = cause.or(start_event);
-        let kind =
-            EventKind::TaskPreempted { task, node: id.node, attempt, remaining, by: preempted_by, why: decision };
+        let kind = EventKind::TaskPreempted {
+            task,
+            node: id.node,
+            attempt,
+            remaining,
+            by: preempted_by,
+            why: decision,
+        };
         let cause = self.emit(sink, Site::Worker(id.node), cause, kind);
         if is_late_binding || rule == Rule::Order {
-            if let Some(task_state) = self.tasks.get_mut(task).filter(|task_state| task_state.attempt == attempt) {
+            if let Some(task_state) =
+                self.tasks.get_mut(task).filter(|task_state| task_state.attempt == attempt)
+            {
                 task_state.unspent_slice = unspent;
             }
             self.send_back(id, &item, return_reason, cause, sink);
         } else {
             item.queued = now;
-            let reason = if rule == Rule::Slice { EnqueueReason::Expired } else { EnqueueReason::Preempted };
+            let reason =
+                if rule == Rule::Slice { EnqueueReason::Expired } else { EnqueueReason::Preempted };
             self.enqueue_local(id, item, reason);
         }
         self.request_scheduling(id.node);
     }
 
     /// Takes a running task off its processor. Returns its up-to-date item and its start event.
-    pub(in crate::world) fn deschedule(&mut self, id: ServerId, index: usize) -> (Item, Option<Seq>) {
+    pub(in crate::world) fn deschedule(
+        &mut self,
+        id: ServerId,
+        index: usize,
+    ) -> (Item, Option<Seq>) {
         let now = self.now;
         let server = &mut self.workers[id];
         server.accrue_busy_time(now);
         let running = &server.running[index];
-        let item = Item { unspent: server.unspent_slice(running, now), ..server.current_item(running, now) };
+        let item = Item {
+            unspent: server.unspent_slice(running, now),
+            ..server.current_item(running, now)
+        };
         let running = server.remove_running(index, now);
         server.free.give(&server.effective_demand(&item.demand));
         self.event_queue.cancel(running.timer);
@@ -353,7 +423,9 @@ impl World {
     ) {
         self.workers[id].queue.remove(task);
         self.workers[id].blocked.retain(|blocked| blocked.item.task != task);
-        if let Some(index) = self.workers[id].running.iter().position(|running| running.item.task == task) {
+        if let Some(index) =
+            self.workers[id].running.iter().position(|running| running.item.task == task)
+        {
             let (Item { attempt, left, .. }, _) = self.deschedule(id, index);
             let decision = DecisionReason { rule: Rule::Order, among: 0 };
             let kind = EventKind::TaskPreempted {
@@ -375,7 +447,9 @@ impl World {
         let queue = self.local_queue(id, worker.boot_count + 1, worker.queue_stream);
         let server = &mut self.workers[id];
         server.accrue_busy_time(self.now);
-        let lost = server.running.len() + server.blocked.len() + std::mem::replace(&mut server.queue, queue).len();
+        let lost = server.running.len()
+            + server.blocked.len()
+            + std::mem::replace(&mut server.queue, queue).len();
         while let Some(last) = self.workers[id].running.len().checked_sub(1) {
             self.deschedule(id, last);
         }

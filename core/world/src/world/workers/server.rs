@@ -36,7 +36,11 @@ impl Index<ServerId> for Vec<Worker> {
     #[inline]
     fn index(&self, id: ServerId) -> &Server {
         let worker = &self[id.node.index()];
-        if id.slot == 0 { &worker.host_server } else { &worker.replicas[usize::from(id.slot) - 1].server }
+        if id.slot == 0 {
+            &worker.host_server
+        } else {
+            &worker.replicas[usize::from(id.slot) - 1].server
+        }
     }
 }
 
@@ -44,7 +48,11 @@ impl IndexMut<ServerId> for Vec<Worker> {
     #[inline]
     fn index_mut(&mut self, id: ServerId) -> &mut Server {
         let worker = &mut self[id.node.index()];
-        if id.slot == 0 { &mut worker.host_server } else { &mut worker.replicas[usize::from(id.slot) - 1].server }
+        if id.slot == 0 {
+            &mut worker.host_server
+        } else {
+            &mut worker.replicas[usize::from(id.slot) - 1].server
+        }
     }
 }
 
@@ -129,7 +137,12 @@ impl Clone for Server {
 }
 
 impl Server {
-    pub fn new(capacity: Resources, speed: Speed, queue: Box<dyn QueueDiscipline>, now: Time) -> Self {
+    pub fn new(
+        capacity: Resources,
+        speed: Speed,
+        queue: Box<dyn QueueDiscipline>,
+        now: Time,
+    ) -> Self {
         Self {
             capacity,
             free: capacity,
@@ -153,7 +166,11 @@ impl Server {
     /// Returns the busy time until `now`, in thousandths of a processor times microseconds.
     #[inline]
     pub fn busy_time_until(&self, now: Time) -> u128 {
-        let used = if self.is_suspended { 0 } else { self.cpu_in_use() + self.reserved_busy - self.switching_cpu };
+        let used = if self.is_suspended {
+            0
+        } else {
+            self.cpu_in_use() + self.reserved_busy - self.switching_cpu
+        };
         self.busy + u128::from(used) * u128::from(now.since(self.metered_until).0)
     }
 
@@ -184,7 +201,12 @@ impl Server {
     pub(in crate::world) fn remaining(&self, running: &Running, now: Time) -> Duration {
         match &self.processor_share {
             Some(share) if running.is_sharing() => self.shared_remaining(share, running, now),
-            _ => running.item.left.get().saturating_sub(self.work_done(running, now)).max(running.left_at_io),
+            _ => running
+                .item
+                .left
+                .get()
+                .saturating_sub(self.work_done(running, now))
+                .max(running.left_at_io),
         }
     }
 
@@ -195,7 +217,9 @@ impl Server {
         match self.speed {
             _ if self.is_suspended => Duration::ZERO,
             FULL_SPEED => elapsed,
-            speed => Duration((u128::from(elapsed.0) * u128::from(speed) / u128::from(FULL_SPEED)) as u64),
+            speed => Duration(
+                (u128::from(elapsed.0) * u128::from(speed) / u128::from(FULL_SPEED)) as u64,
+            ),
         }
     }
 
@@ -212,14 +236,21 @@ impl Server {
         let progress = running.item.left.get().saturating_sub(left);
         let Item { remaining, done, .. } = running.item;
         let left = RemainingWork::with_class(left, running.item.left.class());
-        Item { remaining: remaining.saturating_sub(progress), done: done + progress, left, ..running.item }
+        Item {
+            remaining: remaining.saturating_sub(progress),
+            done: done + progress,
+            left,
+            ..running.item
+        }
     }
 
     /// Passes the server's resources and running tasks to its queue discipline.
     pub fn inform_queue(&mut self, node: NodeId, now: Time) {
         let Self { capacity, free, speed, .. } = *self;
-        let machine = Machine { node, up: true, capacity, free, speed: (speed / 1_000).max(1) as u32 };
-        let held = |running: &Running| Held { item: self.current_item(running, now), node, since: now };
+        let machine =
+            Machine { node, up: true, capacity, free, speed: (speed / 1_000).max(1) as u32 };
+        let held =
+            |running: &Running| Held { item: self.current_item(running, now), node, since: now };
         let held: Vec<_> = self.running.iter().map(held).collect();
         self.queue.watch(now, &Cluster { machines: &[machine], held: &held });
     }
@@ -256,7 +287,11 @@ impl Server {
 
     /// Returns the first running, blocked or waiting task that satisfies `predicate`.
     pub fn find(&self, mut predicate: impl FnMut(&Item) -> bool) -> Option<Item> {
-        let begun = self.running.iter().map(|task| &task.item).chain(self.blocked.iter().map(|task| &task.item));
+        let begun = self
+            .running
+            .iter()
+            .map(|task| &task.item)
+            .chain(self.blocked.iter().map(|task| &task.item));
         let mut found = begun.copied().find(&mut predicate);
         if found.is_none() {
             self.queue.any(&mut |item| {

@@ -162,17 +162,22 @@ impl Worker {
     /// Returns the used and the available processor time until `at`, in thousandths of a processor times microseconds.
     pub fn cpu_meters(&self, at: Time) -> [u128; 2] {
         let lifetime = self.left_at.map_or(at, |left| left.min(at)).since(self.joined_at).0;
-        [self.host_server.busy_time_until(at), u128::from(lifetime) * u128::from(self.host_server.capacity.cpu)]
+        [
+            self.host_server.busy_time_until(at),
+            u128::from(lifetime) * u128::from(self.host_server.capacity.cpu),
+        ]
     }
 
     /// Returns the worker's servers in slot order.
     pub fn servers(&self) -> impl Iterator<Item = &Server> + Clone {
-        std::iter::once(&self.host_server).chain(self.replicas.iter().map(|replica| &replica.server))
+        std::iter::once(&self.host_server)
+            .chain(self.replicas.iter().map(|replica| &replica.server))
     }
 
     /// Returns the running tasks of all servers.
     pub fn running(&self) -> impl Iterator<Item = (&Server, &Running)> {
-        self.servers().flat_map(|server| server.running.iter().map(move |running| (server, running)))
+        self.servers()
+            .flat_map(|server| server.running.iter().map(move |running| (server, running)))
     }
 
     /// Returns the items of all running tasks, with their progress updated to `now`.
@@ -186,7 +191,8 @@ impl Worker {
 
     /// Returns the number of tasks in the worker's queues and inbox.
     pub fn waiting_count(&self) -> usize {
-        self.servers().map(|server| server.queue.len()).sum::<usize>() + self.unread_orders().count()
+        self.servers().map(|server| server.queue.len()).sum::<usize>()
+            + self.unread_orders().count()
     }
 
     /// Returns the last time that a task started or stopped on the worker.
@@ -196,8 +202,12 @@ impl Worker {
 }
 
 impl World {
-    pub(in crate::world) fn server_ids(&self, node: NodeId) -> impl Iterator<Item = ServerId> + use<> {
-        (0..=self.workers[node.index()].replicas.len() as u16).map(move |slot| ServerId { node, slot })
+    pub(in crate::world) fn server_ids(
+        &self,
+        node: NodeId,
+    ) -> impl Iterator<Item = ServerId> + use<> {
+        (0..=self.workers[node.index()].replicas.len() as u16)
+            .map(move |slot| ServerId { node, slot })
     }
 
     /// Returns the first server of `node` for which `find` returns a value, together with that value.
@@ -211,7 +221,12 @@ impl World {
 
     /// Handles a message from the control plane at a worker.
     #[inline]
-    pub(in crate::world) fn on_control_message(&mut self, node: NodeId, envelope: &Envelope, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn on_control_message(
+        &mut self,
+        node: NodeId,
+        envelope: &Envelope,
+        sink: &mut AnySink<'_>,
+    ) {
         let worker = &mut self.workers[node.index()];
         if !worker.is_reachable() {
             return;
@@ -225,8 +240,12 @@ impl World {
         }
         match &envelope.body {
             MessageBody::Order { item, .. } => self.on_order(node, item, envelope.cause, sink),
-            &MessageBody::Recall { task, attempt, .. } => self.on_recall(node, task, attempt, envelope.cause, sink),
-            &MessageBody::RunContainer { container, attempt, service, replica, version, .. } => {
+            &MessageBody::Recall { task, attempt, .. } => {
+                self.on_recall(node, task, attempt, envelope.cause, sink)
+            }
+            &MessageBody::RunContainer {
+                container, attempt, service, replica, version, ..
+            } => {
                 self.on_run_container(node, (container, attempt), (service, replica, version));
             }
             &MessageBody::StopContainer { container, attempt, .. } => {
@@ -263,7 +282,12 @@ impl World {
         self.schedule_boost(id);
         if sink.on {
             let length = self.workers[id].queue.len() as u32;
-            self.emit_routine(sink, Site::Worker(node), cause, EventKind::TaskQueued { task: item.task, length });
+            self.emit_routine(
+                sink,
+                Site::Worker(node),
+                cause,
+                EventKind::TaskQueued { task: item.task, length },
+            );
         }
         self.request_scheduling(node);
     }
@@ -278,10 +302,20 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let is_recalled = |item: &Item| item.task == task && item.attempt == attempt;
-        let Some((id, _)) = self.find_in_servers(node, |server| server.find(is_recalled)) else { return };
+        let Some((id, _)) = self.find_in_servers(node, |server| server.find(is_recalled)) else {
+            return;
+        };
         let server = &mut self.workers[id];
         if let Some(index) = server.running.iter().position(|running| is_recalled(&running.item)) {
-            return self.stop_task(id, index, None, Rule::Order, ReturnReason::Recalled, cause, sink);
+            return self.stop_task(
+                id,
+                index,
+                None,
+                Rule::Order,
+                ReturnReason::Recalled,
+                cause,
+                sink,
+            );
         }
         let item = match server.blocked.iter().position(|blocked| is_recalled(&blocked.item)) {
             Some(index) => Some(server.blocked.swap_remove(index).item),
@@ -301,9 +335,17 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let lost = self.replica_at(id).filter(|replica| replica.is_killed()).and_then(|_| self.ledger().get(task));
+        let lost = self
+            .replica_at(id)
+            .filter(|replica| replica.is_killed())
+            .and_then(|_| self.ledger().get(task));
         let remaining = lost.map_or(left.get(), |record| record.remaining);
-        self.send_report(id.node, MessageBody::Returned { task, attempt, remaining, stopped: reason }, cause, sink);
+        self.send_report(
+            id.node,
+            MessageBody::Returned { task, attempt, remaining, stopped: reason },
+            cause,
+            sink,
+        );
     }
 
     #[inline]
@@ -326,7 +368,13 @@ impl World {
             self.count_detector_message();
         }
         self.count_heartbeat(node);
-        self.send(Site::Worker(node), self.control_of(node), MessageBody::Heartbeat { sent: self.now }, None, sink);
+        self.send(
+            Site::Worker(node),
+            self.control_of(node),
+            MessageBody::Heartbeat { sent: self.now },
+            None,
+            sink,
+        );
         if let Some(heartbeat) = self.active_policies.heartbeat {
             self.arm_heartbeat(node, heartbeat);
         }

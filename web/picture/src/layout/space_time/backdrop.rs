@@ -48,11 +48,16 @@ pub fn intervals(frame: &Frame, rows: &Rows, window: Window) -> Vec<Interval> {
     for (row, owner) in rows.owners.iter().enumerate() {
         match *owner {
             Owner::Control(id) => {
-                let role_intervals = frame.timeline.term_history().spans_of(id).map(|(span, end)| {
-                    let state = span.role.map_or(LaneState::Down, |role| LaneState::Role(span.term, role));
-                    Interval { row, from: span.from, to: end.unwrap_or(Time::NEVER), state }
-                });
-                intervals.extend(role_intervals.filter(|interval| interval.from <= to && interval.to >= from));
+                let role_intervals =
+                    frame.timeline.term_history().spans_of(id).map(|(span, end)| {
+                        let state = span
+                            .role
+                            .map_or(LaneState::Down, |role| LaneState::Role(span.term, role));
+                        Interval { row, from: span.from, to: end.unwrap_or(Time::NEVER), state }
+                    });
+                intervals.extend(
+                    role_intervals.filter(|interval| interval.from <= to && interval.to >= from),
+                );
             }
             Owner::Worker(id) => {
                 let outages = frame.timeline.down_intervals(id).into_iter();
@@ -68,11 +73,20 @@ pub fn intervals(frame: &Frame, rows: &Rows, window: Window) -> Vec<Interval> {
     }
     let spans = session.spans();
     let started_count = spans.partition_point(|span| span.start <= to);
-    for span in spans[..started_count].iter().rev().filter(|span| span.end.is_none_or(|end| end >= from)).take(BARS_MAX)
+    for span in spans[..started_count]
+        .iter()
+        .rev()
+        .filter(|span| span.end.is_none_or(|end| end >= from))
+        .take(BARS_MAX)
     {
         if let Some(row) = rows.index_of(Site::Worker(span.node)) {
             let state = LaneState::Run(span.class, span.task);
-            intervals.push(Interval { row, from: span.start, to: span.end.unwrap_or(Time::NEVER), state });
+            intervals.push(Interval {
+                row,
+                from: span.start,
+                to: span.end.unwrap_or(Time::NEVER),
+                state,
+            });
         }
     }
     intervals
@@ -103,7 +117,11 @@ pub fn term_of(intervals: &[Interval], line: &Line) -> Option<u64> {
     let row = line.rows.0;
     let sent = line.times.0;
     intervals.iter().find_map(|interval| match interval.state {
-        LaneState::Role(term, _) if interval.row == row && interval.from <= sent && sent <= interval.to => Some(term),
+        LaneState::Role(term, _)
+            if interval.row == row && interval.from <= sent && sent <= interval.to =>
+        {
+            Some(term)
+        }
         _ => None,
     })
 }

@@ -79,26 +79,40 @@ impl Marks {
         let end = trace.first_at(window.to() + switchyard::clock::Duration(1));
         let begin = trace.first_at(window.from);
         let first = Seq(begin.0.max(end.0.saturating_sub(EVENTS_MAX)));
-        let mut marks = Self { range: (first, end), is_truncated: first > begin, ..Self::default() };
+        let mut marks =
+            Self { range: (first, end), is_truncated: first > begin, ..Self::default() };
         // Add each message once: at its delivery or drop if that is in the window, and otherwise at its send event.
         let base = first.0.saturating_sub(LOOK_BACK);
         let mut ended = vec![false; (end.0 - base) as usize];
         for event in trace.since(first).take((end.0 - first.0) as usize) {
             let Some(row) = rows.index_of(event.site) else { continue };
-            if let EventKind::MessageDelivered { message, .. } | EventKind::MessageDropped { message, .. } = event.kind
+            if let EventKind::MessageDelivered { message, .. }
+            | EventKind::MessageDropped { message, .. } = event.kind
             {
-                if let Some(has_ended) = message.0.checked_sub(base).and_then(|offset| ended.get_mut(offset as usize)) {
+                if let Some(has_ended) =
+                    message.0.checked_sub(base).and_then(|offset| ended.get_mut(offset as usize))
+                {
                     *has_ended = true;
                 }
-                marks.lines.extend(trace.get(message).and_then(|sent| line(sent, Some(event), rows)));
+                marks
+                    .lines
+                    .extend(trace.get(message).and_then(|sent| line(sent, Some(event), rows)));
             } else if let Some(weight) = weight(&event.kind) {
-                marks.dots.push(Dot { seq: event.seq, at: event.at, row, weight, task: event.kind.task() });
+                marks.dots.push(Dot {
+                    seq: event.seq,
+                    at: event.at,
+                    row,
+                    weight,
+                    task: event.kind.task(),
+                });
             }
         }
         let from = Seq(base.max(trace.first().0));
         for sent in trace.since(from).take(end.0.saturating_sub(from.0) as usize) {
             let is_in_flight = !ended[(sent.seq.0 - base) as usize];
-            if let Some(line) = line(sent, None, rows).filter(|line| is_in_flight && line.times.1 >= window.from) {
+            if let Some(line) =
+                line(sent, None, rows).filter(|line| is_in_flight && line.times.1 >= window.from)
+            {
                 // Skip messages that were both sent and received before the events shown.
                 let has_arrived = trace.get(Seq(end.0)).is_some_and(|next| next.at > line.times.1);
                 if sent.seq >= first || !has_arrived {
@@ -127,7 +141,9 @@ fn line(sent: &Event, end: Option<&Event>, rows: &Rows) -> Option<Line> {
 /// Returns the emphasis of an event, or `None` for message events, which are drawn as lines.
 fn weight(kind: &EventKind) -> Option<Weight> {
     Some(match kind {
-        EventKind::MessageSent { .. } | EventKind::MessageDelivered { .. } | EventKind::MessageDropped { .. } => {
+        EventKind::MessageSent { .. }
+        | EventKind::MessageDelivered { .. }
+        | EventKind::MessageDropped { .. } => {
             return None;
         }
         EventKind::NodeCrashed { .. }
@@ -145,7 +161,10 @@ fn weight(kind: &EventKind) -> Option<Weight> {
         | EventKind::NodeUp { .. } => Weight::Recovery,
         EventKind::Consensus { .. } | EventKind::Protocol { .. } => match kind.milestone() {
             Some(Milestone::Became(Role::Leader, _)) => Weight::Elected,
-            Some(Milestone::Became(Role::Candidate | Role::PreCandidate, _) | Milestone::Voted { .. }) => Weight::Plain,
+            Some(
+                Milestone::Became(Role::Candidate | Role::PreCandidate, _)
+                | Milestone::Voted { .. },
+            ) => Weight::Plain,
             _ => Weight::Light,
         },
         EventKind::TaskQueued { .. } | EventKind::TaskSubmitted { .. } => Weight::Light,
@@ -180,26 +199,39 @@ mod tests {
         let is_message = |event: &&Event| {
             matches!(
                 event.kind,
-                EventKind::MessageSent { .. } | EventKind::MessageDelivered { .. } | EventKind::MessageDropped { .. }
+                EventKind::MessageSent { .. }
+                    | EventKind::MessageDelivered { .. }
+                    | EventKind::MessageDropped { .. }
             )
         };
-        let others = session.trace().iter().filter(within).filter(|event| !is_message(event)).count();
+        let others =
+            session.trace().iter().filter(within).filter(|event| !is_message(event)).count();
         assert_eq!(marks.dots.len(), others);
         for event in session.trace().iter().filter(within).filter(is_message) {
             let message = match event.kind {
-                EventKind::MessageDelivered { message, .. } | EventKind::MessageDropped { message, .. } => message,
+                EventKind::MessageDelivered { message, .. }
+                | EventKind::MessageDropped { message, .. } => message,
                 _ => event.seq,
             };
             assert!(sent.contains(&message), "{message}");
         }
-        assert!(marks.lines.iter().all(|line| line.times.1 >= line.times.0 && line.rows.0 != line.rows.1));
+        assert!(
+            marks
+                .lines
+                .iter()
+                .all(|line| line.times.1 >= line.times.0 && line.rows.0 != line.rows.1)
+        );
     }
 
     #[test]
     fn in_flight_messages_end_when_due_and_lost_ones_are_marked() {
         let (marks, _) = read_marks("playground", 5_000_000, 1_000_000, 5_500_000);
-        assert!(marks.lines.iter().any(|line| line.end.is_none() && line.times.1 > Time(5_500_000)));
-        assert!(marks.lines.iter().all(|line| line.end.is_some() || line.times.1 > Time(5_500_000)));
+        assert!(
+            marks.lines.iter().any(|line| line.end.is_none() && line.times.1 > Time(5_500_000))
+        );
+        assert!(
+            marks.lines.iter().all(|line| line.end.is_some() || line.times.1 > Time(5_500_000))
+        );
         let (marks, _) = read_marks("partition", 6_000_000, 2_000_000, 9_000_000);
         assert!(marks.lines.iter().any(|line| line.lost));
     }

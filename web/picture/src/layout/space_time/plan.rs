@@ -71,9 +71,16 @@ impl Window {
 /// Returns the index in [`SPANS`] of a window length that shows a readable number of the events in `trace`.
 pub fn best_span_index(trace: &Trace) -> usize {
     let times = trace.iter().next().zip(trace.iter().next_back());
-    let Some((first, last)) = times.filter(|_| trace.len() > SHORT_TRACE_EVENTS) else { return DEFAULT_SPAN_INDEX };
-    let target_length = u128::from(last.at.since(first.at).0) * u128::from(EVENTS_TARGET) / trace.len() as u128;
-    SPANS.iter().rposition(|span| u128::from(*span) <= target_length).unwrap_or(0).max(MIN_SPAN_INDEX)
+    let Some((first, last)) = times.filter(|_| trace.len() > SHORT_TRACE_EVENTS) else {
+        return DEFAULT_SPAN_INDEX;
+    };
+    let target_length =
+        u128::from(last.at.since(first.at).0) * u128::from(EVENTS_TARGET) / trace.len() as u128;
+    SPANS
+        .iter()
+        .rposition(|span| u128::from(*span) <= target_length)
+        .unwrap_or(0)
+        .max(MIN_SPAN_INDEX)
 }
 
 /// The participant that a lane represents.
@@ -112,7 +119,9 @@ impl Rows {
         if view.control.is_empty() {
             rows.add(Owner::Control(ReplicaId(0)), [Site::Control(ReplicaId(0))])
         } else {
-            view.control.iter().for_each(|node| rows.add(Owner::Control(node.id), [Site::Control(node.id)]))
+            view.control
+                .iter()
+                .for_each(|node| rows.add(Owner::Control(node.id), [Site::Control(node.id)]))
         }
         let workers = view.workers.iter().filter(|worker| worker.health != Health::Removed);
         for (index, worker) in workers.enumerate() {
@@ -160,8 +169,9 @@ mod tests {
     #[test]
     fn stepped_window_always_contains_now() {
         let span = Duration(1_000_000);
-        let windows: Vec<_> =
-            (0..400).map(|n| (Time(n * 10_000), Window::around(Time(n * 10_000), span, true))).collect();
+        let windows: Vec<_> = (0..400)
+            .map(|n| (Time(n * 10_000), Window::around(Time(n * 10_000), span, true)))
+            .collect();
         assert!(windows.iter().all(|(now, window)| (0.0..=1.0).contains(&window.fraction(*now))));
         let mut starts: Vec<_> = windows.iter().map(|(_, window)| window.from).collect();
         starts.dedup();

@@ -22,26 +22,45 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     if frame.view.over {
         return result(&model);
     }
-    let candidates =
-        [no_leader, no_capacity_caption, node_event_caption, rollout_caption, failure_caption, scaling_caption];
-    let selected = candidates.into_iter().find_map(|candidate: fn(&Model) -> Option<StageCaption>| candidate(&model));
-    selected.unwrap_or_else(|| StageCaption { text: steady_text(&model), detail: cost_text(&model) })
+    let candidates = [
+        no_leader,
+        no_capacity_caption,
+        node_event_caption,
+        rollout_caption,
+        failure_caption,
+        scaling_caption,
+    ];
+    let selected = candidates
+        .into_iter()
+        .find_map(|candidate: fn(&Model) -> Option<StageCaption>| candidate(&model));
+    selected
+        .unwrap_or_else(|| StageCaption { text: steady_text(&model), detail: cost_text(&model) })
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let session = frame.session();
     let model = Model::new(frame, &session, lang);
     let nodes = model.nodes().take(16).map(|node| {
-        let containers = || frame.view.containers.iter().filter(|container| container.node == Some(node.id));
-        let ready = containers().filter(|container| container.status == ContainerStatus::Ready).count();
-        lang.fill(Text::AutoscaleNode, &[&node.name, &containers().count().to_string(), &ready.to_string()])
+        let containers =
+            || frame.view.containers.iter().filter(|container| container.node == Some(node.id));
+        let ready =
+            containers().filter(|container| container.status == ContainerStatus::Ready).count();
+        lang.fill(
+            Text::AutoscaleNode,
+            &[&node.name, &containers().count().to_string(), &ready.to_string()],
+        )
     });
-    let captions = [scaling_caption(&model), rollout_caption(&model), failure_caption(&model)].into_iter().flatten();
+    let captions = [scaling_caption(&model), rollout_caption(&model), failure_caption(&model)]
+        .into_iter()
+        .flatten();
     let sentences = [steady_text(&model)]
         .into_iter()
         .chain(captions.flat_map(|caption| [caption.text, caption.detail]))
         .chain(nodes);
-    sentences.chain([ordered_nodes_text(&model), cost_text(&model)]).filter(|sentence| !sentence.is_empty()).collect()
+    sentences
+        .chain([ordered_nodes_text(&model), cost_text(&model)])
+        .filter(|sentence| !sentence.is_empty())
+        .collect()
 }
 
 /// Truncates `name` so that it leaves space for the rest of its sentence.
@@ -61,7 +80,8 @@ fn steady_text(model: &Model) -> String {
 
 fn cost_text(model: &Model) -> String {
     let bill = model.elastic.map(|elastic| model.format_money(elastic.bill.total));
-    bill.map(|bill| fill_text(model, Text::AutoscaleCosts, &[&model.price_label(), &bill])).unwrap_or_default()
+    bill.map(|bill| fill_text(model, Text::AutoscaleCosts, &[&model.price_label(), &bill]))
+        .unwrap_or_default()
 }
 
 fn ordered_nodes_text(model: &Model) -> String {
@@ -78,12 +98,22 @@ fn result(model: &Model) -> StageCaption {
     let view = &model.frame.view;
     let tally = model.frame.view.container_tally;
     let stuck = model.world.progress().unfinished.filter(|unfinished| unfinished.stuck > 0);
-    let latency = || Some(fill_text(model, Text::AutoscaleResultLatency, &[&format_seconds(view.metrics.p99()?)]));
+    let latency = || {
+        Some(fill_text(
+            model,
+            Text::AutoscaleResultLatency,
+            &[&format_seconds(view.metrics.p99()?)],
+        ))
+    };
     let detail = stuck.map(|stuck| unfinished_sentence(model.lang, &stuck)).or_else(latency);
     let Some(elastic) = model.elastic else {
-        let updated: usize = view.services.iter().map(|service| updated_ready_count(model, service)).sum();
-        let summary =
-            fill_text(model, Text::AutoscaleResultServices, &[&tally.ready, &tally.desired, &updated, &tally.restarts]);
+        let updated: usize =
+            view.services.iter().map(|service| updated_ready_count(model, service)).sum();
+        let summary = fill_text(
+            model,
+            Text::AutoscaleResultServices,
+            &[&tally.ready, &tally.desired, &updated, &tally.restarts],
+        );
         return StageCaption { text: summary, detail: detail.unwrap_or_default() };
     };
     let bill = model.format_money(elastic.bill.total);
@@ -91,11 +121,19 @@ fn result(model: &Model) -> StageCaption {
     let summary = match elastic.autoscalers.first() {
         Some(autoscaler) => {
             let peak = format_replicas(model.lang, autoscaler.peak.into());
-            fill_text(model, Text::AutoscaleResult, &[&shorten(&autoscaler.name), &peak, &autoscaler.reversals, &bill])
+            fill_text(
+                model,
+                Text::AutoscaleResult,
+                &[&shorten(&autoscaler.name), &peak, &autoscaler.reversals, &bill],
+            )
         }
         None => {
             let hours = format_trimmed(elastic.bill.node_hours, 2);
-            fill_text(model, Text::AutoscaleResultPools, &[&bill, &hours, &pools.replaced, &pools.reclaimed])
+            fill_text(
+                model,
+                Text::AutoscaleResultPools,
+                &[&bill, &hours, &pools.replaced, &pools.reclaimed],
+            )
         }
     };
     StageCaption { text: summary, detail: detail.unwrap_or_else(|| steady_text(model)) }
@@ -113,8 +151,11 @@ fn no_capacity_caption(model: &Model) -> Option<StageCaption> {
     let view = &model.frame.view;
     let tally = model.frame.view.container_tally;
     let unplaced = view.containers.iter().find(|container| !container.ruled_out.is_empty())?;
-    let summary =
-        fill_text(model, Text::AutoscaleFitsNowhere, &[&tally.ready, &tally.desired, &shorten(&unplaced.name)]);
+    let summary = fill_text(
+        model,
+        Text::AutoscaleFitsNowhere,
+        &[&tally.ready, &tally.desired, &shorten(&unplaced.name)],
+    );
     Some(StageCaption { text: summary, detail: ordered_nodes_text(model) })
 }
 
@@ -149,10 +190,16 @@ fn node_event_caption(model: &Model) -> Option<StageCaption> {
         };
         Some(fill_text(model, text, &[&shorten(&frame.node_name(*node)), &model.price_label()]))
     };
-    let noticed =
-        model.world.retiring_nodes().into_iter().find(|(_, retirement)| *retirement == Retirement::SpotNotice);
-    let notice = noticed.map(|(node, _)| fill_text(model, Text::AutoscaleNoticed, &[&shorten(&frame.node_name(node))]));
-    let summary = notice.or_else(|| model.elastic.and_then(|_| recent().find_map(describe_event)))?;
+    let noticed = model
+        .world
+        .retiring_nodes()
+        .into_iter()
+        .find(|(_, retirement)| *retirement == Retirement::SpotNotice);
+    let notice = noticed.map(|(node, _)| {
+        fill_text(model, Text::AutoscaleNoticed, &[&shorten(&frame.node_name(node))])
+    });
+    let summary =
+        notice.or_else(|| model.elastic.and_then(|_| recent().find_map(describe_event)))?;
     Some(StageCaption {
         text: summary,
         detail: Some(ordered_nodes_text(model))
@@ -163,18 +210,30 @@ fn node_event_caption(model: &Model) -> Option<StageCaption> {
 
 fn updated_ready_count(model: &Model, service: &ServiceView) -> usize {
     let is_new = |it: &&ContainerView| it.service == service.id && it.version == service.version;
-    model.frame.view.containers.iter().filter(is_new).filter(|it| it.status == ContainerStatus::Ready).count()
+    model
+        .frame
+        .view
+        .containers
+        .iter()
+        .filter(is_new)
+        .filter(|it| it.status == ContainerStatus::Ready)
+        .count()
 }
 
 fn rollout_caption(model: &Model) -> Option<StageCaption> {
     let view = &model.frame.view;
-    let is_old =
-        |it: &&ContainerView| model.frame.service(it.service).is_some_and(|service| service.version != it.version);
+    let is_old = |it: &&ContainerView| {
+        model.frame.service(it.service).is_some_and(|service| service.version != it.version)
+    };
     let service = model.frame.service(view.containers.iter().find(is_old)?.service)?;
     let old = view.containers.iter().filter(is_old).filter(|it| it.service == service.id).count();
     let ready = updated_ready_count(model, service);
     let [max_total, min_ready] = model.rollout_bounds(service);
-    let summary = fill_text(model, Text::AutoscaleRolling, &[&shorten(&service.image), &ready, &service.desired, &old]);
+    let summary = fill_text(
+        model,
+        Text::AutoscaleRolling,
+        &[&shorten(&service.image), &ready, &service.desired, &old],
+    );
     let explanation = || fill_text(model, Text::AutoscaleRollingWhy, &[&max_total, &min_ready]);
     Some(StageCaption {
         text: summary,
@@ -184,15 +243,23 @@ fn rollout_caption(model: &Model) -> Option<StageCaption> {
 
 fn failure_caption(model: &Model) -> Option<StageCaption> {
     let containers = || model.frame.view.containers.iter();
-    if let Some(hung) = containers().find(|it| it.status == ContainerStatus::Ready && it.failed_checks > 0) {
-        let summary = fill_text(model, Text::AutoscaleChecks, &[&shorten(&hung.name), &hung.failed_checks]);
+    if let Some(hung) =
+        containers().find(|it| it.status == ContainerStatus::Ready && it.failed_checks > 0)
+    {
+        let summary =
+            fill_text(model, Text::AutoscaleChecks, &[&shorten(&hung.name), &hung.failed_checks]);
         return Some(StageCaption { text: summary, detail: steady_text(model) });
     }
-    let (failed, due) =
-        containers().filter(|it| it.status == ContainerStatus::BackingOff).find_map(|it| Some((it, it.due?)))?;
+    let (failed, due) = containers()
+        .filter(|it| it.status == ContainerStatus::BackingOff)
+        .find_map(|it| Some((it, it.due?)))?;
     let longest = format_delay(model.scenario.services.get(failed.service.index())?.restart.max);
     Some(StageCaption {
-        text: fill_text(model, Text::AutoscaleCrashLoop, &[&shorten(&failed.name), &model.countdown(due)]),
+        text: fill_text(
+            model,
+            Text::AutoscaleCrashLoop,
+            &[&shorten(&failed.name), &model.countdown(due)],
+        ),
         detail: fill_text(model, Text::AutoscaleBackOffWhy, &[&failed.restarts, &longest]),
     })
 }
@@ -201,8 +268,11 @@ fn scaling_caption(model: &Model) -> Option<StageCaption> {
     let lang = model.lang;
     let scaler @ Scaler { spec, service, decision } = model.scaler?;
     let Some(decision) = decision else {
-        let summary =
-            fill_text(model, Text::AutoscaleNotYet, &[&service.ready, &service.desired, &format_delay(spec.every)]);
+        let summary = fill_text(
+            model,
+            Text::AutoscaleNotYet,
+            &[&service.ready, &service.desired, &format_delay(spec.every)],
+        );
         return Some(StageCaption { text: summary, detail: cost_text(model) });
     };
     let (from, to) = decision.replicas();
@@ -211,16 +281,26 @@ fn scaling_caption(model: &Model) -> Option<StageCaption> {
         std::cmp::Ordering::Less => Text::AutoscaleDown,
         std::cmp::Ordering::Equal => Text::AutoscaleKeeps,
     };
-    let [value, target] = [decision.measured().1, spec.target].map(|amount| scaler.format_metric(lang, amount));
+    let [value, target] =
+        [decision.measured().1, spec.target].map(|amount| scaler.format_metric(lang, amount));
     let mut detail = fill_text(
         model,
         Text::AutoscaleMeasured,
         &[&value, &target, &decision.by_metric(), &lang.translate(metric_name(scaler))],
     );
-    detail.extend(reason(lang, scaler, decision).map(|reason| lang.fill(Text::AutoscaleAlso, &[&reason])));
+    detail.extend(
+        reason(lang, scaler, decision).map(|reason| lang.fill(Text::AutoscaleAlso, &[&reason])),
+    );
     detail += lang.translate(Text::FullStop);
-    let warming = model.frame.view.containers.iter().filter(|container| model.is_warming(container)).count();
-    detail.extend((warming > 0).then(|| format!(" {}", fill_text(model, Text::AutoscaleWarmNote, &[&warming]))));
+    let warming =
+        model.frame.view.containers.iter().filter(|container| model.is_warming(container)).count();
+    detail.extend(
+        (warming > 0)
+            .then(|| format!(" {}", fill_text(model, Text::AutoscaleWarmNote, &[&warming]))),
+    );
     let to = format_replicas(lang, to.into());
-    Some(StageCaption { text: fill_text(model, text, &[&shorten(&service.name), &from, &to, &service.ready]), detail })
+    Some(StageCaption {
+        text: fill_text(model, text, &[&shorten(&service.name), &from, &to, &service.ready]),
+        detail,
+    })
 }

@@ -2,7 +2,9 @@
 
 use super::model::{Model, Scaler, colour, format_delay};
 use crate::numbers::{format_decimal, format_trimmed};
-use crate::parts::{GAP, arrow, card, centred_label, heading_style, label, small_style, text_width};
+use crate::parts::{
+    GAP, arrow, card, centred_label, heading_style, label, small_style, text_width,
+};
 use crate::subject::canvas::keyed_group;
 use crate::text::{Lang, Text};
 use switchyard::scenario::ScaleMetric;
@@ -26,19 +28,37 @@ struct Card {
 
 impl Card {
     fn new(title: &str, value: impl ToString, colour: Colour) -> Self {
-        Self { title: title.to_owned(), value: value.to_string(), unit: String::new(), note: String::new(), colour }
+        Self {
+            title: title.to_owned(),
+            value: value.to_string(),
+            unit: String::new(),
+            note: String::new(),
+            colour,
+        }
     }
 
     fn draw(&self, svg: &mut SvgBuilder, area: Area) {
         card(svg, area);
         let inner = area.inset(if area.width < 150.0 { 8.0 } else { GAP }, 0.0);
         let is_small = area.height < 90.0;
-        label(svg, (inner.x, inner.y + if is_small { 18.0 } else { 22.0 }), heading_style(), inner.width, &self.title);
+        label(
+            svg,
+            (inner.x, inner.y + if is_small { 18.0 } else { 22.0 }),
+            heading_style(),
+            inner.width,
+            &self.title,
+        );
         let (size, y) = if is_small { (19.0, inner.y + 42.0) } else { (28.0, inner.y + 56.0) };
         let style = TextStyle::new(size, self.colour).bold();
         label(svg, (inner.x, y), style, inner.width, &self.value);
         let used = text_width(style, &self.value) + 7.0;
-        label(svg, (inner.x + used, y), TextStyle::new(13.0, Colour::Text), inner.width - used, &self.unit);
+        label(
+            svg,
+            (inner.x + used, y),
+            TextStyle::new(13.0, Colour::Text),
+            inner.width - used,
+            &self.unit,
+        );
         let y = inner.bottom() - if is_small { 9.0 } else { 16.0 };
         if text_width(small_style(), &self.note) <= inner.width || !is_small {
             label(svg, (inner.x, y), small_style(), inner.width, &self.note);
@@ -48,11 +68,15 @@ impl Card {
 
 pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
     let mut cards = match (model.scaler, model.elastic, &model.frame.view.services[..]) {
-        (Some(scaler), ..) if area.height < 100.0 => return draw_formula(svg, model, scaler, area, None),
+        (Some(scaler), ..) if area.height < 100.0 => {
+            return draw_formula(svg, model, scaler, area, None);
+        }
         (Some(scaler), ..) => return draw_loop(svg, model, scaler, area),
         (None, Some(elastic), _) => pool_cards(model, elastic),
         (None, None, [service]) => rollout_cards(model, service),
-        (None, None, services) => services.iter().take(6).map(|service| service_card(model.lang, service)).collect(),
+        (None, None, services) => {
+            services.iter().take(6).map(|service| service_card(model.lang, service)).collect()
+        }
     };
     cards.truncate((area.width / if area.height < 90.0 { 140.0 } else { 170.0 }) as usize);
     for (index, card) in cards.iter().enumerate() {
@@ -68,9 +92,13 @@ fn pool_cards(model: &Model, elastic: &ElasticView) -> Vec<Card> {
     let tally = model.frame.view.container_tally;
     let orders = model.world.ordered_nodes();
     let pools = elastic.pools.unwrap_or_default();
-    let removed_note = lang.fill(Text::AutoscaleGone, &[&pools.replaced.to_string(), &pools.reclaimed.to_string()]);
-    let next =
-        orders.iter().map(|(_, due)| *due).min().map(|due| lang.fill(Text::AutoscaleNext, &[&model.countdown(due)]));
+    let removed_note = lang
+        .fill(Text::AutoscaleGone, &[&pools.replaced.to_string(), &pools.reclaimed.to_string()]);
+    let next = orders
+        .iter()
+        .map(|(_, due)| *due)
+        .min()
+        .map(|due| lang.fill(Text::AutoscaleNext, &[&model.countdown(due)]));
     let unit = lang.fill(Text::AutoscaleContainersUnit, &[&tally.desired.to_string()]);
     let pending = if tally.pending > 0 { Colour::Bad } else { Colour::Text };
     vec![
@@ -79,7 +107,10 @@ fn pool_cards(model: &Model, elastic: &ElasticView) -> Vec<Card> {
             note: removed_note,
             ..Card::new(lang.translate(Text::ChartNodes), model.nodes().count(), Colour::Class0)
         },
-        Card { unit, ..Card::new(lang.translate(Text::AutoscalePendingTitle), tally.pending, pending) },
+        Card {
+            unit,
+            ..Card::new(lang.translate(Text::AutoscalePendingTitle), tally.pending, pending)
+        },
         Card {
             note: next.unwrap_or_default(),
             ..Card::new(lang.translate(Text::AutoscaleOrderedTitle), orders.len(), Colour::Text)
@@ -93,22 +124,37 @@ fn rollout_cards(model: &Model, service: &ServiceView) -> Vec<Card> {
     let [max_total, min_ready] = model.rollout_bounds(service);
     let out_of_desired = || lang.fill(Text::AutoscaleOf, &[&service.desired.to_string()]);
     let restarts = lang.fill(Text::AutoscaleRestarts, &[&service.restarts.to_string()]);
-    let [min_note, max_note] =
-        [lang.fill(Text::AutoscaleAtLeast, &[&min_ready]), lang.fill(Text::AutoscaleAtMost, &[&max_total])];
+    let [min_note, max_note] = [
+        lang.fill(Text::AutoscaleAtLeast, &[&min_ready]),
+        lang.fill(Text::AutoscaleAtMost, &[&max_total]),
+    ];
     vec![
-        Card { note: restarts, ..Card::new(lang.translate(Text::AutoscaleImage), &service.image, colour) },
+        Card {
+            note: restarts,
+            ..Card::new(lang.translate(Text::AutoscaleImage), &service.image, colour)
+        },
         Card {
             unit: out_of_desired(),
             note: min_note,
             ..Card::new(lang.translate(Text::AutoscaleReady), service.ready, Colour::Text)
         },
-        Card { unit: out_of_desired(), ..Card::new(lang.translate(Text::AutoscaleUpdated), service.updated, colour) },
-        Card { note: max_note, ..Card::new(lang.translate(Text::ChartContainers), service.containers, Colour::Text) },
+        Card {
+            unit: out_of_desired(),
+            ..Card::new(lang.translate(Text::AutoscaleUpdated), service.updated, colour)
+        },
+        Card {
+            note: max_note,
+            ..Card::new(lang.translate(Text::ChartContainers), service.containers, Colour::Text)
+        },
     ]
 }
 
 fn service_card(lang: Lang, service: &ServiceView) -> Card {
-    let colour = if service.ready < service.desired { Colour::Bad } else { colour(service.id, service.version) };
+    let colour = if service.ready < service.desired {
+        Colour::Bad
+    } else {
+        colour(service.id, service.version)
+    };
     Card {
         unit: lang.fill(Text::AutoscaleOfReady, &[&service.desired.to_string()]),
         note: lang.fill(Text::AutoscaleRestarts, &[&service.restarts.to_string()]),
@@ -120,13 +166,19 @@ fn service_card(lang: Lang, service: &ServiceView) -> Card {
 fn draw_loop(svg: &mut SvgBuilder, model: &Model, scaler: Scaler, area: Area) {
     let lang = model.lang;
     let (row, below) = area.split_top(area.height - RETURN_ARROW_HEIGHT, 0.0);
-    let weights: &[f64] = if area.width >= 1_100.0 { &[1.0, 1.1, 1.65, 1.15] } else { &[1.0, 1.75, 1.0] };
+    let weights: &[f64] =
+        if area.width >= 1_100.0 { &[1.0, 1.1, 1.65, 1.15] } else { &[1.0, 1.75, 1.0] };
     let unit = (row.width - ARROW_WIDTH * (weights.len() - 1) as f64) / weights.iter().sum::<f64>();
     let mut cells = Vec::new();
     let mut x = row.x;
     for weight in weights {
         if x > row.x {
-            arrow(svg, (x - ARROW_WIDTH + 3.0, row.middle().1), (x - 3.0, row.middle().1), Colour::Accent);
+            arrow(
+                svg,
+                (x - ARROW_WIDTH + 3.0, row.middle().1),
+                (x - 3.0, row.middle().1),
+                Colour::Accent,
+            );
         }
         cells.push(Area { x, width: weight * unit, ..row });
         x += weight * unit + ARROW_WIDTH;
@@ -140,12 +192,20 @@ fn draw_loop(svg: &mut SvgBuilder, model: &Model, scaler: Scaler, area: Area) {
         load.map_or(UNKNOWN.to_owned(), |it| format_decimal(it.1, 1)),
         Colour::Class1,
     );
-    let note = lang.fill(Text::AutoscaleRequests, &[&tally.running.to_string(), &tally.waiting.to_string()]);
-    Card { unit: lang.translate(Text::AutoscaleLoadUnit).to_owned(), note, ..load }.draw(svg, cells[0]);
+    let note = lang
+        .fill(Text::AutoscaleRequests, &[&tally.running.to_string(), &tally.waiting.to_string()]);
+    Card { unit: lang.translate(Text::AutoscaleLoadUnit).to_owned(), note, ..load }
+        .draw(svg, cells[0]);
     if last == 3 {
         draw_measure(svg, lang, scaler, cells[1], &title(1, Text::AutoscaleMeasure));
     }
-    draw_formula(svg, model, scaler, cells[last - 1], Some(&title(last - 1, Text::AutoscaleDecide)));
+    draw_formula(
+        svg,
+        model,
+        scaler,
+        cells[last - 1],
+        Some(&title(last - 1, Text::AutoscaleDecide)),
+    );
     let act = Card::new(&title(last, Text::AutoscaleAct), scaler.service.desired, Colour::Text);
     let note = scaler
         .decision
@@ -181,15 +241,30 @@ pub fn reason(lang: Lang, scaler: Scaler, decision: ScalingTurn) -> Option<Strin
 }
 
 /// Draws the arrow back from the last step, with a dot that arrives when the next measurement is due.
-fn draw_return(svg: &mut SvgBuilder, model: &Model, scaler: Scaler, [from, to]: [f64; 2], area: Area) {
+fn draw_return(
+    svg: &mut SvgBuilder,
+    model: &Model,
+    scaler: Scaler,
+    [from, to]: [f64; 2],
+    area: Area,
+) {
     let y = area.bottom() - 5.0;
     let every = scaler.spec.every;
-    svg.polyline(&[(from, area.y + 2.0), (from, y), (to, y), (to, area.y + 4.0)], Style::line(Colour::Accent, 1.5));
+    svg.polyline(
+        &[(from, area.y + 2.0), (from, y), (to, y), (to, area.y + 4.0)],
+        Style::line(Colour::Accent, 1.5),
+    );
     svg.arrowhead((to, y), (to, area.y + 2.0), Colour::Accent);
     let progress = (model.frame.view.now.0 % every.0.max(1)) as f64 / every.0.max(1) as f64;
     svg.circle(from + (to - from) * progress, y, 4.0, Style::fill(Colour::Accent));
     let text = model.lang.fill(Text::AutoscaleLoop, &[&format_delay(every)]);
-    label(svg, ((from + to) / 2.0, y - 7.0), TextStyle::new(12.0, Colour::Accent).middle(), from - to - 16.0, &text);
+    label(
+        svg,
+        ((from + to) / 2.0, y - 7.0),
+        TextStyle::new(12.0, Colour::Accent).middle(),
+        from - to - 16.0,
+        &text,
+    );
 }
 
 pub fn metric_name(scaler: Scaler) -> Text {
@@ -204,9 +279,10 @@ pub fn metric_name(scaler: Scaler) -> Text {
 /// Returns the formatted metric and its colour.
 fn metric_label(lang: Lang, scaler: Scaler) -> (String, Colour) {
     match scaler.decision.map(|decision| decision.measured()) {
-        Some((1.., value)) => {
-            (scaler.format_metric(lang, value), if value > scaler.spec.target { Colour::Bad } else { Colour::Text })
-        }
+        Some((1.., value)) => (
+            scaler.format_metric(lang, value),
+            if value > scaler.spec.target { Colour::Bad } else { Colour::Text },
+        ),
         _ => (UNKNOWN.to_owned(), Colour::Soft),
     }
 }
@@ -214,26 +290,47 @@ fn metric_label(lang: Lang, scaler: Scaler) -> (String, Colour) {
 fn draw_measure(svg: &mut SvgBuilder, lang: Lang, scaler: Scaler, area: Area, title: &str) {
     let (value, colour) = metric_label(lang, scaler);
     let target = scaler.spec.target;
-    Card { unit: lang.translate(metric_name(scaler)).to_owned(), ..Card::new(title, value, colour) }.draw(svg, area);
-    let top = if scaler.spec.metric == ScaleMetric::Cpu { (1.1 * target).max(100.0) } else { 3.0 * target };
+    Card {
+        unit: lang.translate(metric_name(scaler)).to_owned(),
+        ..Card::new(title, value, colour)
+    }
+    .draw(svg, area);
+    let top = if scaler.spec.metric == ScaleMetric::Cpu {
+        (1.1 * target).max(100.0)
+    } else {
+        3.0 * target
+    };
     let gauge = Area::new(area.x + GAP, area.y + 66.0, area.width - 2.0 * GAP, 10.0);
     let value = scaler.decision.map_or(0.0, |decision| decision.measured().1);
     let bar_width = |it: f64| gauge.width * (it / top).min(1.0);
     svg.rect(gauge, 3.0, Style::fill(Colour::Line));
     svg.rect(Area { width: bar_width(value), ..gauge }, 3.0, Style::fill(Colour::Bad));
-    svg.rect(Area { width: bar_width(value.min(target)), ..gauge }, 3.0, Style::fill(Colour::Class1));
+    svg.rect(
+        Area { width: bar_width(value.min(target)), ..gauge },
+        3.0,
+        Style::fill(Colour::Class1),
+    );
     let x = gauge.x + bar_width(target);
     svg.line([x, gauge.y - 4.0, x, gauge.bottom() + 4.0], Style::line(Colour::Accent, 2.5));
     let style = TextStyle::new(12.0, Colour::Accent).bold();
     let text = lang.fill(Text::AutoscaleTargetAt, &[&scaler.format_metric(lang, target)]);
     let half = text_width(style, &text) / 2.0;
-    label(svg, (x.min(gauge.right() - half).max(gauge.x + half), area.y + 93.0), style.middle(), gauge.width, &text);
+    label(
+        svg,
+        (x.min(gauge.right() - half).max(gauge.x + half), area.y + 93.0),
+        style.middle(),
+        gauge.width,
+        &text,
+    );
 }
 
 /// Returns the result of the scaling formula, and a text on how it becomes a replica count.
 fn outcome(lang: Lang, scaler: Scaler) -> (String, String) {
     let Some(decision) = scaler.decision else {
-        return (UNKNOWN.to_owned(), lang.fill(Text::AutoscaleFirst, &[&format_delay(scaler.spec.every)]));
+        return (
+            UNKNOWN.to_owned(),
+            lang.fill(Text::AutoscaleFirst, &[&format_delay(scaler.spec.every)]),
+        );
     };
     let count = decision.measured().0;
     let ratio = decision.measured().1 / scaler.spec.target;
@@ -245,17 +342,28 @@ fn outcome(lang: Lang, scaler: Scaler) -> (String, String) {
     } else {
         Text::AutoscaleDamped
     };
-    (format_trimmed(product, if product < 10.0 { 2 } else { 1 }), lang.fill(text, &[&decision.by_metric().to_string()]))
+    (
+        format_trimmed(product, if product < 10.0 { 2 } else { 1 }),
+        lang.fill(text, &[&decision.by_metric().to_string()]),
+    )
 }
 
 /// Draws the card with the scaling formula. Without a `title` it is the only card, and also shows the desired and ready replicas.
-fn draw_formula(svg: &mut SvgBuilder, model: &Model, scaler: Scaler, area: Area, title: Option<&str>) {
+fn draw_formula(
+    svg: &mut SvgBuilder,
+    model: &Model,
+    scaler: Scaler,
+    area: Area,
+    title: Option<&str>,
+) {
     svg.rect(area.inset(0.5, 0.5), 10.0, Style::fill(Colour::AccentWash).edge(Colour::Accent, 1.0));
     let lang = model.lang;
     let inner = area.inset(if title.is_some() { GAP } else { 8.0 }, 0.0);
     let service = scaler.service;
-    let standalone_title =
-        lang.fill(Text::AutoscaleWantedReady, &[&service.desired.to_string(), &service.ready.to_string()]);
+    let standalone_title = lang.fill(
+        Text::AutoscaleWantedReady,
+        &[&service.desired.to_string(), &service.ready.to_string()],
+    );
     let explanation = scaler
         .decision
         .and_then(|decision| reason(lang, scaler, decision))
@@ -273,9 +381,14 @@ fn draw_formula(svg: &mut SvgBuilder, model: &Model, scaler: Scaler, area: Area,
     );
     if model.frame.session().scenario().policies.script(Role::Autoscaler).is_some() {
         // The formula applies only to the built-in autoscaler, so show just the script's result.
-        let recommended =
-            scaler.decision.map(|decision| decision.recommended()).filter(|(_, basis)| *basis == ScaleBasis::Metric);
-        let text = format!("replicas(metrics) → {}", recommended.map_or(UNKNOWN.to_owned(), |it| it.0.to_string()));
+        let recommended = scaler
+            .decision
+            .map(|decision| decision.recommended())
+            .filter(|(_, basis)| *basis == ScaleBasis::Metric);
+        let text = format!(
+            "replicas(metrics) → {}",
+            recommended.map_or(UNKNOWN.to_owned(), |it| it.0.to_string())
+        );
         let style = TextStyle::new(18.0, Colour::Text).bold().middle();
         let at = (inner.middle().0, inner.y + 0.65 * inner.height);
         keyed_group(svg, "formula", (0.0, 0.0), |svg| {
@@ -285,18 +398,30 @@ fn draw_formula(svg: &mut SvgBuilder, model: &Model, scaler: Scaler, area: Area,
     }
     let (value, colour) = metric_label(lang, scaler);
     let (result, conclusion) = outcome(lang, scaler);
-    let count = scaler.decision.map_or(UNKNOWN.to_owned(), |decision| decision.measured().0.to_string());
+    let count =
+        scaler.decision.map_or(UNKNOWN.to_owned(), |decision| decision.measured().0.to_string());
     let terms = [
         (count, lang.translate(Text::AutoscaleCounted), Colour::Text, "×"),
         (value, lang.translate(metric_name(scaler)), colour, "÷"),
-        (scaler.format_metric(lang, scaler.spec.target), lang.translate(Text::AutoscaleTarget), Colour::Accent, "="),
+        (
+            scaler.format_metric(lang, scaler.spec.target),
+            lang.translate(Text::AutoscaleTarget),
+            Colour::Accent,
+            "=",
+        ),
         (result, conclusion.as_str(), Colour::Text, ""),
     ];
     let size = (inner.width / 15.0).min(0.29 * inner.height);
     let mut x = inner.x;
     keyed_group(svg, "formula", (0.0, 0.0), |svg| {
-        for ((value, name, colour, sign), share) in terms.into_iter().zip([0.18, 0.27, 0.22, 0.33]) {
-            let cell = Area::new(x, inner.y + 0.31 * inner.height, share * inner.width, 0.34 * inner.height);
+        for ((value, name, colour, sign), share) in terms.into_iter().zip([0.18, 0.27, 0.22, 0.33])
+        {
+            let cell = Area::new(
+                x,
+                inner.y + 0.31 * inner.height,
+                share * inner.width,
+                0.34 * inner.height,
+            );
             let style = TextStyle::new(size, colour).bold();
             let size = (size * (cell.width - 18.0) / text_width(style, &value)).clamp(11.0, size);
             centred_label(svg, cell.inset(6.0, 0.0), TextStyle { size, ..style }, &[&value]);
@@ -306,8 +431,15 @@ fn draw_formula(svg: &mut SvgBuilder, model: &Model, scaler: Scaler, area: Area,
                 TextStyle::new(15.0, Colour::Soft),
                 &[sign],
             );
-            let style = TextStyle::new(if inner.width < 380.0 { 11.0 } else { 12.0 }, Colour::Soft).middle();
-            label(svg, (cell.middle().0, inner.y + 0.86 * inner.height), style, cell.width + 1.0, name);
+            let style = TextStyle::new(if inner.width < 380.0 { 11.0 } else { 12.0 }, Colour::Soft)
+                .middle();
+            label(
+                svg,
+                (cell.middle().0, inner.y + 0.86 * inner.height),
+                style,
+                cell.width + 1.0,
+                name,
+            );
             x = cell.right();
         }
     });

@@ -18,11 +18,20 @@ const READY: usize = 1;
 const NODES: usize = 2;
 const BILL: usize = 3;
 
-pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, elastic: &ElasticView, area: Area) {
+pub fn draw(
+    svg: &mut SvgBuilder,
+    canvas: &Canvas,
+    model: &Model,
+    elastic: &ElasticView,
+    area: Area,
+) {
     let lang = model.lang;
     let bill = model.format_money(elastic.bill.total);
-    let name =
-        lang.translate(if model.scaler.is_some() { Text::ChartContainers } else { Text::AutoscaleNodesAndPrice });
+    let name = lang.translate(if model.scaler.is_some() {
+        Text::ChartContainers
+    } else {
+        Text::AutoscaleNodesAndPrice
+    });
     let (area, title) = if area.width >= 700.0 {
         let (left, right) = area.split_left(area.width - 232.0, GAP);
         draw_bill(svg, model, elastic, right);
@@ -31,10 +40,17 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, elastic: &Elas
         (area, lang.fill(Text::AutoscaleWithBill, &[name, &bill]))
     };
     let inner = card(svg, area).inset(-4.0, if area.height < 170.0 { -8.0 } else { -2.0 });
-    let named_lines = if model.scaler.is_some() { containers(model, elastic) } else { nodes(model, elastic) };
+    let named_lines =
+        if model.scaler.is_some() { containers(model, elastic) } else { nodes(model, elastic) };
     let baseline = canvas.baseline_series(model.horizon(), |earlier| {
         let line = if model.scaler.is_some() { READY } else { NODES };
-        earlier.view.metrics.elastic.as_ref().map(|elastic| samples(elastic, line).collect()).unwrap_or_default()
+        earlier
+            .view
+            .metrics
+            .elastic
+            .as_ref()
+            .map(|elastic| samples(elastic, line).collect())
+            .unwrap_or_default()
     });
     let line = |(name, points, style)| Series {
         is_stepped: name != Text::AutoscaleLoadLine,
@@ -44,8 +60,10 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, elastic: &Elas
     let lines: Vec<_> = baseline.into_iter().chain(named_lines.into_iter().map(line)).collect();
     // An even number just above the peak: a round one would leave half of the chart empty.
     let top = (Series::peak(&lines, 1.0) * 0.53).ceil() * 2.0;
-    let scale =
-        LineChart::new(&title, &lines, (Time::ZERO, model.horizon()), top, |it| format_trimmed(it, 1)).draw(svg, inner);
+    let scale = LineChart::new(&title, &lines, (Time::ZERO, model.horizon()), top, |it| {
+        format_trimmed(it, 1)
+    })
+    .draw(svg, inner);
     scale.draw_rule(svg, model.frame.view.now, Style::line(Colour::Strong, 1.0));
 }
 
@@ -62,21 +80,24 @@ fn samples(elastic: &ElasticView, line: usize) -> impl Iterator<Item = (Time, f6
 /// Returns the lines for the desired and ready containers. They are summed over all autoscaled services, so the load is included only if there is exactly one.
 fn containers(model: &Model, elastic: &ElasticView) -> Vec<(Text, Points, Style)> {
     let scaled = || {
-        model
-            .frame
-            .view
-            .services
-            .iter()
-            .filter(|service| elastic.autoscalers.iter().any(|autoscaler| autoscaler.name == service.name))
+        model.frame.view.services.iter().filter(|service| {
+            elastic.autoscalers.iter().any(|autoscaler| autoscaler.name == service.name)
+        })
     };
-    let desired = sampled(model, elastic, DESIRED, scaled().map(|service| f64::from(service.desired)).sum());
-    let ready = sampled(model, elastic, READY, scaled().map(|service| f64::from(service.ready)).sum());
+    let desired =
+        sampled(model, elastic, DESIRED, scaled().map(|service| f64::from(service.desired)).sum());
+    let ready =
+        sampled(model, elastic, READY, scaled().map(|service| f64::from(service.ready)).sum());
     let mut lines = vec![
         (Text::ChartWanted, desired, Style::line(Colour::Text, 1.5).dash("5 3")),
         (Text::ChartReady, ready, Style::line(Colour::Class0, 2.5)),
     ];
     if elastic.autoscalers.len() == 1 {
-        lines.push((Text::AutoscaleLoadLine, model.world.scaling_loads(0).to_vec(), Style::line(Colour::Class1, 2.5)));
+        lines.push((
+            Text::AutoscaleLoadLine,
+            model.world.scaling_loads(0).to_vec(),
+            Style::line(Colour::Class1, 2.5),
+        ));
     }
     lines
 }
@@ -85,8 +106,11 @@ fn containers(model: &Model, elastic: &ElasticView) -> Vec<(Text, Points, Style)
 fn nodes(model: &Model, elastic: &ElasticView) -> Vec<(Text, Points, Style)> {
     let bill = sampled(model, elastic, BILL, 0.0);
     let hours = elastic.trend.width.as_secs_f64() / 3_600.0;
-    let slopes = bill[..bill.len() - 1].windows(2).map(|pair| (pair[0].0, (pair[1].1 - pair[0].1) / hours));
-    let price = slopes.chain([(model.frame.view.now, model.nodes().map(|node| node.price).sum())]).collect();
+    let slopes =
+        bill[..bill.len() - 1].windows(2).map(|pair| (pair[0].0, (pair[1].1 - pair[0].1) / hours));
+    let price = slopes
+        .chain([(model.frame.view.now, model.nodes().map(|node| node.price).sum())])
+        .collect();
     let nodes = sampled(model, elastic, NODES, model.nodes().count() as f64);
     vec![
         (Text::AutoscaleNodesLine, nodes, Style::line(Colour::Class0, 1.5).dash("5 3")),
@@ -97,7 +121,10 @@ fn nodes(model: &Model, elastic: &ElasticView) -> Vec<(Text, Points, Style)> {
 fn draw_bill(svg: &mut SvgBuilder, model: &Model, elastic: &ElasticView, area: Area) {
     let lang = model.lang;
     let (upper, lower) = card(svg, area).split_top(76.0, 28.0);
-    let note = lang.fill(Text::AutoscaleBillNote, &[&format_trimmed(elastic.bill.node_hours, 2), &model.price_label()]);
+    let note = lang.fill(
+        Text::AutoscaleBillNote,
+        &[&format_trimmed(elastic.bill.node_hours, 2), &model.price_label()],
+    );
     headline_metric(
         svg,
         upper,
@@ -105,6 +132,11 @@ fn draw_bill(svg: &mut SvgBuilder, model: &Model, elastic: &ElasticView, area: A
         [lang.translate(Text::AutoscaleBill), &model.format_money(elastic.bill.total), &note],
     );
     if let Some(p99) = model.frame.view.metrics.p99().filter(|_| lower.height >= 54.0) {
-        headline_metric(svg, lower, Colour::Text, [lang.translate(Text::ScalingP99), &format_seconds(p99), ""]);
+        headline_metric(
+            svg,
+            lower,
+            Colour::Text,
+            [lang.translate(Text::ScalingP99), &format_seconds(p99), ""],
+        );
     }
 }

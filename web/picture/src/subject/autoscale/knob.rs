@@ -12,53 +12,102 @@ pub fn for_scenario(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     if let Some(autoscale) = &scenario.autoscale {
         let current = if autoscale.nodes.consolidate { "true" } else { "false" };
         let switch = |key: &str| {
-            let label = lang.translate(if key == "true" { Text::AutoscaleOn } else { Text::AutoscaleOff });
+            let label =
+                lang.translate(if key == "true" { Text::AutoscaleOn } else { Text::AutoscaleOff });
             Choice::new(label, "autoscale.nodes.consolidate", key)
         };
-        let pools_knob =
-            || Knob::categorical(lang.translate(Text::AutoscaleKnobConsolidate), current, &["false", "true"], switch);
-        return Some(autoscale.services.first().map_or_else(pools_knob, |spec| scaler_knob(spec, lang)));
+        let pools_knob = || {
+            Knob::categorical(
+                lang.translate(Text::AutoscaleKnobConsolidate),
+                current,
+                &["false", "true"],
+                switch,
+            )
+        };
+        return Some(
+            autoscale.services.first().map_or_else(pools_knob, |spec| scaler_knob(spec, lang)),
+        );
     }
     let mut services = scenario.services.iter().enumerate();
     if let Some((index, spec)) = services.clone().find(|(_, spec)| spec.fails.is_some()) {
-        let presets =
-            [1.0, 3.0, 6.0, 12.0, 30.0, 60.0].map(|factor| factor * spec.restart.backoff.as_secs_f64().max(1.0));
+        let presets = [1.0, 3.0, 6.0, 12.0, 30.0, 60.0]
+            .map(|factor| factor * spec.restart.backoff.as_secs_f64().max(1.0));
         let path = format!("services.{index}.restart.max");
-        return Some(duration_knob(lang.translate(Text::AutoscaleKnobBackOff), &path, spec.restart.max, &presets));
+        return Some(duration_knob(
+            lang.translate(Text::AutoscaleKnobBackOff),
+            &path,
+            spec.restart.max,
+            &presets,
+        ));
     }
-    let is_updated =
-        |name: &str| scenario.script.iter().any(|it| matches!(&it.input, Input::Update(to) if to.service == name));
+    let is_updated = |name: &str| {
+        scenario
+            .script
+            .iter()
+            .any(|it| matches!(&it.input, Input::Update(to) if to.service == name))
+    };
     let (index, spec) = services.find(|(_, spec)| is_updated(&spec.name))?;
     let current = spec.update.bounds(spec.replicas).0.into();
-    Some(Knob::numeric(lang.translate(Text::AutoscaleKnobSurge), current, &[1.0, 2.0, 3.0, 5.0, 10.0], |surge| {
-        Choice::new(format_trimmed(surge, 0), &format!("services.{index}.update.surge"), format_trimmed(surge, 0))
-    }))
+    Some(Knob::numeric(
+        lang.translate(Text::AutoscaleKnobSurge),
+        current,
+        &[1.0, 2.0, 3.0, 5.0, 10.0],
+        |surge| {
+            Choice::new(
+                format_trimmed(surge, 0),
+                &format!("services.{index}.update.surge"),
+                format_trimmed(surge, 0),
+            )
+        },
+    ))
 }
 
 fn scaler_knob(spec: &Horizontal, lang: Lang) -> Knob {
     let knob = |text, field, current, presets: &[f64]| {
-        duration_knob(lang.translate(text), &format!("autoscale.services.0.{field}"), current, presets)
+        duration_knob(
+            lang.translate(text),
+            &format!("autoscale.services.0.{field}"),
+            current,
+            presets,
+        )
     };
     match spec.predict {
         Some(predict) => {
-            let presets = [0.25, 0.5, 1.0, 2.0].map(|factor| factor * predict.lead.as_secs_f64().max(4.0));
-            let is_allowed = |lead: &f64| predict.season.is_none_or(|season| *lead <= season.as_secs_f64());
+            let presets =
+                [0.25, 0.5, 1.0, 2.0].map(|factor| factor * predict.lead.as_secs_f64().max(4.0));
+            let is_allowed =
+                |lead: &f64| predict.season.is_none_or(|season| *lead <= season.as_secs_f64());
             let presets: Vec<_> = presets.into_iter().filter(is_allowed).collect();
             knob(Text::AutoscaleKnobLead, "predict.lead", predict.lead, &presets)
         }
-        None if !spec.warm_up.is_zero() => {
-            knob(Text::AutoscaleKnobIgnore, "initialization", spec.initialization, &[0.0, 30.0, 60.0, 90.0, 120.0])
-        }
+        None if !spec.warm_up.is_zero() => knob(
+            Text::AutoscaleKnobIgnore,
+            "initialization",
+            spec.initialization,
+            &[0.0, 30.0, 60.0, 90.0, 120.0],
+        ),
         None if spec.metric != ScaleMetric::Cpu => {
             let current = spec.down.window.unwrap_or(Behavior::down().stabilization);
-            knob(Text::AutoscaleKnobWindow, "down.window", current, &[0.0, 30.0, 60.0, 120.0, 300.0])
+            knob(
+                Text::AutoscaleKnobWindow,
+                "down.window",
+                current,
+                &[0.0, 30.0, 60.0, 120.0, 300.0],
+            )
         }
-        None => {
-            Knob::numeric(lang.translate(Text::AutoscaleKnobTarget), spec.target, &[40.0, 55.0, 70.0, 85.0], |target| {
+        None => Knob::numeric(
+            lang.translate(Text::AutoscaleKnobTarget),
+            spec.target,
+            &[40.0, 55.0, 70.0, 85.0],
+            |target| {
                 let value = format_trimmed(target, 0);
-                Choice::new(lang.fill(Text::AutoscalePercent, &[&value]), "autoscale.services.0.target", value)
-            })
-        }
+                Choice::new(
+                    lang.fill(Text::AutoscalePercent, &[&value]),
+                    "autoscale.services.0.target",
+                    value,
+                )
+            },
+        ),
     }
 }
 

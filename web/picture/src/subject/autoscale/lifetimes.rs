@@ -53,8 +53,14 @@ impl Lifetimes {
         let trace = model.frame.trace();
         let mut lifetimes = Self::default();
         let first = Seq(view.next.0.saturating_sub(LOOK_BACK).max(trace.first().0));
-        lifetimes.from = trace.get(first).filter(|_| first.0 > 0).map_or(Time::ZERO, |event| event.at.min(view.now));
-        trace.since(first).take_while(|event| event.seq < view.next).for_each(|event| lifetimes.on_event(model, event));
+        lifetimes.from = trace
+            .get(first)
+            .filter(|_| first.0 > 0)
+            .map_or(Time::ZERO, |event| event.at.min(view.now));
+        trace
+            .since(first)
+            .take_while(|event| event.seq < view.next)
+            .for_each(|event| lifetimes.on_event(model, event));
         // Add the containers that were created before the first event that was read.
         for container in view.containers.iter().take(LANES_MAX) {
             if lifetimes.lanes.iter().all(|lane| lane.container != Some(container.id)) {
@@ -72,19 +78,28 @@ impl Lifetimes {
 
     fn on_event(&mut self, model: &Model, event: &Event) {
         match event.kind {
-            EventKind::ContainerCreated { container, service, version, .. } => self.add(container, service, version),
+            EventKind::ContainerCreated { container, service, version, .. } => {
+                self.add(container, service, version)
+            }
             EventKind::ContainerStarted { container, .. } => {
-                let spec = self.lane(container).and_then(|lane| model.scenario.services.get(lane.service.index()));
-                let has_health_check =
-                    spec.is_some_and(|it| it.health.is_some() || it.readiness.is_some() || it.startup.is_some());
+                let spec = self
+                    .lane(container)
+                    .and_then(|lane| model.scenario.services.get(lane.service.index()));
+                let has_health_check = spec.is_some_and(|it| {
+                    it.health.is_some() || it.readiness.is_some() || it.startup.is_some()
+                });
                 self.set_phase(
                     container,
                     event.at,
                     Some(if has_health_check { Phase::Starting } else { Phase::Running }),
                 );
             }
-            EventKind::ContainerHealthy { container, .. } => self.set_phase(container, event.at, Some(Phase::Running)),
-            EventKind::ContainerUnready { container, .. } => self.set_phase(container, event.at, Some(Phase::Starting)),
+            EventKind::ContainerHealthy { container, .. } => {
+                self.set_phase(container, event.at, Some(Phase::Running))
+            }
+            EventKind::ContainerUnready { container, .. } => {
+                self.set_phase(container, event.at, Some(Phase::Starting))
+            }
             EventKind::ContainerBackedOff { container, delay, .. } => {
                 self.set_phase(container, event.at, Some(Phase::BackingOff(delay)))
             }
@@ -94,7 +109,9 @@ impl Lifetimes {
                 }
                 self.set_phase(container, event.at, None);
             }
-            EventKind::ContainerDisplaced { container, .. } => self.set_phase(container, event.at, None),
+            EventKind::ContainerDisplaced { container, .. } => {
+                self.set_phase(container, event.at, None)
+            }
             EventKind::ContainerRemoved { container } => {
                 self.set_phase(container, event.at, None);
                 self.lane(container).into_iter().for_each(|lane| lane.container = None);
@@ -109,7 +126,8 @@ impl Lifetimes {
 
     fn add(&mut self, container: ContainerId, service: ServiceId, version: u16) {
         let lane = Lane { service, version, container: Some(container), open: None };
-        match self.lanes.iter().position(|lane| lane.service == service && lane.container.is_none()) {
+        match self.lanes.iter().position(|lane| lane.service == service && lane.container.is_none())
+        {
             Some(free) => self.lanes[free] = lane,
             None if self.lanes.len() < LANES_MAX => self.lanes.push(lane),
             None => {}
@@ -118,7 +136,10 @@ impl Lifetimes {
 
     /// Ends the container's current interval, and begins a new one if `phase` is given.
     fn set_phase(&mut self, container: ContainerId, at: Time, phase: Option<Phase>) {
-        let Some(index) = self.lanes.iter().position(|lane| lane.container == Some(container)) else { return };
+        let Some(index) = self.lanes.iter().position(|lane| lane.container == Some(container))
+        else {
+            return;
+        };
         let lane = &mut self.lanes[index];
         if let Some(open) = std::mem::replace(&mut lane.open, phase.map(|_| self.intervals.len())) {
             self.intervals[open].end = Some(at);
@@ -149,18 +170,28 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
     let left = if model.frame.view.services.len() > 1 && lane_height >= 12.0 { 56.0 } else { 0.0 };
     let plot = Area::new(inner.x + left, inner.y + 20.0, inner.width - left, inner.height - 40.0);
     let scale = Scale::new(plot, (lifetimes.from, model.horizon()));
-    svg.line([plot.x, plot.bottom(), plot.right(), plot.bottom()], Style::line(Colour::Strong, 1.0));
+    svg.line(
+        [plot.x, plot.bottom(), plot.right(), plot.bottom()],
+        Style::line(Colour::Strong, 1.0),
+    );
     scale.draw_round_axis(svg);
     for (index, lane) in lifetimes.lanes.iter().enumerate().filter(|_| left > 0.0) {
         let y = plot.y + lane_height * (index as f64 + 0.5) + 4.0;
-        label(svg, (inner.x, y), small_style(), left - 4.0, &model.frame.service_name(lane.service));
+        label(
+            svg,
+            (inner.x, y),
+            small_style(),
+            left - 4.0,
+            &model.frame.service_name(lane.service),
+        );
     }
     let now = model.frame.view.now;
     for interval in lifetimes.intervals.iter().rev().take(INTERVALS_MAX) {
         let from = scale.x(interval.start);
         let to = scale.x(interval.end.unwrap_or(now));
-        let bar = Area::new(from, plot.y + lane_height * interval.lane as f64, to - from, lane_height)
-            .inset(0.0, lane_height / 9.0);
+        let bar =
+            Area::new(from, plot.y + lane_height * interval.lane as f64, to - from, lane_height)
+                .inset(0.0, lane_height / 9.0);
         draw_interval(svg, interval, bar);
     }
     svg.line([scale.x(now), plot.y, scale.x(now), plot.bottom()], Style::line(Colour::Text, 1.0));
@@ -185,6 +216,9 @@ fn draw_interval(svg: &mut SvgBuilder, interval: &Interval, bar: Area) {
         }
     }
     if interval.has_failed {
-        svg.line([bar.right(), bar.y - 1.0, bar.right(), bar.bottom() + 1.0], Style::line(Colour::Bad, 2.0));
+        svg.line(
+            [bar.right(), bar.y - 1.0, bar.right(), bar.bottom() + 1.0],
+            Style::line(Colour::Bad, 2.0),
+        );
     }
 }

@@ -8,7 +8,9 @@ use switchyard::clock::{Duration, SECOND, Time};
 use switchyard::ids::ServiceId;
 use switchyard::scenario::{Horizontal, ScaleMetric, Scenario};
 use switchyard::session::Session;
-use switchyard::view::{ContainerStatus, ContainerView, ElasticView, Health, ScalingTurn, ServiceView, WorkerView};
+use switchyard::view::{
+    ContainerStatus, ContainerView, ElasticView, Health, ScalingTurn, ServiceView, WorkerView,
+};
 use switchyard::world::World;
 use switchyard_diagram::svg::Colour;
 
@@ -33,13 +35,21 @@ pub struct Scaler<'a> {
 
 impl<'a> Model<'a> {
     pub fn new(frame: &'a Frame, session: &'a Session, lang: Lang) -> Self {
-        let world = session.compared_world().filter(|_| frame.side == StageSide::Compared).unwrap_or(session.world());
+        let world = session
+            .compared_world()
+            .filter(|_| frame.side == StageSide::Compared)
+            .unwrap_or(session.world());
         let scenario = session.scenario();
-        let scaler = scenario.autoscale.as_ref().and_then(|autoscale| autoscale.services.first()).and_then(|spec| {
-            let service = frame.view.services.iter().find(|service| service.name == spec.service)?;
-            Some(Scaler { spec, service, decision: world.scaling_turn(0) })
-        });
-        let elastic = frame.view.metrics.elastic.as_deref().filter(|_| scenario.autoscale.is_some());
+        let scaler =
+            scenario.autoscale.as_ref().and_then(|autoscale| autoscale.services.first()).and_then(
+                |spec| {
+                    let service =
+                        frame.view.services.iter().find(|service| service.name == spec.service)?;
+                    Some(Scaler { spec, service, decision: world.scaling_turn(0) })
+                },
+            );
+        let elastic =
+            frame.view.metrics.elastic.as_deref().filter(|_| scenario.autoscale.is_some());
         Self { frame, scenario, world, lang, elastic, scaler }
     }
 
@@ -78,14 +88,18 @@ impl<'a> Model<'a> {
     pub fn is_warming(&self, container: &ContainerView) -> bool {
         let is_new = container.status == ContainerStatus::Ready && container.since > Time::ZERO;
         let age = self.frame.view.now.since(container.since);
-        is_new && self.scaler.is_some_and(|it| it.service.id == container.service && age < it.spec.warm_up)
+        is_new
+            && self
+                .scaler
+                .is_some_and(|it| it.service.id == container.service && age < it.spec.warm_up)
     }
 
     /// Returns the maximum number of containers and the minimum number of ready ones during a rolling update of `service`.
     pub fn rollout_bounds(&self, service: &ServiceView) -> [String; 2] {
         let spec = self.scenario.services.get(service.id.index());
         let (surge, unavailable) = spec.map_or((0, 0), |spec| spec.update.bounds(service.desired));
-        [service.desired.saturating_add(surge), service.desired.saturating_sub(unavailable)].map(|it| it.to_string())
+        [service.desired.saturating_add(surge), service.desired.saturating_sub(unavailable)]
+            .map(|it| it.to_string())
     }
 }
 

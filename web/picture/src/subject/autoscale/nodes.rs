@@ -36,22 +36,31 @@ struct Group<'a> {
 
 pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
     let groups = groups(model);
-    let Some(cells) = flow(&groups, area).filter(|_| !groups.is_empty()) else { return draw_all(svg, model, area) };
+    let Some(cells) = flow(&groups, area).filter(|_| !groups.is_empty()) else {
+        return draw_all(svg, model, area);
+    };
     for (index, (group, (cell, _))) in groups.iter().zip(&cells).enumerate() {
         keyed_group(svg, &group.key, (cell.x, cell.y), |svg| {
-            let draw = |svg: &mut SvgBuilder| draw_group(svg, group, Area { x: 0.0, y: 0.0, ..*cell });
+            let draw =
+                |svg: &mut SvgBuilder| draw_group(svg, group, Area { x: 0.0, y: 0.0, ..*cell });
             match group.node.filter(|_| index < INTERACTIVE_MAX) {
                 Some(node) => button(svg, ClickAction::Worker(node), &group.name, draw),
                 None => draw(svg),
             }
         });
     }
-    for (group, (cell, rows)) in groups.iter().zip(cells).filter(|(group, _)| group.countdown.is_none()) {
-        let tile = |index| body(cell).cell(index, [group.slots.div_ceil(rows), rows.min(group.slots)], 4.0);
+    for (group, (cell, rows)) in
+        groups.iter().zip(cells).filter(|(group, _)| group.countdown.is_none())
+    {
+        let tile = |index| {
+            body(cell).cell(index, [group.slots.div_ceil(rows), rows.min(group.slots)], 4.0)
+        };
         for index in 0..group.slots {
             match group.containers.get(index) {
                 Some(container) => draw_tile(svg, model, container, tile(index)),
-                None if group.node.is_some() => svg.rect(tile(index), 5.0, Style::fill(Colour::Line).fill_opacity(0.4)),
+                None if group.node.is_some() => {
+                    svg.rect(tile(index), 5.0, Style::fill(Colour::Line).fill_opacity(0.4))
+                }
                 None => {}
             }
         }
@@ -59,7 +68,12 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
 }
 
 fn body(cell: Area) -> Area {
-    Area::new(cell.x + MARGIN, cell.y + HEADER_HEIGHT, cell.width - 2.0 * MARGIN, cell.height - HEADER_HEIGHT - MARGIN)
+    Area::new(
+        cell.x + MARGIN,
+        cell.y + HEADER_HEIGHT,
+        cell.width - 2.0 * MARGIN,
+        cell.height - HEADER_HEIGHT - MARGIN,
+    )
 }
 
 /// Returns the groups to draw, or an empty list if there are too many nodes or containers.
@@ -73,20 +87,43 @@ fn groups<'a>(model: &Model<'a>) -> Vec<Group<'a>> {
     let empty_group = |key: String, name: &str, note: &str, style| {
         let name = name.to_owned();
         let note = note.to_owned();
-        Group { key, name, note, style, node: None, containers: Vec::new(), slots: 2, countdown: None }
+        Group {
+            key,
+            name,
+            note,
+            style,
+            node: None,
+            containers: Vec::new(),
+            slots: 2,
+            countdown: None,
+        }
     };
     let retiring = model.world.retiring_nodes();
     let max_cpu_demand = all_containers.iter().map(|it| it.demand[0]).fold(0.0, f64::max);
     let node_group = |node: &WorkerView| {
-        let containers: Vec<_> = all_containers.iter().filter(|container| container.node == Some(node.id)).collect();
-        let capacity = if max_cpu_demand > 0.0 { ((node.capacity[0] / max_cpu_demand) as usize).min(8) } else { 2 };
-        let (note, style) =
-            state(model, node, retiring.iter().find(|(id, _)| *id == node.id).map(|(_, retirement)| *retirement));
+        let containers: Vec<_> =
+            all_containers.iter().filter(|container| container.node == Some(node.id)).collect();
+        let capacity = if max_cpu_demand > 0.0 {
+            ((node.capacity[0] / max_cpu_demand) as usize).min(8)
+        } else {
+            2
+        };
+        let (note, style) = state(
+            model,
+            node,
+            retiring.iter().find(|(id, _)| *id == node.id).map(|(_, retirement)| *retirement),
+        );
         let group = empty_group(format!("node-{}", node.id.0), &node.name, &note, style);
-        Group { node: Some(node.id), slots: capacity.max(containers.len()).max(1), containers, ..group }
+        Group {
+            node: Some(node.id),
+            slots: capacity.max(containers.len()).max(1),
+            containers,
+            ..group
+        }
     };
     let mut groups: Vec<_> = model.nodes().map(node_group).collect();
-    let is_placed = |container: &ContainerView| groups.iter().any(|group| group.node == container.node);
+    let is_placed =
+        |container: &ContainerView| groups.iter().any(|group| group.node == container.node);
     let pending: Vec<_> = all_containers.iter().filter(|container| !is_placed(container)).collect();
     if !pending.is_empty() {
         let note = if pending.iter().all(|it| it.ruled_out.is_empty()) {
@@ -94,17 +131,27 @@ fn groups<'a>(model: &Model<'a>) -> Vec<Group<'a>> {
         } else {
             lang.translate(Text::AutoscaleNoCapacity)
         };
-        let group =
-            empty_group("pending".to_owned(), lang.translate(Text::AutoscalePendingTitle), note, Style::default());
+        let group = empty_group(
+            "pending".to_owned(),
+            lang.translate(Text::AutoscalePendingTitle),
+            note,
+            Style::default(),
+        );
         groups.push(Group { slots: pending.len(), containers: pending, ..group });
     }
     for (index, (pool, due)) in orders.into_iter().enumerate() {
         let pool = &model.scenario.pools()[pool];
-        let progress = 1.0 - due.since(model.frame.view.now).0 as f64 / pool.startup.0.max(1) as f64;
+        let progress =
+            1.0 - due.since(model.frame.view.now).0 as f64 / pool.startup.0.max(1) as f64;
         let countdown = Some((progress, lang.fill(Text::AutoscaleToGo, &[&model.countdown(due)])));
         groups.push(Group {
             countdown,
-            ..empty_group(format!("order-{index}"), &pool.name, lang.translate(Text::AutoscaleOnOrder), pending_style())
+            ..empty_group(
+                format!("order-{index}"),
+                &pool.name,
+                lang.translate(Text::AutoscaleOnOrder),
+                pending_style(),
+            )
         });
     }
     groups
@@ -119,7 +166,10 @@ fn state(model: &Model, node: &WorkerView, retiring: Option<Retirement>) -> (Str
         _ if node.cordoned || retiring.is_some() => Text::AutoscaleDraining,
         _ => {
             let price = model.elastic.map(|_| model.format_hourly(node.price));
-            return (price.unwrap_or_default(), Style::fill(Colour::Panel).edge(Colour::Strong, 1.0));
+            return (
+                price.unwrap_or_default(),
+                Style::fill(Colour::Panel).edge(Colour::Strong, 1.0),
+            );
         }
     };
     (model.lang.translate(text).to_owned(), Style::fill(Colour::BadWash).edge(Colour::Bad, 1.5))
@@ -128,40 +178,52 @@ fn state(model: &Model, node: &WorkerView, retiring: Option<Retirement>) -> (Str
 /// Returns the area and the number of tile rows of each group, or `None` if the groups do not fit.
 fn flow(groups: &[Group], area: Area) -> Option<Vec<(Area, usize)>> {
     let sizes = [120.0, 90.0, 72.0, 58.0, 48.0, 40.0, 32.0, 24.0, 18.0, 13.0];
-    sizes.into_iter().flat_map(|size| [1, 2, 3].map(|rows| (size, rows))).find_map(|(size, rows): (f64, usize)| {
-        let min_width = |group: &Group| (group.slots.div_ceil(rows) as f64 * (size + 4.0) + 3.0 * MARGIN).max(68.0);
-        let mut lines: Vec<Vec<f64>> = Vec::new();
-        for group_width in groups.iter().map(min_width) {
-            match lines.last_mut().filter(|line| line.iter().sum::<f64>() + group_width <= area.width + MARGIN) {
-                Some(line) => line.push(group_width),
-                None if group_width <= area.width + MARGIN => lines.push(vec![group_width]),
-                None => return None,
+    sizes.into_iter().flat_map(|size| [1, 2, 3].map(|rows| (size, rows))).find_map(
+        |(size, rows): (f64, usize)| {
+            let min_width = |group: &Group| {
+                (group.slots.div_ceil(rows) as f64 * (size + 4.0) + 3.0 * MARGIN).max(68.0)
+            };
+            let mut lines: Vec<Vec<f64>> = Vec::new();
+            for group_width in groups.iter().map(min_width) {
+                match lines
+                    .last_mut()
+                    .filter(|line| line.iter().sum::<f64>() + group_width <= area.width + MARGIN)
+                {
+                    Some(line) => line.push(group_width),
+                    None if group_width <= area.width + MARGIN => lines.push(vec![group_width]),
+                    None => return None,
+                }
             }
-        }
-        if lines.len() as f64 * (HEADER_HEIGHT + 2.0 * MARGIN + rows as f64 * (0.7 * size + 4.0))
-            > area.height + MARGIN + 4.0
-        {
-            return None;
-        }
-        let stretch = (area.width + MARGIN) / lines.iter().map(|line| line.iter().sum()).fold(1.0, f64::max);
-        let mut cells = Vec::new();
-        for (index, line) in lines.iter().enumerate() {
-            let mut cell = area.cell(index, [1, lines.len()], MARGIN);
-            for group_width in line {
-                cells.push((Area { width: group_width * stretch - MARGIN, ..cell }, rows));
-                cell.x += group_width * stretch;
+            if lines.len() as f64
+                * (HEADER_HEIGHT + 2.0 * MARGIN + rows as f64 * (0.7 * size + 4.0))
+                > area.height + MARGIN + 4.0
+            {
+                return None;
             }
-        }
-        Some(cells)
-    })
+            let stretch = (area.width + MARGIN)
+                / lines.iter().map(|line| line.iter().sum()).fold(1.0, f64::max);
+            let mut cells = Vec::new();
+            for (index, line) in lines.iter().enumerate() {
+                let mut cell = area.cell(index, [1, lines.len()], MARGIN);
+                for group_width in line {
+                    cells.push((Area { width: group_width * stretch - MARGIN, ..cell }, rows));
+                    cell.x += group_width * stretch;
+                }
+            }
+            Some(cells)
+        },
+    )
 }
 
 fn draw_group(svg: &mut SvgBuilder, group: &Group, area: Area) {
     svg.rect(area.inset(0.5, 0.5), 9.0, group.style);
     let head = area.inset(MARGIN + 1.0, 0.0);
-    let text_style = TextStyle::new(if area.width < 150.0 { 12.0 } else { 14.0 }, Colour::Text).bold();
+    let text_style =
+        TextStyle::new(if area.width < 150.0 { 12.0 } else { 14.0 }, Colour::Text).bold();
     label(svg, (head.x, 17.0), text_style, head.width, &group.name);
-    if text_width(text_style, &group.name) + text_width(small_style(), &group.note) + 4.0 <= head.width {
+    if text_width(text_style, &group.name) + text_width(small_style(), &group.note) + 4.0
+        <= head.width
+    {
         svg.text(head.right(), 17.0, small_style().end(), &group.note);
     }
     let Some((progress, remaining)) = &group.countdown else { return };
@@ -170,7 +232,12 @@ fn draw_group(svg: &mut SvgBuilder, group: &Group, area: Area) {
     svg.rect(Area { width: bar.width * progress, ..bar }, 3.0, Style::fill(Colour::Accent));
     let large = TextStyle::new(18.0, Colour::Text).bold();
     let is_large = text_width(large, remaining) + 4.0 <= text.width && text.height >= 30.0;
-    centred_label(svg, text, if is_large { large } else { TextStyle::new(11.0, Colour::Text) }, &[remaining]);
+    centred_label(
+        svg,
+        text,
+        if is_large { large } else { TextStyle::new(11.0, Colour::Text) },
+        &[remaining],
+    );
 }
 
 fn draw_all(svg: &mut SvgBuilder, model: &Model, area: Area) {
@@ -191,14 +258,27 @@ fn draw_all(svg: &mut SvgBuilder, model: &Model, area: Area) {
     }
     let max_tiles = TILES_MAX.min((area.width / 17.0) as usize * (area.height / 17.0) as usize);
     if all_containers.len() > max_tiles {
-        let overflow_label = lang.fill(Text::PictureMore, &[&(all_containers.len() - max_tiles * 3 / 4).to_string()]);
-        label(svg, (area.right(), area.bottom() - 4.0), small_style().end(), 0.25 * area.width, &overflow_label);
+        let overflow_label = lang
+            .fill(Text::PictureMore, &[&(all_containers.len() - max_tiles * 3 / 4).to_string()]);
+        label(
+            svg,
+            (area.right(), area.bottom() - 4.0),
+            small_style().end(),
+            0.25 * area.width,
+            &overflow_label,
+        );
         area.width *= 0.75;
     }
-    let shown = if all_containers.len() > max_tiles { max_tiles * 3 / 4 } else { all_containers.len() };
+    let shown =
+        if all_containers.len() > max_tiles { max_tiles * 3 / 4 } else { all_containers.len() };
     let rows = ((shown as f64 * area.height / area.width).sqrt().round() as usize).max(1);
     for (index, container) in all_containers[..shown].iter().enumerate() {
-        draw_tile(svg, model, container, area.cell(index, [shown.div_ceil(rows).max(4), rows], 3.0));
+        draw_tile(
+            svg,
+            model,
+            container,
+            area.cell(index, [shown.div_ceil(rows).max(4), rows], 3.0),
+        );
     }
 }
 
@@ -212,15 +292,20 @@ fn appearance(model: &Model, container: &ContainerView) -> (Text, &'static str, 
         ContainerStatus::Placed | ContainerStatus::Pulling | ContainerStatus::Started => {
             (Text::AutoscaleStarting, "…", pale, Colour::Text)
         }
-        ContainerStatus::Ready if container.failed_checks > 0 => (Text::AutoscaleFailing, "!", bad, Colour::Bad),
+        ContainerStatus::Ready if container.failed_checks > 0 => {
+            (Text::AutoscaleFailing, "!", bad, Colour::Bad)
+        }
         ContainerStatus::Ready if model.is_warming(container) => {
             (Text::AutoscaleWarming, "~", Style::fill(Colour::Class1), Colour::OnClass)
         }
         ContainerStatus::Ready => (Text::CsReady, "", Style::fill(version_colour), Colour::OnClass),
         ContainerStatus::BackingOff => (Text::AutoscaleBackingOff, "×", bad, Colour::Bad),
-        status @ (ContainerStatus::Stopping | ContainerStatus::Completed) => {
-            (status_text(status), "–", Style::fill(Colour::Line).edge(Colour::Strong, 1.0), Colour::Text)
-        }
+        status @ (ContainerStatus::Stopping | ContainerStatus::Completed) => (
+            status_text(status),
+            "–",
+            Style::fill(Colour::Line).edge(Colour::Strong, 1.0),
+            Colour::Text,
+        ),
         status => (status_text(status), "×", bad, Colour::Bad),
     }
 }
@@ -234,7 +319,9 @@ fn draw_tile(svg: &mut SvgBuilder, model: &Model, container: &ContainerView, are
     let size = text_size(tile);
     let text_style = TextStyle::new(size, colour);
     let mut lines = vec![container.name.as_str(), status_label];
-    lines.extend([due.as_deref().unwrap_or_default(), image].into_iter().filter(|line| !line.is_empty()));
+    lines.extend(
+        [due.as_deref().unwrap_or_default(), image].into_iter().filter(|line| !line.is_empty()),
+    );
     if !image.is_empty() && tile.height < 3.0 * (size + 3.0) + 4.0 {
         lines[0] = image;
     }
@@ -248,7 +335,8 @@ fn draw_tile(svg: &mut SvgBuilder, model: &Model, container: &ContainerView, are
             let tag = image.rsplit(':').next().filter(|_| sign.is_empty());
             centred_label(svg, text_area, text_style.bold(), &[tag.unwrap_or(sign)]);
         }
-        let text = Area::around(text_area.middle(), text_area.width, lines.len() as f64 * (size + 3.0));
+        let text =
+            Area::around(text_area.middle(), text_area.width, lines.len() as f64 * (size + 3.0));
         for (index, line) in lines.iter().enumerate() {
             centred_label(
                 svg,
@@ -263,10 +351,21 @@ fn draw_tile(svg: &mut SvgBuilder, model: &Model, container: &ContainerView, are
             svg.rect(Area { width: bar.width * busy.min(1.0), ..bar }, 2.0, Style::fill(colour));
         }
     };
-    let is_clickable = model.frame.view.containers.iter().take(INTERACTIVE_MAX).any(|other| other.id == container.id);
+    let is_clickable = model
+        .frame
+        .view
+        .containers
+        .iter()
+        .take(INTERACTIVE_MAX)
+        .any(|other| other.id == container.id);
     keyed_group(svg, &format!("container-{}", container.id.0), (area.x, area.y), |svg| {
         if is_clickable {
-            button(svg, ClickAction::Container(container.id), &format!("{}: {status_label}", container.name), draw)
+            button(
+                svg,
+                ClickAction::Container(container.id),
+                &format!("{}: {status_label}", container.name),
+                draw,
+            )
         } else {
             draw(svg)
         }

@@ -41,11 +41,17 @@ fn tiles_and_ordered_nodes_match_the_trace() {
         for event in frame.trace().until(frame.view.next) {
             match &event.kind {
                 EventKind::ContainerCreated { .. } => placements.push(None),
-                EventKind::ContainerPlaced { container, node, .. } => placements[container.index()] = Some(node.0),
-                EventKind::ContainerExited { container, .. } => placements[container.index()] = None,
+                EventKind::ContainerPlaced { container, node, .. } => {
+                    placements[container.index()] = Some(node.0)
+                }
+                EventKind::ContainerExited { container, .. } => {
+                    placements[container.index()] = None
+                }
                 EventKind::NodeAdded { .. } => orders -= 1,
                 EventKind::Resilience(incident) => match **incident {
-                    Incident::Elastic(Adjustment::NodesOrdered { nodes, .. }) => orders += usize::from(nodes),
+                    Incident::Elastic(Adjustment::NodesOrdered { nodes, .. }) => {
+                        orders += usize::from(nodes)
+                    }
                     Incident::Elastic(Adjustment::ReplacementOrdered { .. }) => orders += 1,
                     _ => {}
                 },
@@ -56,7 +62,11 @@ fn tiles_and_ordered_nodes_match_the_trace() {
         assert_eq!(drawn.items_with_prefix("order-").len(), orders);
         for (id, (x, y)) in drawn.items_with_prefix("container-") {
             let is_group = |key: &str| key.starts_with("node-") || key == "pending";
-            let group = drawn.items.iter().rfind(|(key, at)| is_group(key) && at.0 <= x && at.1 <= y).unwrap();
+            let group = drawn
+                .items
+                .iter()
+                .rfind(|(key, at)| is_group(key) && at.0 <= x && at.1 <= y)
+                .unwrap();
             let node = placements[id.parse::<usize>().unwrap()];
             assert_eq!(group.0, node.map_or("pending".to_owned(), |node| format!("node-{node}")));
         }
@@ -70,9 +80,13 @@ fn script_result_replaces_the_formula() {
     switchyard_script::install();
     let (scenario, time) = crate::script::sample_scenario(Role::Autoscaler);
     let mut player =
-        Player::new(scenario.scripted(Role::Autoscaler, Script::new("fn replicas(metrics) { 5 }"))).unwrap();
+        Player::new(scenario.scripted(Role::Autoscaler, Script::new("fn replicas(metrics) { 5 }")))
+            .unwrap();
     player.seek(time);
-    assert_eq!(Drawn::render(&player.frame(), Lang::En, DESKTOP_SIZE).texts_of("formula"), ["replicas(metrics) → 5"]);
+    assert_eq!(
+        Drawn::render(&player.frame(), Lang::En, DESKTOP_SIZE).texts_of("formula"),
+        ["replicas(metrics) → 5"]
+    );
 }
 
 #[test]
@@ -83,14 +97,22 @@ fn the_formula_gives_what_the_autoscaler_recommended() {
         let mut rounded = 0;
         for event in end.trace().until(end.view.next) {
             let EventKind::Resilience(incident) = &event.kind else { continue };
-            let Incident::Elastic(Adjustment::ReplicasDecided { to, recommended, .. }) = **incident else { continue };
+            let Incident::Elastic(Adjustment::ReplicasDecided { to, recommended, .. }) = **incident
+            else {
+                continue;
+            };
             player.seek(event.at + Duration(1));
             let drawn = Drawn::render(&player.frame(), Lang::En, DESKTOP_SIZE);
-            let [.., product, conclusion] = drawn.texts_of("formula")[..] else { panic!("{drawn:?}") };
+            let [.., product, conclusion] = drawn.texts_of("formula")[..] else {
+                panic!("{drawn:?}")
+            };
             assert!(conclusion.ends_with(&format!(": {recommended}")), "{conclusion}");
             assert_eq!(drawn.texts_of("act")[1], to.to_string());
             if conclusion.starts_with("round up") {
-                assert!((-0.06..1.06).contains(&(f64::from(recommended) - product.parse::<f64>().unwrap())));
+                assert!(
+                    (-0.06..1.06)
+                        .contains(&(f64::from(recommended) - product.parse::<f64>().unwrap()))
+                );
                 rounded += 1;
             }
         }
@@ -107,15 +129,28 @@ fn back_offs_double_and_no_interval_ends_in_the_future() {
         _ => None,
     });
     assert_eq!(waits.filter(|wait| *wait > 10).collect::<Vec<_>>(), [20, 40, 80, 160]);
-    assert!(lifetimes.intervals.iter().all(|interval| interval.end.is_none_or(|end| end <= frame.view.now)));
+    assert!(
+        lifetimes
+            .intervals
+            .iter()
+            .all(|interval| interval.end.is_none_or(|end| end <= frame.view.now))
+    );
 }
 
 #[test]
 fn captions_agree_with_the_state() {
     for (key, seconds, caption) in [
         ("crash-loop", 700, "worker-1 has failed, and its node starts it again in 224 s."),
-        ("rolling-update", 60, "Rolling out web:3: 0 of 10 new containers are ready, and 8 old ones are left."),
-        ("autoscaler-settles", 600, "web peaked at 7 replicas; scaling reversals: 0. The bill is $0.20."),
+        (
+            "rolling-update",
+            60,
+            "Rolling out web:3: 0 of 10 new containers are ready, and 8 old ones are left.",
+        ),
+        (
+            "autoscaler-settles",
+            600,
+            "web peaked at 7 replicas; scaling reversals: 0. The bill is $0.20.",
+        ),
         ("spot-and-consolidation", 5, "2 of 10 containers are ready: web-3 fits on no node."),
     ] {
         assert_eq!((PICTURE.caption)(&frame_at(key, seconds), Lang::En).text, caption);
@@ -124,9 +159,13 @@ fn captions_agree_with_the_state() {
 
 #[test]
 fn the_knob_changes_the_result() {
-    for key in
-        ["autoscaler-oscillates", "scale-up-stampede", "predictive-scaling", "spot-and-consolidation", "crash-loop"]
-    {
+    for key in [
+        "autoscaler-oscillates",
+        "scale-up-stampede",
+        "predictive-scaling",
+        "spot-and-consolidation",
+        "crash-loop",
+    ] {
         let scenario = builtin::scenario(key).unwrap();
         let knob = (PICTURE.knob)(&scenario, Lang::En).unwrap();
         let result = |choice: &crate::subject::Choice| {

@@ -24,15 +24,22 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
         return result(frame, lang);
     }
     let recent = RecentPicks::from_frame(frame);
-    let is_fresh = |event: &&Event| frame.view.now.since(event.at).0 <= frame.speed.simulated_micros(CAPTION_SECONDS);
-    let (summary, detail) = match (recent.last_event.as_ref().filter(is_fresh), recent.shown_pick(frame)) {
-        (Some(event), Some(_)) => (event_caption(frame, lang, event), state(frame, lang, &recent)),
-        (None, Some(pick)) => (Reason::new(frame, lang, pick).sentence, state(frame, lang, &recent)),
-        (_, None) if frame.view.tally.completed + frame.view.tally.running > 0 => {
-            (state(frame, lang, &recent), rule(frame, lang))
-        }
-        (_, None) => (lang.translate(Text::BalanceStart).to_owned(), rule(frame, lang)),
+    let is_fresh = |event: &&Event| {
+        frame.view.now.since(event.at).0 <= frame.speed.simulated_micros(CAPTION_SECONDS)
     };
+    let (summary, detail) =
+        match (recent.last_event.as_ref().filter(is_fresh), recent.shown_pick(frame)) {
+            (Some(event), Some(_)) => {
+                (event_caption(frame, lang, event), state(frame, lang, &recent))
+            }
+            (None, Some(pick)) => {
+                (Reason::new(frame, lang, pick).sentence, state(frame, lang, &recent))
+            }
+            (_, None) if frame.view.tally.completed + frame.view.tally.running > 0 => {
+                (state(frame, lang, &recent), rule(frame, lang))
+            }
+            (_, None) => (lang.translate(Text::BalanceStart).to_owned(), rule(frame, lang)),
+        };
     StageCaption { text: truncate_caption(&summary), detail }
 }
 
@@ -41,7 +48,11 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let mut lines = vec![rule(frame, lang), state(frame, lang, &recent)];
     lines.extend(recent.shown_pick(frame).map(|pick| Reason::new(frame, lang, pick).sentence));
     lines.extend((frame.view.metrics.all.tasks > 0).then(|| latency_text(frame, lang)));
-    lines.extend(visible_workers(frame, 24, |_| false).into_iter().map(|worker| worker_label(frame, lang, worker)));
+    lines.extend(
+        visible_workers(frame, 24, |_| false)
+            .into_iter()
+            .map(|worker| worker_label(frame, lang, worker)),
+    );
     lines
 }
 
@@ -55,8 +66,10 @@ pub fn truncate_caption(sentence: &str) -> String {
 
 /// Returns a sentence about work left unfinished at the end of the run, unless it was merely in progress.
 pub fn unfinished_caption(frame: &Frame, lang: Lang) -> Option<String> {
-    let unfinished = (frame.side == StageSide::Shown).then(|| frame.session().world().progress().unfinished)??;
-    (unfinished.stuck > 0 || unfinished.cause != Cause::InProgress).then(|| unfinished_sentence(lang, &unfinished))
+    let unfinished = (frame.side == StageSide::Shown)
+        .then(|| frame.session().world().progress().unfinished)??;
+    (unfinished.stuck > 0 || unfinished.cause != Cause::InProgress)
+        .then(|| unfinished_sentence(lang, &unfinished))
 }
 
 fn present_workers(frame: &Frame) -> impl Iterator<Item = &WorkerView> {
@@ -91,7 +104,9 @@ fn state(frame: &Frame, lang: Lang, recent: &RecentPicks) -> String {
             .map(|it| Font::plain(1.0).truncate(&it.name, 16.0));
         let mut names: Vec<_> = matching.by_ref().take(5).collect();
         names.extend(
-            Some(matching.count()).filter(|omitted| *omitted > 0).map(|omitted| fill(Text::PictureMore, &[&omitted])),
+            Some(matching.count())
+                .filter(|omitted| *omitted > 0)
+                .map(|omitted| fill(Text::PictureMore, &[&omitted])),
         );
         Some(lang.list(&names)).filter(|list| !list.is_empty())
     };
@@ -103,10 +118,14 @@ fn state(frame: &Frame, lang: Lang, recent: &RecentPicks) -> String {
     if let Some(slow) = present_workers(frame).find(|worker| worker.health == Health::Slow) {
         let speed = format_percent(slow.speed / slow.nominal_speed);
         let assigned = recent.count(|pick| pick.node == slow.id);
-        return fill(Text::BalanceNowSlow, &[&slow.name, &speed, &assigned, &pick_count, &slow.queue.length]);
+        return fill(
+            Text::BalanceNowSlow,
+            &[&slow.name, &speed, &assigned, &pick_count, &slow.queue.length],
+        );
     }
-    let idle =
-        present_workers(frame).filter(|it| it.running.is_empty() && unavailable_reason(frame, it).is_none()).count();
+    let idle = present_workers(frame)
+        .filter(|it| it.running.is_empty() && unavailable_reason(frame, it).is_none())
+        .count();
     let total = present_workers(frame).count();
     let longest = present_workers(frame).max_by_key(|worker| worker.queue.length);
     let queues = match longest.filter(|worker| worker.queue.length > 0) {
@@ -114,7 +133,9 @@ fn state(frame: &Frame, lang: Lang, recent: &RecentPicks) -> String {
         _ if frame.view.binding == Binding::Late => {
             fill(Text::BalanceNowCentral, &[&frame.view.central.length, &idle, &total])
         }
-        Some(worker) => fill(Text::BalanceNowLongest, &[&worker.name, &worker.queue.length, &idle, &total]),
+        Some(worker) => {
+            fill(Text::BalanceNowLongest, &[&worker.name, &worker.queue.length, &idle, &total])
+        }
         None => fill(Text::BalanceNowEmpty, &[&idle, &total]),
     };
     let down = names(&|worker| worker.health == Health::Crashed);
@@ -127,28 +148,37 @@ pub fn latency_text(frame: &Frame, lang: Lang) -> String {
         0 => fill_text(lang, Text::BalanceEndNone, &[&frame.view.tally.arrived]),
         _ => lang.fill(
             Text::BalanceEnd,
-            &[&format_seconds(task_metrics.turnaround.mean), &format_seconds(task_metrics.turnaround.p99)],
+            &[
+                &format_seconds(task_metrics.turnaround.mean),
+                &format_seconds(task_metrics.turnaround.p99),
+            ],
         ),
     }
 }
 
 fn result(frame: &Frame, lang: Lang) -> StageCaption {
     let metrics = &frame.view.metrics;
-    let ejections = metrics.resilience.as_ref().and_then(|it| it.healing.as_ref()).map_or(0, |it| it.ejections);
+    let ejections =
+        metrics.resilience.as_ref().and_then(|it| it.healing.as_ref()).map_or(0, |it| it.ejections);
     if let Some(clients) = metrics.clients().filter(|clients| clients.failed > 0) {
-        let summary = fill_text(lang, Text::BalanceEndFailed, &[&clients.failed, &clients.requests, &ejections]);
+        let summary = fill_text(
+            lang,
+            Text::BalanceEndFailed,
+            &[&clients.failed, &clients.requests, &ejections],
+        );
         return StageCaption {
             text: summary,
             detail: unfinished_caption(frame, lang).unwrap_or_else(|| latency_text(frame, lang)),
         };
     }
     let busy = |worker: &&WorkerView| (worker.utilisation * 1e6) as u64;
-    let spread = present_workers(frame).max_by_key(busy).zip(present_workers(frame).min_by_key(busy)).map(
-        |(busiest, idlest)| {
+    let spread = present_workers(frame)
+        .max_by_key(busy)
+        .zip(present_workers(frame).min_by_key(busy))
+        .map(|(busiest, idlest)| {
             let shares = [busiest, idlest].map(|worker| format_percent(worker.utilisation));
             lang.fill(Text::BalanceEndBusy, &[&busiest.name, &shares[0], &idlest.name, &shares[1]])
-        },
-    );
+        });
     StageCaption {
         text: latency_text(frame, lang),
         detail: unfinished_caption(frame, lang).or(spread).unwrap_or_default(),

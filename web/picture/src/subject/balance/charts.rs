@@ -34,9 +34,18 @@ pub fn draw_latency_summary(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let task_metrics = &canvas.frame.view.metrics.all;
     if task_metrics.tasks > 0 {
         let [mean, tail] = latency_labels(canvas);
-        let text =
-            format!("{}: {mean}{}{tail}", canvas.translate(Text::BalanceLatency), canvas.translate(Text::ListComma));
-        label(svg, (area.x, area.y + 12.0), TextStyle::new(12.0, Colour::Text).bold(), area.width, &text);
+        let text = format!(
+            "{}: {mean}{}{tail}",
+            canvas.translate(Text::BalanceLatency),
+            canvas.translate(Text::ListComma)
+        );
+        label(
+            svg,
+            (area.x, area.y + 12.0),
+            TextStyle::new(12.0, Colour::Text).bold(),
+            area.width,
+            &text,
+        );
     }
 }
 
@@ -47,7 +56,13 @@ fn latency_labels(canvas: &Canvas) -> [String; 2] {
 }
 
 /// Draws a title, and a note at the right if it fits. Returns the area below.
-pub fn title_row(svg: &mut SvgBuilder, area: Area, style: TextStyle, title: &str, note: &str) -> Area {
+pub fn title_row(
+    svg: &mut SvgBuilder,
+    area: Area,
+    style: TextStyle,
+    title: &str,
+    note: &str,
+) -> Area {
     label(svg, (area.x, area.y + 12.0), style, area.width, title);
     if text_width(style, title) + text_width(small_style(), note) + 8.0 <= area.width {
         svg.text(area.right(), area.y + 12.0, small_style().end(), note);
@@ -58,30 +73,45 @@ pub fn title_row(svg: &mut SvgBuilder, area: Area, style: TextStyle, title: &str
 /// Draws the histogram of the latencies so far. The first bar includes all shorter latencies.
 pub fn latencies(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let metrics = &canvas.frame.view.metrics;
-    let text = if canvas.frame.baseline.is_some() { Text::BalanceLatencyGhost } else { Text::BalanceLatencyOf };
+    let text = if canvas.frame.baseline.is_some() {
+        Text::BalanceLatencyGhost
+    } else {
+        Text::BalanceLatencyOf
+    };
     let note = canvas.fill(text, &[&metrics.all.tasks.to_string()]);
     let area = title_row(svg, area, name_style(), canvas.translate(Text::BalanceLatency), &note);
     let bars = &metrics.series.latency.bars;
     let bucket = |seconds: f64| 2.0 * libm::log2((seconds * 1e6).max(1.0));
     let (Some(first), Some(last)) = (bars.first(), bars.last()) else {
-        return label(svg, (area.x, area.y + 16.0), small_style(), area.width, canvas.translate(Text::BalanceNoneDone));
+        return label(
+            svg,
+            (area.x, area.y + 16.0),
+            small_style(),
+            area.width,
+            canvas.translate(Text::BalanceNoneDone),
+        );
     };
-    let baseline = canvas.frame.baseline.as_ref().map_or(&[][..], |it| &it.view.metrics.series.latency.bars);
+    let baseline =
+        canvas.frame.baseline.as_ref().map_or(&[][..], |it| &it.view.metrics.series.latency.bars);
     let end_bucket = bucket(baseline.last().map_or(last.0, |bar| bar.0.max(last.0))).round() + 1.0;
-    let first_bucket = (bucket(first.0).round() - 1.0).clamp(end_bucket - BARS_MAX, end_bucket - BARS_MIN);
+    let first_bucket =
+        (bucket(first.0).round() - 1.0).clamp(end_bucket - BARS_MAX, end_bucket - BARS_MIN);
     // Use fractions rather than counts, because the baseline run is complete and the current one may not be.
     let [shares, baseline] = [bars, baseline].map(|bars: &[_]| {
         let mut shares = vec![0.0; (end_bucket - first_bucket) as usize];
         let total = bars.iter().map(|bar| f64::from(bar.1)).sum::<f64>();
         bars.iter().for_each(|(top, count)| {
-            shares[(bucket(*top).round() - first_bucket - 1.0) as usize] += f64::from(*count) / total
+            shares[(bucket(*top).round() - first_bucket - 1.0) as usize] +=
+                f64::from(*count) / total
         });
         shares
     });
     let chart = area.split_top(35.0, 0.0).1;
     let max_share = shares.iter().chain(&baseline).copied().fold(0.0, f64::max);
     let chart = Area { height: (chart.height - 16.0).max(1.0), ..chart };
-    let x = |seconds: f64| chart.x + chart.width * ((bucket(seconds) - first_bucket) / (end_bucket - first_bucket));
+    let x = |seconds: f64| {
+        chart.x + chart.width * ((bucket(seconds) - first_bucket) / (end_bucket - first_bucket))
+    };
     let mut outline = format!("M{} {}", number(chart.x), number(chart.bottom()));
     for (index, (share, baseline_share)) in shares.iter().zip(&baseline).enumerate() {
         let cell = chart.cell(index, [shares.len(), 1], 1.5);
@@ -102,13 +132,24 @@ pub fn latencies(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     if canvas.frame.baseline.is_some() {
         svg.path(&outline, baseline_style());
     }
-    svg.line([chart.x, chart.bottom(), chart.right(), chart.bottom()], Style::line(Colour::Strong, 1.0));
-    let minor_ticks =
-        [3e-3, 0.03, 0.3, 3.0, 30.0].into_iter().filter(|_| chart.width / (end_bucket - first_bucket) >= 17.0);
+    svg.line(
+        [chart.x, chart.bottom(), chart.right(), chart.bottom()],
+        Style::line(Colour::Strong, 1.0),
+    );
+    let minor_ticks = [3e-3, 0.03, 0.3, 3.0, 30.0]
+        .into_iter()
+        .filter(|_| chart.width / (end_bucket - first_bucket) >= 17.0);
     for tick in [1e-4, 1e-3, 0.01, 0.1, 1.0, 10.0, 600.0, 36_000.0].into_iter().chain(minor_ticks) {
         let text = format_seconds(tick);
-        if (x(tick) - chart.middle().0).abs() + text_width(small_style(), &text) / 2.0 < chart.width / 2.0 + 6.0 {
-            svg.text(x(tick), chart.bottom() + 15.0, TextStyle::new(11.0, Colour::Soft).middle(), &text);
+        if (x(tick) - chart.middle().0).abs() + text_width(small_style(), &text) / 2.0
+            < chart.width / 2.0 + 6.0
+        {
+            svg.text(
+                x(tick),
+                chart.bottom() + 15.0,
+                TextStyle::new(11.0, Colour::Soft).middle(),
+                &text,
+            );
         }
     }
     let stat = metrics.all.turnaround;
@@ -125,7 +166,9 @@ pub fn latencies(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
         } else {
             (marker_x + 5.0).min(chart.right() - width)
         };
-        keyed_group(svg, key, (0.0, 0.0), |svg| svg.haloed_text((left, area.y + y), style, Colour::Panel, &text));
+        keyed_group(svg, key, (0.0, 0.0), |svg| {
+            svg.haloed_text((left, area.y + y), style, Colour::Panel, &text)
+        });
     }
 }
 
@@ -143,13 +186,19 @@ pub fn history(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area
         (Text::BalanceLastArms, arms.clone())
     };
     let row_of = |pick: &Pick| {
-        if arms.is_empty() { workers.iter().position(|worker| worker.id == pick.node) } else { arm_of(frame, pick) }
+        if arms.is_empty() {
+            workers.iter().position(|worker| worker.id == pick.node)
+        } else {
+            arm_of(frame, pick)
+        }
     };
     let is_canary_run = has_canary(frame);
-    let is_other_policy =
-        |index: usize| Balance::entry_at(index).is_some_and(|it| it.key != frame.view.balance_policy.key);
-    let is_highlighted =
-        |pick: &Pick| if is_canary_run { pick.balancer.is_some_and(is_other_policy) } else { pick.from.is_some() };
+    let is_other_policy = |index: usize| {
+        Balance::entry_at(index).is_some_and(|it| it.key != frame.view.balance_policy.key)
+    };
+    let is_highlighted = |pick: &Pick| {
+        if is_canary_run { pick.balancer.is_some_and(is_other_policy) } else { pick.from.is_some() }
+    };
     let note = if recent.count(|pick| pick.has_failed) > 0 {
         canvas.translate(Text::BalanceFailed)
     } else if recent.count(is_highlighted) == 0 {
@@ -171,27 +220,47 @@ pub fn history(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area
             svg.line([x - 3.5, y - 4.0, x + 3.5, y + 4.0], cross_style);
             svg.line([x - 3.5, y + 4.0, x + 3.5, y - 4.0], cross_style);
         } else if is_highlighted(pick) {
-            svg.rect(Area::around((x, y), pitch + 0.5, mark_height * 1.8), 1.0, Style::fill(Colour::Class1));
+            svg.rect(
+                Area::around((x, y), pitch + 0.5, mark_height * 1.8),
+                1.0,
+                Style::fill(Colour::Class1),
+            );
         } else {
-            svg.rect(Area::around((x, y), pitch * 0.85, mark_height), 1.0, Style::fill(Colour::class(pick.class.0)));
+            svg.rect(
+                Area::around((x, y), pitch * 0.85, mark_height),
+                1.0,
+                Style::fill(Colour::class(pick.class.0)),
+            );
         }
     }
 }
 
 /// Draws a row for each name, with its share of the decisions. Returns the plot area and the row height.
-fn tracks(svg: &mut SvgBuilder, canvas: &Canvas, area: Area, names: &[&str], rows: &[Option<usize>]) -> (Area, f64) {
+fn tracks(
+    svg: &mut SvgBuilder,
+    canvas: &Canvas,
+    area: Area,
+    names: &[&str],
+    rows: &[Option<usize>],
+) -> (Area, f64) {
     let style = TextStyle::new(11.0, Colour::Soft);
     let row_height = area.height / names.len().max(1) as f64;
-    let left = names.iter().map(|name| text_width(style, name)).fold(0.0, f64::max).min(area.width * 0.66);
+    let left =
+        names.iter().map(|name| text_width(style, name)).fold(0.0, f64::max).min(area.width * 0.66);
     let track = Area::new(area.x + left + 6.0, area.y, area.width - left - 46.0, area.height);
     for (row, name) in names.iter().enumerate() {
         let y = area.y + row_height * (row as f64 + 0.5);
         svg.line([track.x, y, track.right(), y], Style::line(Colour::Line, 1.0));
         if row_height >= 11.0 || row % 2 == 0 {
-            let share =
-                rows.iter().filter(|pick_row| **pick_row == Some(row)).count() as f64 / rows.len().max(1) as f64;
+            let share = rows.iter().filter(|pick_row| **pick_row == Some(row)).count() as f64
+                / rows.len().max(1) as f64;
             label(svg, (area.x, y + 4.0), style, left + 0.01, name);
-            svg.text(area.right(), y + 4.0, style.end(), &canvas.fill(Text::BalancePercent, &[&format_percent(share)]));
+            svg.text(
+                area.right(),
+                y + 4.0,
+                style.end(),
+                &canvas.fill(Text::BalancePercent, &[&format_percent(share)]),
+            );
         }
     }
     (track, row_height)

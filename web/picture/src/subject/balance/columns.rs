@@ -37,11 +37,18 @@ pub fn visible_workers(
     max_count: usize,
     is_important: impl Fn(&WorkerView) -> bool,
 ) -> Vec<&WorkerView> {
-    let present =
-        || frame.view.workers.iter().filter(|worker| worker.health != Health::Removed || is_important(worker));
-    let mut spare = max_count.saturating_sub(present().filter(|worker| is_important(worker)).count());
-    let is_drawn =
-        |worker: &&WorkerView| is_important(worker) || spare.checked_sub(1).map(|left| spare = left).is_some();
+    let present = || {
+        frame
+            .view
+            .workers
+            .iter()
+            .filter(|worker| worker.health != Health::Removed || is_important(worker))
+    };
+    let mut spare =
+        max_count.saturating_sub(present().filter(|worker| is_important(worker)).count());
+    let is_drawn = |worker: &&WorkerView| {
+        is_important(worker) || spare.checked_sub(1).map(|left| spare = left).is_some()
+    };
     present().filter(is_drawn).take(max_count).collect()
 }
 
@@ -61,38 +68,70 @@ pub fn unavailable_reason(frame: &Frame, worker: &WorkerView) -> Option<Text> {
 }
 
 pub fn worker_label(frame: &Frame, lang: Lang, worker: &WorkerView) -> String {
-    let state =
-        unavailable_reason(frame, worker).unwrap_or(if worker.health == Health::Slow { Text::Slow } else { Text::Up });
-    let [running, waiting] = [worker.running.len(), worker.queue.length].map(|count| count.to_string());
+    let state = unavailable_reason(frame, worker).unwrap_or(if worker.health == Health::Slow {
+        Text::Slow
+    } else {
+        Text::Up
+    });
+    let [running, waiting] =
+        [worker.running.len(), worker.queue.length].map(|count| count.to_string());
     lang.fill(
         Text::WorkerLabel,
-        &[&worker.name, lang.translate(state), &running, &waiting, &format_percent(worker.utilisation)],
+        &[
+            &worker.name,
+            lang.translate(state),
+            &running,
+            &waiting,
+            &format_percent(worker.utilisation),
+        ],
     )
 }
 
 /// Draws the worker columns. `source` is the point at which the routes leave the balancer, if one is drawn.
-pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: Area, source: Option<(f64, f64)>) {
+pub fn draw(
+    svg: &mut SvgBuilder,
+    canvas: &Canvas,
+    recent: &RecentPicks,
+    area: Area,
+    source: Option<(f64, f64)>,
+) {
     let frame = canvas.frame;
     let pick = recent.shown_pick(canvas.frame);
     let labels = pick.map_or(Vec::new(), |pick| Reason::new(frame, canvas.lang, pick).labels);
-    let longest = frame.view.workers.iter().max_by_key(|worker| worker.queue.length).filter(|it| it.queue.length > 0);
+    let longest = frame
+        .view
+        .workers
+        .iter()
+        .max_by_key(|worker| worker.queue.length)
+        .filter(|it| it.queue.length > 0);
     let is_important = |worker: &WorkerView| {
-        labels.iter().any(|entry| entry.0 == worker.id) || longest.is_some_and(|entry| entry.id == worker.id)
+        labels.iter().any(|entry| entry.0 == worker.id)
+            || longest.is_some_and(|entry| entry.id == worker.id)
     };
-    let workers = visible_workers(frame, COLUMNS_MAX.min((area.width / COLUMN_WIDTH_MIN) as usize), is_important);
-    let routes_height = source.map_or(0.0, |_| if area.height < 200.0 { 12.0 } else { area.height * 0.19 });
+    let workers = visible_workers(
+        frame,
+        COLUMNS_MAX.min((area.width / COLUMN_WIDTH_MIN) as usize),
+        is_important,
+    );
+    let routes_height =
+        source.map_or(0.0, |_| if area.height < 200.0 { 12.0 } else { area.height * 0.19 });
     let (score_band, columns_area) = area.split_top(routes_height, 0.0).1.split_top(22.0, 3.0);
     let columns_area = note_omitted(svg, canvas, columns_area, workers.len());
     let cell = |index| columns_area.cell(index, [workers.len(), 1], 0.0);
-    let body =
-        Area { height: columns_area.height - column_labels(svg, canvas, &workers, columns_area), ..columns_area };
-    let shape = Shape::new(frame, Area { width: cell(0).width, ..body }, pick.map(|pick| pick.task));
+    let body = Area {
+        height: columns_area.height - column_labels(svg, canvas, &workers, columns_area),
+        ..columns_area
+    };
+    let shape =
+        Shape::new(frame, Area { width: cell(0).width, ..body }, pick.map(|pick| pick.task));
     let mut occupied = Vec::new();
     for (index, worker) in workers.iter().enumerate() {
         let x = cell(index).middle().0;
         let rank = labels.iter().position(|entry| entry.0 == worker.id);
-        let top =
-            columns_area.y + shape.queue_bottom - shape.task_height * worker.queue.length as f64 - LINE_HEIGHT - 4.0;
+        let top = columns_area.y + shape.queue_bottom
+            - shape.task_height * worker.queue.length as f64
+            - LINE_HEIGHT
+            - 4.0;
         if rank.is_some() {
             let style = if rank == Some(0) {
                 Style::fill(Colour::AccentWash).edge(Colour::Accent, 1.5)
@@ -100,17 +139,27 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: A
                 pending_style()
             };
             svg.rect(
-                Area::new(x - shape.width / 2.0 - 3.0, columns_area.y, shape.width + 6.0, body.height + 3.0),
+                Area::new(
+                    x - shape.width / 2.0 - 3.0,
+                    columns_area.y,
+                    shape.width + 6.0,
+                    body.height + 3.0,
+                ),
                 8.0,
                 style,
             );
         }
         route(svg, source, [x, score_band.y, top.max(columns_area.y)], rank);
         keyed_group(svg, &format!("worker-{}", worker.id.0), (x, columns_area.y), |svg| {
-            button(svg, ClickAction::Worker(worker.id), &worker_label(frame, canvas.lang, worker), |svg| {
-                shape.queue(svg, worker);
-                shape.worker(svg, canvas, worker);
-            });
+            button(
+                svg,
+                ClickAction::Worker(worker.id),
+                &worker_label(frame, canvas.lang, worker),
+                |svg| {
+                    shape.queue(svg, worker);
+                    shape.worker(svg, canvas, worker);
+                },
+            );
         });
     }
     for (rank, (node, text)) in labels.iter().enumerate() {
@@ -122,7 +171,8 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: A
 
 /// Draws a line with the number of omitted workers, if any. Returns the area that remains for the columns.
 fn note_omitted(svg: &mut SvgBuilder, canvas: &Canvas, area: Area, drawn: usize) -> Area {
-    let present = canvas.frame.view.workers.iter().filter(|worker| worker.health != Health::Removed).count();
+    let present =
+        canvas.frame.view.workers.iter().filter(|worker| worker.health != Health::Removed).count();
     if present <= drawn {
         return area;
     }
@@ -132,7 +182,12 @@ fn note_omitted(svg: &mut SvgBuilder, canvas: &Canvas, area: Area, drawn: usize)
 }
 
 /// Draws the route from the balancer to the column at `x`. The route curves until the y `straight`, and then runs down to `end`.
-fn route(svg: &mut SvgBuilder, source: Option<(f64, f64)>, [x, straight, end]: [f64; 3], rank: Option<usize>) {
+fn route(
+    svg: &mut SvgBuilder,
+    source: Option<(f64, f64)>,
+    [x, straight, end]: [f64; 3],
+    rank: Option<usize>,
+) {
     let style = match rank {
         Some(0) => Style::line(Colour::Accent, 3.0),
         Some(_) => Style::line(Colour::Soft, 1.5).dash("4 3"),
@@ -140,12 +195,18 @@ fn route(svg: &mut SvgBuilder, source: Option<(f64, f64)>, [x, straight, end]: [
     };
     if let Some(from) = source {
         let half = (from.1 + straight) / 2.0;
-        svg.curve([from, (from.0, half + (straight - half) * 0.6), (x, half), (x, straight)], style);
+        svg.curve(
+            [from, (from.0, half + (straight - half) * 0.6), (x, half), (x, straight)],
+            style,
+        );
     }
     match rank {
         Some(0) if end > straight + 36.0 => {
             svg.line([x, straight, x, end - 6.0], style);
-            svg.polyline(&[(x - 6.0, end - 10.0), (x, end), (x + 6.0, end - 10.0)], Style::fill(Colour::Accent));
+            svg.polyline(
+                &[(x - 6.0, end - 10.0), (x, end), (x + 6.0, end - 10.0)],
+                Style::fill(Colour::Accent),
+            );
         }
         None if source.is_some() => svg.line([x, straight, x, end], style),
         _ => {}
@@ -153,12 +214,24 @@ fn route(svg: &mut SvgBuilder, source: Option<(f64, f64)>, [x, straight, end]: [
 }
 
 /// Draws a worker's score above its column. The runner-up's score moves aside to avoid an overlap; other scores are omitted if they do not fit.
-fn score(svg: &mut SvgBuilder, band: Area, x: f64, (rank, text): (usize, &str), occupied: &mut Vec<Area>) {
+fn score(
+    svg: &mut SvgBuilder,
+    band: Area,
+    x: f64,
+    (rank, text): (usize, &str),
+    occupied: &mut Vec<Area>,
+) {
     let text = Font::bold(12.0).truncate(text, band.width * 0.6);
     let text = if rank == 0 { format!("{text} ✓").trim().to_owned() } else { text };
     let width = Font::bold(12.0).width(&text) + 17.0;
-    let area_at =
-        |x: f64| Area::new((x - width / 2.0).min(band.right() - width).max(band.x), band.y, width, band.height);
+    let area_at = |x: f64| {
+        Area::new(
+            (x - width / 2.0).min(band.right() - width).max(band.x),
+            band.y,
+            width,
+            band.height,
+        )
+    };
     let shifted = occupied.first().filter(|_| rank == 1).map(|first| {
         if x < first.middle().0 {
             area_at(first.x - width / 2.0 - 1.0)
@@ -166,8 +239,10 @@ fn score(svg: &mut SvgBuilder, band: Area, x: f64, (rank, text): (usize, &str), 
             area_at(first.right() + width / 2.0 + 1.0)
         }
     });
-    if let Some(area) =
-        [area_at(x)].into_iter().chain(shifted).find(|area| !occupied.iter().any(|other| other.overlaps(*area)))
+    if let Some(area) = [area_at(x)]
+        .into_iter()
+        .chain(shifted)
+        .find(|area| !occupied.iter().any(|other| other.overlaps(*area)))
     {
         let colour = if rank == 0 { Colour::Accent } else { Colour::Soft };
         keyed_group(svg, &format!("score-{rank}"), (0.0, 0.0), |svg| {
@@ -177,12 +252,21 @@ fn score(svg: &mut SvgBuilder, band: Area, x: f64, (rank, text): (usize, &str), 
 }
 
 /// Draws the names below the columns, in two rows if one is too tight, and notes on how workers differ. Returns their height.
-fn column_labels(svg: &mut SvgBuilder, canvas: &Canvas, workers: &[&WorkerView], area: Area) -> f64 {
+fn column_labels(
+    svg: &mut SvgBuilder,
+    canvas: &Canvas,
+    workers: &[&WorkerView],
+    area: Area,
+) -> f64 {
     let column_width = area.width / workers.len().max(1) as f64;
-    let text_style = TextStyle::new(if column_width < 70.0 { 11.0 } else { 13.0 }, Colour::Text).middle();
-    let rows = 1 + usize::from(workers.iter().any(|worker| text_width(text_style, &worker.name) > column_width - 1.0));
+    let text_style =
+        TextStyle::new(if column_width < 70.0 { 11.0 } else { 13.0 }, Colour::Text).middle();
+    let rows = 1 + usize::from(
+        workers.iter().any(|worker| text_width(text_style, &worker.name) > column_width - 1.0),
+    );
     let notes: Vec<_> = workers.iter().map(|worker| notes(canvas, worker)).collect();
-    let lines = notes.iter().map(Vec::len).max().unwrap_or(0).min(if area.height < 170.0 { 1 } else { 2 });
+    let lines =
+        notes.iter().map(Vec::len).max().unwrap_or(0).min(if area.height < 170.0 { 1 } else { 2 });
     let height = (rows + lines) as f64 * LINE_HEIGHT + 7.0;
     for (index, (worker, notes)) in workers.iter().zip(notes).enumerate() {
         let x = area.x + column_width * (index as f64 + 0.5);
@@ -191,7 +275,10 @@ fn column_labels(svg: &mut SvgBuilder, canvas: &Canvas, workers: &[&WorkerView],
         let left = (x - reach).max(area.x);
         let right = (x + reach).min(area.right());
         let half = text_width(text_style, &worker.name).min(right - left - 1.0) / 2.0;
-        let at = (x.min(right - half).max(left + half), top + (index % rows + 1) as f64 * LINE_HEIGHT - 1.0);
+        let at = (
+            x.min(right - half).max(left + half),
+            top + (index % rows + 1) as f64 * LINE_HEIGHT - 1.0,
+        );
         label(svg, at, text_style, 2.0 * half + 0.01, &worker.name);
         for (line, (colour, [long, brief])) in notes.iter().take(lines).enumerate() {
             let label_area = Area::new(
@@ -200,7 +287,12 @@ fn column_labels(svg: &mut SvgBuilder, canvas: &Canvas, workers: &[&WorkerView],
                 column_width + 2.0,
                 LINE_HEIGHT,
             );
-            centred_label(svg, label_area, TextStyle::new(text_style.size.min(12.0), *colour), &[long, brief]);
+            centred_label(
+                svg,
+                label_area,
+                TextStyle::new(text_style.size.min(12.0), *colour),
+                &[long, brief],
+            );
         }
     }
     height
@@ -214,18 +306,29 @@ fn notes(canvas: &Canvas, worker: &WorkerView) -> Vec<(Colour, [String; 2])> {
         unavailable_reason(canvas.frame, worker)
             .map(|text| (Colour::Bad, [canvas.translate(text).to_owned(), "×".to_owned()])),
     );
-    let errors =
-        view.metrics.resilience.as_ref().map(|it| *it.errors.nodes.get(&worker.name).unwrap_or(&it.errors.rate));
+    let errors = view
+        .metrics
+        .resilience
+        .as_ref()
+        .map(|it| *it.errors.nodes.get(&worker.name).unwrap_or(&it.errors.rate));
     if let Some(share) = errors.filter(|share| *share > 0.0).map(format_percent) {
-        notes.push((Colour::Bad, [Text::BalanceErrors, Text::BalancePercent].map(|text| canvas.fill(text, &[&share]))));
+        notes.push((
+            Colour::Bad,
+            [Text::BalanceErrors, Text::BalancePercent].map(|text| canvas.fill(text, &[&share])),
+        ));
     }
-    if worker.health == Health::Slow || view.workers.iter().any(|other| other.nominal_speed != worker.nominal_speed) {
+    if worker.health == Health::Slow
+        || view.workers.iter().any(|other| other.nominal_speed != worker.nominal_speed)
+    {
         let speed = format_trimmed(worker.speed, 2) + "×";
         let colour = if worker.health == Health::Slow { Colour::Bad } else { Colour::Soft };
         notes.push((colour, [canvas.fill(Text::BalanceSpeed, &[&speed]), speed]));
     }
     if view.workers.iter().any(|other| other.weight != worker.weight) {
-        notes.push((Colour::Soft, [canvas.fill(Text::BalanceWeight, &[&worker.weight.to_string()]), String::new()]));
+        notes.push((
+            Colour::Soft,
+            [canvas.fill(Text::BalanceWeight, &[&worker.weight.to_string()]), String::new()],
+        ));
     }
     notes
 }
@@ -235,7 +338,8 @@ impl Shape {
         let width = (column.width * 0.8).min(column.width - 5.0).min(84.0);
         let worker_height = (column.height * 0.3).min(width.max(24.0)).min(64.0);
         let queue_bottom = column.height - worker_height;
-        let longest = frame.view.workers.iter().map(|worker| worker.queue.length).max().unwrap_or(0);
+        let longest =
+            frame.view.workers.iter().map(|worker| worker.queue.length).max().unwrap_or(0);
         // The scale changes in round steps, so that the blocks do not jitter.
         let step = ticks::axis_max(longest.max(5) as f64) / 5.0;
         let task_height = ((queue_bottom - LINE_HEIGHT - 3.0).max(1.0)
@@ -254,7 +358,9 @@ impl Shape {
 
     /// Draws the queue length and a block for each waiting task, or a single bar if the blocks would be too thin.
     fn queue(&self, svg: &mut SvgBuilder, worker: &WorkerView) {
-        let (Some(first), count) = (worker.queue.tasks.first(), worker.queue.length) else { return };
+        let (Some(first), count) = (worker.queue.tasks.first(), worker.queue.length) else {
+            return;
+        };
         let width = self.width * 0.82;
         let top = self.queue_bottom - self.task_height * count as f64;
         if self.task_height < 5.0 || count > 40 {
@@ -298,18 +404,32 @@ impl Shape {
         let running = worker.running.len().min(8);
         for (index, task) in worker.running.iter().take(running).enumerate() {
             let slot = inner.cell(index, [running, 1], 1.0);
-            let done = slot.height * (1.0 - task.remaining.0 as f64 / task.work.0.max(1) as f64).clamp(0.0, 1.0);
+            let done = slot.height
+                * (1.0 - task.remaining.0 as f64 / task.work.0.max(1) as f64).clamp(0.0, 1.0);
             svg.rect(slot, 3.0, self.style(task).opacity(0.35));
             svg.rect(slot.split_top(done, 0.0).1, 3.0, self.style(task));
             let text_style = TextStyle::new(12.0, Colour::Text).bold().middle();
-            if text_width(text_style, &task.name) + 12.0 <= slot.width && slot.height >= 20.0 && !is_absent {
-                svg.haloed_text((slot.middle().0, slot.middle().1 + 4.0), text_style, Colour::Panel, &task.name);
+            if text_width(text_style, &task.name) + 12.0 <= slot.width
+                && slot.height >= 20.0
+                && !is_absent
+            {
+                svg.haloed_text(
+                    (slot.middle().0, slot.middle().1 + 4.0),
+                    text_style,
+                    Colour::Panel,
+                    &task.name,
+                );
             }
         }
         if is_absent {
             svg.hatch(area.inset(2.0, 2.0), 8.0, Style::line(Colour::Bad, 1.0));
         } else if running == 0 {
-            centred_label(svg, area, TextStyle::new(11.0, Colour::Soft), &[canvas.translate(Text::Idle)]);
+            centred_label(
+                svg,
+                area,
+                TextStyle::new(11.0, Colour::Soft),
+                &[canvas.translate(Text::Idle)],
+            );
         }
     }
 }

@@ -3,7 +3,9 @@
 use super::reason::{Reason, balancer_name};
 use super::recent::RecentPicks;
 use crate::numbers::format_rate;
-use crate::parts::{arrow, heading_style, label, name_style, pending_style, small_style, text_width};
+use crate::parts::{
+    arrow, heading_style, label, name_style, pending_style, small_style, text_width,
+};
 use crate::subject::Canvas;
 use crate::subject::canvas::keyed_group;
 use crate::text::{Text, policy_name};
@@ -13,13 +15,24 @@ use switchyard::scenario::Binding;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 /// Draws the header. Returns the point at which tasks leave the balancer, and the area below.
-pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: Area) -> ((f64, f64), Area) {
+pub fn draw(
+    svg: &mut SvgBuilder,
+    canvas: &Canvas,
+    recent: &RecentPicks,
+    area: Area,
+) -> ((f64, f64), Area) {
     let frame = canvas.frame;
     let is_late_binding = canvas.frame.view.binding == Binding::Late;
     let box_height = if area.height < 400.0 { 44.0 } else { 68.0 };
-    let (band, rest) = area.split_top(if is_late_binding { area.height * 0.4 } else { box_height }, 0.0);
-    let box_width = (area.width * if area.width < 400.0 && !is_late_binding { 0.46 } else { 0.3 }).min(250.0);
-    let x = if is_late_binding { band.right() - box_width - 1.0 } else { band.x + (band.width - box_width) / 2.0 };
+    let (band, rest) =
+        area.split_top(if is_late_binding { area.height * 0.4 } else { box_height }, 0.0);
+    let box_width =
+        (area.width * if area.width < 400.0 && !is_late_binding { 0.46 } else { 0.3 }).min(250.0);
+    let x = if is_late_binding {
+        band.right() - box_width - 1.0
+    } else {
+        band.x + (band.width - box_width) / 2.0
+    };
     let balancer_box = Area::new(x, band.bottom() - box_height + 1.0, box_width, box_height - 1.0);
     balancer(svg, canvas, recent, balancer_box);
     let left_area = Area { width: balancer_box.x - band.x - 24.0, ..band };
@@ -31,7 +44,13 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: A
         let max_width = left_area.width + 18.0;
         let style = TextStyle::new(box_height / 3.4 + 1.0, Colour::Text).bold();
         label(svg, (band.x, y - 7.0), heading_style(), max_width, canvas.translate(Text::Arrivals));
-        label(svg, (band.x, y + 5.0 + style.size), style, max_width, &format_rate(recent.arrival_rate));
+        label(
+            svg,
+            (band.x, y + 5.0 + style.size),
+            style,
+            max_width,
+            &format_rate(recent.arrival_rate),
+        );
         arrow(svg, (band.x, y), (balancer_box.x - 2.0, y), Colour::Strong);
     }
     if let Some(pick) = recent.shown_pick(frame).filter(|_| !is_late_binding) {
@@ -44,9 +63,9 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: A
         };
         let styles = [22.0, 17.0, 13.0].map(|size| TextStyle::new(size, Colour::Accent).bold());
         let mut candidates = texts.iter().flat_map(|text| styles.map(|style| (style, text)));
-        if let Some((style, text)) =
-            candidates.find(|(style, text)| text_width(*style, text) <= band.right() - balancer_box.right() - 12.0)
-        {
+        if let Some((style, text)) = candidates.find(|(style, text)| {
+            text_width(*style, text) <= band.right() - balancer_box.right() - 12.0
+        }) {
             svg.text(balancer_box.right() + 12.0, y + 0.35 * style.size, style, text);
         }
     }
@@ -56,10 +75,14 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: A
 /// Draws the balancer's box with the name of the current policy, or of the canary policy if that made the decision shown.
 fn balancer(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: Area) {
     let current_key = canvas.frame.view.balance_policy.key;
-    let decided = recent.shown_pick(canvas.frame).and_then(|pick| Balance::entry_at(pick.balancer?));
-    let canary = decided.filter(|entry| entry.key != current_key && super::charts::has_canary(canvas.frame));
+    let decided =
+        recent.shown_pick(canvas.frame).and_then(|pick| Balance::entry_at(pick.balancer?));
+    let canary =
+        decided.filter(|entry| entry.key != current_key && super::charts::has_canary(canvas.frame));
     let rule = match canary {
-        Some(entry) => canvas.fill(Text::BalanceTrial, &[policy_name::<Balance>(canvas.lang, entry)]),
+        Some(entry) => {
+            canvas.fill(Text::BalanceTrial, &[policy_name::<Balance>(canvas.lang, entry)])
+        }
         None => balancer_name(canvas.lang, current_key).to_owned(),
     };
     svg.rect(area, 10.0, Style::fill(Colour::Panel).edge(Colour::Strong, 1.0));
@@ -75,15 +98,24 @@ fn balancer(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: A
         area.width,
         canvas.translate(Text::BalanceBalancer),
     );
-    label(svg, (x, y + subtitle_size + 3.0), TextStyle::new(subtitle_size, colour).middle(), area.width - 4.0, &rule);
+    label(
+        svg,
+        (x, y + subtitle_size + 3.0),
+        TextStyle::new(subtitle_size, colour).middle(),
+        area.width - 4.0,
+        &rule,
+    );
 }
 
 /// Draws the central queue, with its front next to the balancer.
 fn central(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: Area) {
     let queue = &canvas.frame.view.central;
     let title = canvas.fill(Text::BalanceCentral, &[&queue.length.to_string()]);
-    let arrivals = format!("{} {}", canvas.translate(Text::Arrivals), format_rate(recent.arrival_rate));
-    keyed_group(svg, "central", (area.x, area.y), |svg| label(svg, (0.0, 14.0), name_style(), area.width, &title));
+    let arrivals =
+        format!("{} {}", canvas.translate(Text::Arrivals), format_rate(recent.arrival_rate));
+    keyed_group(svg, "central", (area.x, area.y), |svg| {
+        label(svg, (0.0, 14.0), name_style(), area.width, &title)
+    });
     if text_width(name_style(), &title) + text_width(small_style(), &arrivals) + 12.0 < area.width {
         svg.text(area.right(), area.y + 14.0, small_style().end(), &arrivals);
     }
@@ -92,9 +124,17 @@ fn central(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: Ar
     let inner = tray.inset(7.0, 7.0);
     let grid = [16, 4];
     for index in 0..grid[0] * grid[1] {
-        let cell = inner.cell(index % grid[1] * grid[0] + grid[0] - 1 - index / grid[1], grid, inner.width / 120.0);
+        let cell = inner.cell(
+            index % grid[1] * grid[0] + grid[0] - 1 - index / grid[1],
+            grid,
+            inner.width / 120.0,
+        );
         match queue.tasks.get(index) {
-            Some(task) => svg.rect(cell, cell.width / 8.0, Style::fill(Colour::class(task.class.0)).fill_opacity(0.6)),
+            Some(task) => svg.rect(
+                cell,
+                cell.width / 8.0,
+                Style::fill(Colour::class(task.class.0)).fill_opacity(0.6),
+            ),
             None => svg.rect(cell, cell.width / 8.0, pending_style().opacity(0.25)),
         }
     }

@@ -26,8 +26,13 @@ pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         })
 }
 
-const WEIGHTED: [&str; 5] =
-    ["random", "weighted_random", "lvs_weighted_round_robin", "smooth_weighted_round_robin", "weighted_least_request"];
+const WEIGHTED: [&str; 5] = [
+    "random",
+    "weighted_random",
+    "lvs_weighted_round_robin",
+    "smooth_weighted_round_robin",
+    "weighted_least_request",
+];
 
 pub fn balancer_knob(scenario: &Scenario, lang: Lang, label: Text, presets: &[&str]) -> Knob {
     let choice = |key: &str| Choice::new(balancer_name(lang, key), "policies.balance", key);
@@ -35,9 +40,15 @@ pub fn balancer_knob(scenario: &Scenario, lang: Lang, label: Text, presets: &[&s
 }
 
 /// Returns a knob for one parameter of the scenario's balancer, which leaves the other parameters unchanged.
-pub fn balancer_param_knob(scenario: &Scenario, label: &str, param: &str, presets: &[f64]) -> Option<Knob> {
+pub fn balancer_param_knob(
+    scenario: &Scenario,
+    label: &str,
+    param: &str,
+    presets: &[f64],
+) -> Option<Knob> {
     let policy = &scenario.policies.balance;
-    let to_json = |value| serde_json::to_string(&with_param(policy, param, value)).unwrap_or_default();
+    let to_json =
+        |value| serde_json::to_string(&with_param(policy, param, value)).unwrap_or_default();
     let choice = |value| Choice::new(format_trimmed(value, 2), "policies.balance", to_json(value));
     Some(Knob::numeric(label, value_of(policy, param)?, presets, choice))
 }
@@ -53,7 +64,9 @@ fn value_of<F: Family>(policy: &Policy<F>, param: &str) -> Option<f64> {
 /// Returns `policy` with `param` set to `value`. A parameter accepts either integers or reals, so both are tried.
 fn with_param<F: Family>(policy: &Policy<F>, param: &str, value: f64) -> Policy<F> {
     let mut policy = policy.clone();
-    let _ = policy.set(param, Value::Real(value)).or_else(|_| policy.set(param, Value::Integer(value as i64)));
+    let _ = policy
+        .set(param, Value::Real(value))
+        .or_else(|_| policy.set(param, Value::Integer(value as i64)));
     policy
 }
 
@@ -69,7 +82,8 @@ fn heal_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
             let mut rules = rules.clone();
             let number = format_trimmed(value, 1);
             rules.0[index] = with_param(rule, param, value);
-            let shown = if param == "gap" { number } else { lang.fill(Text::BalancePercent, &[&number]) };
+            let shown =
+                if param == "gap" { number } else { lang.fill(Text::BalancePercent, &[&number]) };
             Choice::new(shown, "policies.heal", serde_json::to_string(&rules).unwrap_or_default())
         };
         Some(Knob::numeric(lang.translate(label), value_of(rule, param)?, presets, choice))
@@ -77,7 +91,8 @@ fn heal_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
 }
 
 fn choices_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
-    let worker_count = scenario.nodes.iter().map(|node| f64::from(node.count)).sum::<f64>().clamp(4.0, 100.0);
+    let worker_count =
+        scenario.nodes.iter().map(|node| f64::from(node.count)).sum::<f64>().clamp(4.0, 100.0);
     (scenario.policies.balance.key() == "power_of_d_choices").then(|| {
         balancer_param_knob(
             scenario,
@@ -95,14 +110,17 @@ fn late_binding_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     if policies.binding != Binding::Late {
         return None;
     }
-    let load_fluctuates =
-        sources.iter().any(|it| matches!(it.arrivals, Some(Arrivals::Bursty { .. } | Arrivals::Diurnal { .. })));
+    let load_fluctuates = sources
+        .iter()
+        .any(|it| matches!(it.arrivals, Some(Arrivals::Bursty { .. } | Arrivals::Diurnal { .. })));
     if load_fluctuates
         && let [nodes] = &scenario.nodes[..]
         && (2..=NODES / 2).contains(&usize::from(nodes.count))
     {
         let current = f64::from(nodes.count);
-        let choice = |count| Choice::new(format_trimmed(count, 0), "nodes.0.count", format_trimmed(count, 0));
+        let choice = |count| {
+            Choice::new(format_trimmed(count, 0), "nodes.0.count", format_trimmed(count, 0))
+        };
         let presets = [current + (current / 4.0).floor(), (current * 1.5).ceil(), current * 2.0];
         return Some(Knob::numeric(lang.translate(Text::Workers), current, &presets, choice));
     }
@@ -110,6 +128,14 @@ fn late_binding_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         let label = if key == "late" { Text::BalanceKnobLate } else { Text::BalanceKnobEarly };
         Choice::new(lang.translate(label), "policies.binding", key)
     };
-    (policies.place.key() == "balancer" && sources.iter().all(|source| source.keys.is_none()))
-        .then(|| Knob::categorical(lang.translate(Text::BalanceKnobQueues), "late", &["late", "early"], choice))
+    (policies.place.key() == "balancer" && sources.iter().all(|source| source.keys.is_none())).then(
+        || {
+            Knob::categorical(
+                lang.translate(Text::BalanceKnobQueues),
+                "late",
+                &["late", "early"],
+                choice,
+            )
+        },
+    )
 }

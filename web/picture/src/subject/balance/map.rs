@@ -67,7 +67,10 @@ impl<'a> Map<'a> {
         }
         let network = &scenario.network;
         for region in &mut regions {
-            region.location = network.places.get(&region.name).map(|location| (location.longitude, location.latitude));
+            region.location = network
+                .places
+                .get(&region.name)
+                .map(|location| (location.longitude, location.latitude));
         }
         let latency = |a: &Region, b: &Region| network.regions.get(&a.name)?.get(&b.name).copied();
         let row = |a| regions.iter().map(|b| latency(a, b).or_else(|| latency(b, a))).collect();
@@ -82,12 +85,16 @@ impl<'a> Map<'a> {
     pub fn draw(&self, svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: Area) {
         let inner = card(svg, area);
         let points = self.on_globe(svg, inner).unwrap_or_else(|| self.on_ellipse(inner));
-        let gaps = points.iter().enumerate().flat_map(|(n, a)| points[..n].iter().map(|b| distance(*a, *b)));
+        let gaps = points
+            .iter()
+            .enumerate()
+            .flat_map(|(n, a)| points[..n].iter().map(|b| distance(*a, *b)));
         let radius = (gaps.fold(f64::MAX, f64::min) * 0.22)
             .min(inner.height / if self.regions.len() == 2 { 5.0 } else { 7.0 })
             .max(5.0);
         let mut labels = Vec::new();
-        let mut occupied: Vec<_> = points.iter().map(|at| Area::around(*at, 2.0 * radius, 2.0 * radius)).collect();
+        let mut occupied: Vec<_> =
+            points.iter().map(|at| Area::around(*at, 2.0 * radius, 2.0 * radius)).collect();
         for (from, region) in self.regions.iter().enumerate() {
             labels.push(LabelRequest {
                 anchor: points[from],
@@ -105,13 +112,30 @@ impl<'a> Map<'a> {
                     let colour = region.colour();
                     flow(svg, [start, end], 2.0 + share * (radius / 2.0).min(10.0), colour);
                     occupied.extend((1..20).map(|n| {
-                        Area::around(toward(start, end, distance(start, end) * f64::from(n) / 20.0), 2.0, 2.0)
+                        Area::around(
+                            toward(start, end, distance(start, end) * f64::from(n) / 20.0),
+                            2.0,
+                            2.0,
+                        )
                     }));
                     let share = canvas.fill(Text::BalancePercent, &[&format_percent(share)]);
-                    let lines = [share].into_iter().chain(latency).map(|it| (TextStyle::new(12.0, colour).bold(), it));
-                    labels.push(LabelRequest { anchor: midpoint, gap: 9.0, lines: lines.collect(), region: None });
-                } else if let Some(latency) = latency.filter(|_| from < to && self.share(recent, to, from) == 0.0) {
-                    svg.line([start.0, start.1, end.0, end.1], Style::line(Colour::Strong, 1.0).dash("4 3"));
+                    let lines = [share]
+                        .into_iter()
+                        .chain(latency)
+                        .map(|it| (TextStyle::new(12.0, colour).bold(), it));
+                    labels.push(LabelRequest {
+                        anchor: midpoint,
+                        gap: 9.0,
+                        lines: lines.collect(),
+                        region: None,
+                    });
+                } else if let Some(latency) =
+                    latency.filter(|_| from < to && self.share(recent, to, from) == 0.0)
+                {
+                    svg.line(
+                        [start.0, start.1, end.0, end.1],
+                        Style::line(Colour::Strong, 1.0).dash("4 3"),
+                    );
                     labels.push(LabelRequest {
                         anchor: midpoint,
                         gap: 3.0,
@@ -127,23 +151,38 @@ impl<'a> Map<'a> {
 
         let regions = labels.iter().filter(|it| it.region.is_some());
         let links = labels.iter().filter(|it| it.region.is_none());
-        regions.chain(links).for_each(|request| draw_label(svg, area.inset(3.0, 3.0), request, &mut occupied));
+        regions
+            .chain(links)
+            .for_each(|request| draw_label(svg, area.inset(3.0, 3.0), request, &mut occupied));
     }
 
     /// Returns the fraction of the recent tasks from region `from` that went to region `to`.
     fn share(&self, recent: &RecentPicks, from: usize, to: usize) -> f64 {
         let classes = &self.regions[from].classes;
         let workers = &self.regions[to].workers;
-        let routed = recent.count(|pick| classes.contains(&pick.class) && workers.iter().any(|it| it.id == pick.node));
+        let routed = recent.count(|pick| {
+            classes.contains(&pick.class) && workers.iter().any(|it| it.id == pick.node)
+        });
         routed as f64 / recent.count(|pick| classes.contains(&pick.class)).max(1) as f64
     }
 
-    fn lines(&self, canvas: &Canvas, recent: &RecentPicks, index: usize) -> Vec<(TextStyle, String)> {
+    fn lines(
+        &self,
+        canvas: &Canvas,
+        recent: &RecentPicks,
+        index: usize,
+    ) -> Vec<(TextStyle, String)> {
         let region = &self.regions[index];
         let local_share = self.share(recent, index, index);
-        let up = region.workers.iter().filter(|worker| unavailable_reason(canvas.frame, worker).is_none()).count();
-        let mut lines =
-            vec![(TextStyle::new(14.0, Colour::Text).bold(), Font::bold(14.0).truncate(&region.name, 110.0))];
+        let up = region
+            .workers
+            .iter()
+            .filter(|worker| unavailable_reason(canvas.frame, worker).is_none())
+            .count();
+        let mut lines = vec![(
+            TextStyle::new(14.0, Colour::Text).bold(),
+            Font::bold(14.0).truncate(&region.name, 110.0),
+        )];
         if !region.classes.is_empty() {
             let text = if local_share > 0.0 { Text::BalanceStay } else { Text::BalanceClients };
             lines.push((
@@ -152,26 +191,37 @@ impl<'a> Map<'a> {
             ));
         }
         if !region.workers.is_empty() {
-            let style = TextStyle::new(11.0, if up < region.workers.len() { Colour::Bad } else { Colour::Soft });
-            lines.push((style, canvas.fill(Text::BalanceUp, &[&up.to_string(), &region.workers.len().to_string()])));
+            let style = TextStyle::new(
+                11.0,
+                if up < region.workers.len() { Colour::Bad } else { Colour::Soft },
+            );
+            lines.push((
+                style,
+                canvas.fill(Text::BalanceUp, &[&up.to_string(), &region.workers.len().to_string()]),
+            ));
         }
         lines
     }
 
     /// Draws the geographic grid and returns the regions' positions, or returns `None` if a region has no coordinates.
     fn on_globe(&self, svg: &mut SvgBuilder, area: Area) -> Option<Vec<Point>> {
-        let locations: Vec<Point> = self.regions.iter().map(|region| region.location).collect::<Option<_>>()?;
+        let locations: Vec<Point> =
+            self.regions.iter().map(|region| region.location).collect::<Option<_>>()?;
         let range = |coordinate: fn(&Point) -> f64| {
-            let (min, max) =
-                locations.iter().map(coordinate).fold((180.0, -180.0), |(a, b), it| (it.min(a), it.max(b)));
+            let (min, max) = locations
+                .iter()
+                .map(coordinate)
+                .fold((180.0, -180.0), |(a, b), it| (it.min(a), it.max(b)));
             ((min + max) / 2.0, (max - min).max(1.0))
         };
         let (longitude, longitude_span) = range(|it| it.0);
         let (latitude, latitude_span) = range(|it| it.1);
-        let scale = ((area.width - 90.0) / longitude_span).min((area.height * 0.9 - 40.0) / latitude_span);
+        let scale =
+            ((area.width - 90.0) / longitude_span).min((area.height * 0.9 - 40.0) / latitude_span);
         let (x, y) = area.middle();
-        let project =
-            |location: Point| (x + (location.0 - longitude) * scale, y - 8.0 - (location.1 - latitude) * scale);
+        let project = |location: Point| {
+            (x + (location.0 - longitude) * scale, y - 8.0 - (location.1 - latitude) * scale)
+        };
         for degrees in -18..=18 {
             let (x, y) = project((f64::from(degrees) * 10.0, f64::from(degrees) * 10.0));
             let style = Style::line(Colour::Line, 1.0);
@@ -190,7 +240,11 @@ impl<'a> Map<'a> {
         let count = self.regions.len() as f64;
         let first = if count == 2.0 && area.width > area.height { 0.5 } else { 0.75 };
         let angles = (0..self.regions.len()).map(|index| TAU * (first + index as f64 / count));
-        angles.map(|it| (x + area.width * 0.34 * libm::cos(it), y + area.height * 0.32 * libm::sin(it))).collect()
+        angles
+            .map(|it| {
+                (x + area.width * 0.34 * libm::cos(it), y + area.height * 0.32 * libm::sin(it))
+            })
+            .collect()
     }
 }
 
@@ -200,29 +254,53 @@ impl Region<'_> {
     }
 
     /// Draws the region as a disc with its workers. The outline thickens with `local_share`, the fraction of its tasks that stay in the region.
-    fn draw(&self, svg: &mut SvgBuilder, frame: &Frame, (x, y): Point, radius: f64, local_share: f64) {
+    fn draw(
+        &self,
+        svg: &mut SvgBuilder,
+        frame: &Frame,
+        (x, y): Point,
+        radius: f64,
+        local_share: f64,
+    ) {
         let fill = if self.workers.is_empty() { self.colour() } else { Colour::Stage };
-        svg.circle(x, y, radius, Style::fill(fill).edge(self.colour(), 1.5 + local_share * radius / 7.0));
+        svg.circle(
+            x,
+            y,
+            radius,
+            Style::fill(fill).edge(self.colour(), 1.5 + local_share * radius / 7.0),
+        );
         let count = self.workers.len().min(16);
         let columns = (count as f64).sqrt().ceil().max(1.0) as usize;
         let rows = count.div_ceil(columns);
         let cell_size = radius * 1.25 / columns as f64;
         let grid = Area::around((x, y), cell_size * columns as f64, cell_size * rows as f64);
-        for (index, worker) in self.workers.iter().take(count).enumerate().filter(|_| cell_size >= 5.0) {
+        for (index, worker) in
+            self.workers.iter().take(count).enumerate().filter(|_| cell_size >= 5.0)
+        {
             let cell = grid.cell(index, [columns, rows], cell_size / 6.0);
             if unavailable_reason(frame, worker).is_some() {
                 svg.rect(cell, 2.0, Style::fill(Colour::BadWash).edge(Colour::Bad, 1.0));
                 svg.hatch(cell, 5.0, Style::line(Colour::Bad, 1.0));
             } else {
-                let colour = worker.running.first().map_or(Colour::Panel, |task| Colour::class(task.class.0));
-                svg.rect(cell, 2.0, Style::fill(colour).fill_opacity(0.6).edge(Colour::Strong, 1.0));
+                let colour = worker
+                    .running
+                    .first()
+                    .map_or(Colour::Panel, |task| Colour::class(task.class.0));
+                svg.rect(
+                    cell,
+                    2.0,
+                    Style::fill(colour).fill_opacity(0.6).edge(Colour::Strong, 1.0),
+                );
             }
         }
     }
 }
 
 /// Returns the region named `name`, adding it if necessary. Returns `None` if there would be too many.
-fn find_or_insert<'a, 'b>(regions: &'b mut Vec<Region<'a>>, name: &str) -> Option<&'b mut Region<'a>> {
+fn find_or_insert<'a, 'b>(
+    regions: &'b mut Vec<Region<'a>>,
+    name: &str,
+) -> Option<&'b mut Region<'a>> {
     let index = regions.iter().position(|region| region.name == name).unwrap_or(regions.len());
     if index == regions.len() && index < REGIONS_MAX {
         regions.push(Region { name: name.to_owned(), ..Region::default() });
@@ -251,24 +329,46 @@ fn flow(svg: &mut SvgBuilder, [from, to]: [Point; 2], thickness: f64, colour: Co
 }
 
 /// Draws as many lines of a label as fit, on the first free side of its anchor.
-fn draw_label(svg: &mut SvgBuilder, bounds: Area, request: &LabelRequest, occupied: &mut Vec<Area>) {
+fn draw_label(
+    svg: &mut SvgBuilder,
+    bounds: Area,
+    request: &LabelRequest,
+    occupied: &mut Vec<Area>,
+) {
     let LabelRequest { anchor: (x, y), gap, lines, region } = request;
     let outward = if *y < bounds.middle().1 - 10.0 { -1.0 } else { 1.0 };
-    let sides =
-        [(0.0, outward), (-1.0, 0.0), (1.0, 0.0), (0.0, -outward), (-1.0, 1.0), (1.0, 1.0), (1.0, -1.0), (-1.0, -1.0)];
+    let sides = [
+        (0.0, outward),
+        (-1.0, 0.0),
+        (1.0, 0.0),
+        (0.0, -outward),
+        (-1.0, 1.0),
+        (1.0, 1.0),
+        (1.0, -1.0),
+        (-1.0, -1.0),
+    ];
     for lines in (1..=lines.len()).rev().map(|count| &lines[..count]) {
-        let width = lines.iter().map(|(style, text)| text_width(*style, text)).fold(0.0, f64::max) + 4.0;
+        let width =
+            lines.iter().map(|(style, text)| text_width(*style, text)).fold(0.0, f64::max) + 4.0;
         let height = lines.len() as f64 * 15.0;
         let area_on_side = |(across, down): Point| {
-            let area = Area::around((x + across * (gap + width / 2.0), y + down * (gap + height / 2.0)), width, height);
+            let area = Area::around(
+                (x + across * (gap + width / 2.0), y + down * (gap + height / 2.0)),
+                width,
+                height,
+            );
             let x = area.x.min(bounds.right() - width).max(bounds.x);
             Area { x, y: area.y.min(bounds.bottom() - height).max(bounds.y), ..area }
         };
-        let Some(area) = sides.map(area_on_side).into_iter().find(|area| !occupied.iter().any(|it| it.overlaps(*area)))
+        let Some(area) = sides
+            .map(area_on_side)
+            .into_iter()
+            .find(|area| !occupied.iter().any(|it| it.overlaps(*area)))
         else {
             continue;
         };
-        let key = region.map_or_else(|| format!("way-{}", occupied.len()), |index| format!("region-{index}"));
+        let key = region
+            .map_or_else(|| format!("way-{}", occupied.len()), |index| format!("region-{index}"));
         occupied.push(area);
         return keyed_group(svg, &key, (0.0, 0.0), |svg| {
             for (line, (style, text)) in lines.iter().enumerate() {

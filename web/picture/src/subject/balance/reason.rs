@@ -32,11 +32,13 @@ impl Reason {
             comparison: String::new(),
             sentence: lang.fill(sentence, &[&names[0], &names[1], detail]),
         };
-        if let Some(from) = pick.from.filter(|from| *from != pick.node && frame.view.binding == Binding::Early) {
+        if let Some(from) =
+            pick.from.filter(|from| *from != pick.node && frame.view.binding == Binding::Early)
+        {
             return simple_reason(Text::BalanceWentMoved, "", &frame.node_name(from));
         }
-        if let Some(compared) =
-            comparison_texts(frame, key).and_then(|texts| from_comparison(frame, lang, texts, &names, &candidates))
+        if let Some(compared) = comparison_texts(frame, key)
+            .and_then(|texts| from_comparison(frame, lang, texts, &names, &candidates))
         {
             return compared;
         }
@@ -44,16 +46,24 @@ impl Reason {
             _ if frame.view.binding == Binding::Late => {
                 simple_reason(Text::BalanceWentFree, lang.translate(Text::BalanceFree), "")
             }
-            "round_robin" => simple_reason(Text::BalanceWentTurn, lang.translate(Text::BalanceTurn), ""),
+            "round_robin" => {
+                simple_reason(Text::BalanceWentTurn, lang.translate(Text::BalanceTurn), "")
+            }
             "lvs_weighted_round_robin" | "weighted_least_request" => {
                 simple_reason(Text::BalanceWentWeighted, lang.translate(Text::BalanceTurn), "")
             }
-            "random" => simple_reason(Text::BalanceWentRandom, lang.translate(Text::BalanceDrawn), ""),
-            "weighted_random" => simple_reason(Text::BalanceWentChance, lang.translate(Text::BalanceDrawn), ""),
-            "bandit" => match arm_of(frame, pick).and_then(|arm| arms(frame, lang).get(arm).copied()) {
-                Some(arm) => simple_reason(Text::BalanceWentArm, arm, arm),
-                None => simple_reason(Text::BalanceWent, "", ""),
-            },
+            "random" => {
+                simple_reason(Text::BalanceWentRandom, lang.translate(Text::BalanceDrawn), "")
+            }
+            "weighted_random" => {
+                simple_reason(Text::BalanceWentChance, lang.translate(Text::BalanceDrawn), "")
+            }
+            "bandit" => {
+                match arm_of(frame, pick).and_then(|arm| arms(frame, lang).get(arm).copied()) {
+                    Some(arm) => simple_reason(Text::BalanceWentArm, arm, arm),
+                    None => simple_reason(Text::BalanceWent, "", ""),
+                }
+            }
             _ => simple_reason(Text::BalanceWent, "", ""),
         }
     }
@@ -67,11 +77,15 @@ pub fn balancer_name(lang: Lang, key: &str) -> &'static str {
 /// Returns the names of the balancers among which the multi-armed bandit chooses. Empty for any other balancer.
 pub fn arms(frame: &Frame, lang: Lang) -> Vec<&'static str> {
     let view = &frame.view.balance_policy;
-    let params = Balance::TABLE.iter().filter(|entry| entry.key == view.key).flat_map(|entry| entry.params);
-    let chosen = params.zip(&view.params).filter_map(|(param, (_, value))| match (&param.kind, value) {
-        (ParamKind::Choice { options, .. }, Value::Choice(index)) => BalancePolicy::new(options.get(*index)?),
-        _ => None,
-    });
+    let params =
+        Balance::TABLE.iter().filter(|entry| entry.key == view.key).flat_map(|entry| entry.params);
+    let chosen =
+        params.zip(&view.params).filter_map(|(param, (_, value))| match (&param.kind, value) {
+            (ParamKind::Choice { options, .. }, Value::Choice(index)) => {
+                BalancePolicy::new(options.get(*index)?)
+            }
+            _ => None,
+        });
     chosen.map(|policy| policy_name::<Balance>(lang, policy.entry())).collect()
 }
 
@@ -101,7 +115,9 @@ fn comparison_texts(frame: &Frame, key: &str) -> Option<ComparisonTexts> {
         "peak_ewma" => (Text::BalanceWentQuicker, None, time),
         "geo" => (Text::BalanceWentNearer, None, time),
         "geoproximity" => (Text::BalanceWentNearer, None, |_, km| format!("{km} km")),
-        "smooth_weighted_round_robin" => (Text::BalanceWentCredit, Some(Text::BalanceCredit), |_, it| it.to_string()),
+        "smooth_weighted_round_robin" => {
+            (Text::BalanceWentCredit, Some(Text::BalanceCredit), |_, it| it.to_string())
+        }
         _ => return None,
     })
 }
@@ -129,7 +145,8 @@ fn from_comparison(
         let value = score(lang, value);
         (node, label.map_or_else(|| value.clone(), |label| lang.fill(label, &[&value])))
     };
-    let chosen_text = if sentence == Text::BalanceWentTie { labelled(chosen).1 } else { chosen_score.clone() };
+    let chosen_text =
+        if sentence == Text::BalanceWentTie { labelled(chosen).1 } else { chosen_score.clone() };
     Some(Reason {
         labels: [chosen, runner_up]
             .into_iter()
@@ -137,7 +154,9 @@ fn from_comparison(
             .map(labelled)
             .collect(),
         comparison: format!("{chosen_score} {sign} {runner_up_score}"),
-        sentence: lang
-            .fill(sentence, &[&names[0], &names[1], &chosen_text, &frame.node_name(runner_up.0), &runner_up_score]),
+        sentence: lang.fill(
+            sentence,
+            &[&names[0], &names[1], &chosen_text, &frame.node_name(runner_up.0), &runner_up_score],
+        ),
     })
 }

@@ -33,11 +33,13 @@ impl Pick {
             .candidates(self.seq)
             .filter(|candidate| matches!(candidate.verdict, Verdict::Chosen | Verdict::Passed));
         eligible
-            .filter_map(
-                |candidate| {
-                    if let CandidateId::Node(node) = candidate.who { Some((node, candidate.score)) } else { None }
-                },
-            )
+            .filter_map(|candidate| {
+                if let CandidateId::Node(node) = candidate.who {
+                    Some((node, candidate.score))
+                } else {
+                    None
+                }
+            })
             .collect()
     }
 }
@@ -62,20 +64,36 @@ impl RecentPicks {
         let mut first_arrival = frame.view.now;
         for event in trace.until(frame.view.next).rev().take(LOOK_BACK) {
             if recent.last_event.is_none()
-                && (mark_of(&event.kind).is_some() || matches!(event.kind, EventKind::NodeSlowed { .. }))
+                && (mark_of(&event.kind).is_some()
+                    || matches!(event.kind, EventKind::NodeSlowed { .. }))
             {
                 recent.last_event = Some(event.clone());
             }
             match event.kind {
                 EventKind::TaskAssigned { .. } if recent.picks.len() == PICKS_MAX => break,
                 EventKind::TaskAssigned { task, node, why: reason, .. } => {
-                    recent.picks_of_task(task).for_each(|later| later.from = later.from.or(Some(node)));
-                    let balancer = if let Rule::Balance(index) = reason.rule { Some(index.into()) } else { None };
+                    recent
+                        .picks_of_task(task)
+                        .for_each(|later| later.from = later.from.or(Some(node)));
+                    let balancer = if let Rule::Balance(index) = reason.rule {
+                        Some(index.into())
+                    } else {
+                        None
+                    };
                     let class = frame.session().world().class_of(task).unwrap_or_default();
                     let seq = event.seq;
                     let at = event.at;
                     let has_failed = failed.contains(&task);
-                    recent.picks.push(Pick { seq, at, task, class, node, balancer, from: None, has_failed });
+                    recent.picks.push(Pick {
+                        seq,
+                        at,
+                        task,
+                        class,
+                        node,
+                        balancer,
+                        from: None,
+                        has_failed,
+                    });
                 }
                 EventKind::TaskArrived { task, class, .. } => {
                     recent.picks_of_task(task).for_each(|pick| pick.class = class);

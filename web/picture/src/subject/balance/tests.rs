@@ -17,7 +17,8 @@ fn frame_at(scenario: &str, seconds: u64) -> Frame {
 #[test]
 fn picture_is_legible_for_every_scenario() {
     let tasks = "workload: [{arrivals: {poisson: {rate: 40}}, service: {fixed: 1s}, region: a}]";
-    let long = "<b>a name that goes on and on, well beyond the room of any column & any caption</b>";
+    let long =
+        "<b>a name that goes on and on, well beyond the room of any column & any caption</b>";
     let edge_cases = [
         format!(
             "nodes: [{{count: 1000, region: a}}]\npolicies: {{balance: least_connections}}\nuntil: 1s\nversion: 1\n{tasks}"
@@ -48,7 +49,8 @@ fn queue_lengths_match_the_trace() {
         let drawn = Drawn::render(frame, Lang::En, DESKTOP_SIZE);
         assert!(drawn.items_with_prefix("worker-").is_sorted_by_key(|(_, at)| at.0));
         for (node, count) in waiting.into_iter().enumerate() {
-            let shown = drawn.texts_of(&format!("worker-{node}")).iter().find_map(|text| text.parse().ok());
+            let shown =
+                drawn.texts_of(&format!("worker-{node}")).iter().find_map(|text| text.parse().ok());
             assert_eq!(shown.unwrap_or(0), count, "{node} at {}", frame.view.now);
             max_count = max_count.max(count);
         }
@@ -80,7 +82,10 @@ fn two_choices_caption_reports_the_task_counts() {
         assert_eq!(drawn.items_with_prefix("score-").len(), 2);
         let has = |part: String| caption.contains(&part);
         assert!(has(format!("went to {}, ", frame.node_name(node))), "{caption}");
-        assert!(has(format!("held {count}, and not")) || has(format!("(held {count})")), "{caption}");
+        assert!(
+            has(format!("held {count}, and not")) || has(format!("(held {count})")),
+            "{caption}"
+        );
     });
 }
 
@@ -100,15 +105,25 @@ fn worker_faults_appear_in_picture_and_caption() {
         ("region-failover", 110, "2 of 5 workers up", "Down: east1, east2 and east3."),
     ] {
         let frame = frame_at(scenario, seconds);
-        assert!(Drawn::render(&frame, Lang::En, DESKTOP_SIZE).texts.iter().any(|text| text.0 == drawn), "{scenario}");
+        assert!(
+            Drawn::render(&frame, Lang::En, DESKTOP_SIZE).texts.iter().any(|text| text.0 == drawn),
+            "{scenario}"
+        );
         assert!((PICTURE.caption)(&frame, Lang::En).detail.starts_with(caption), "{scenario}");
     }
 }
 
 #[test]
 fn every_kind_of_knob_changes_the_result() {
-    for key in ["two-choices", "one-queue-for-sixteen", "bursts", "half-ejected", "migration", "canary", "by-distance"]
-    {
+    for key in [
+        "two-choices",
+        "one-queue-for-sixteen",
+        "bursts",
+        "half-ejected",
+        "migration",
+        "canary",
+        "by-distance",
+    ] {
         let scenario = builtin::scenario(key).unwrap().with(&[("until", "20s")]).unwrap();
         let knob = (PICTURE.knob)(&scenario, Lang::En).unwrap();
         let [original, last] = [knob.chosen, knob.choices.len() - 1].map(|index| {

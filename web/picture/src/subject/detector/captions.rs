@@ -19,15 +19,20 @@ use switchyard::world::UnitState;
 
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let metrics = &frame.view.metrics;
-    let caption = match (metrics.availability(), DetectorModel::from_frame(frame).zip(metrics.detector())) {
-        (Some(metrics), _) => service_caption(frame, lang, metrics),
-        (None, Some((model, metrics))) if frame.view.over => result(frame, lang, &model, metrics),
-        (None, Some((model, metrics))) => detector_caption(frame, lang, &model, metrics),
-        (None, None) => {
-            StageCaption { text: lang.translate(Text::DetectorNoWorkers).to_owned(), detail: String::new() }
-        }
-    };
-    let unfinished = frame.view.over.then(|| recent_events::world(frame).progress().unfinished).flatten();
+    let caption =
+        match (metrics.availability(), DetectorModel::from_frame(frame).zip(metrics.detector())) {
+            (Some(metrics), _) => service_caption(frame, lang, metrics),
+            (None, Some((model, metrics))) if frame.view.over => {
+                result(frame, lang, &model, metrics)
+            }
+            (None, Some((model, metrics))) => detector_caption(frame, lang, &model, metrics),
+            (None, None) => StageCaption {
+                text: lang.translate(Text::DetectorNoWorkers).to_owned(),
+                detail: String::new(),
+            },
+        };
+    let unfinished =
+        frame.view.over.then(|| recent_events::world(frame).progress().unfinished).flatten();
     match unfinished.filter(|it| it.stuck > 0) {
         Some(stuck) => StageCaption { detail: unfinished_sentence(lang, &stuck), ..caption },
         None => caption,
@@ -39,12 +44,24 @@ fn format_rounded(span: Duration) -> String {
     format_duration(if span.0 < 100_000 { span } else { Duration(span.0 - span.0 % 100_000) })
 }
 
-fn result(frame: &Frame, lang: Lang, model: &DetectorModel, metrics: &DetectorFigures) -> StageCaption {
-    let [detected, false_alarms] = [metrics.detected, metrics.false_alarms].map(|count| count.to_string());
-    let text =
-        [Text::DetectorResultNone, Text::DetectorResultOne, Text::DetectorResult][metrics.detected.min(2) as usize];
-    let summary = lang.fill(text, &[&format_seconds(metrics.time_to_detect), &false_alarms, &detected]);
-    let missed = frame.view.workers.iter().filter(|it| is_down(it) && !it.suspected && model.fault().is_some()).count();
+fn result(
+    frame: &Frame,
+    lang: Lang,
+    model: &DetectorModel,
+    metrics: &DetectorFigures,
+) -> StageCaption {
+    let [detected, false_alarms] =
+        [metrics.detected, metrics.false_alarms].map(|count| count.to_string());
+    let text = [Text::DetectorResultNone, Text::DetectorResultOne, Text::DetectorResult]
+        [metrics.detected.min(2) as usize];
+    let summary =
+        lang.fill(text, &[&format_seconds(metrics.time_to_detect), &false_alarms, &detected]);
+    let missed = frame
+        .view
+        .workers
+        .iter()
+        .filter(|it| is_down(it) && !it.suspected && model.fault().is_some())
+        .count();
     let detail = match missed {
         0 => lang.fill(Text::DetectorCost, &[&format_trimmed(metrics.messages, 1)]),
         count => lang.fill(Text::DetectorMissed, &[&count.to_string()]),
@@ -55,8 +72,17 @@ fn result(frame: &Frame, lang: Lang, model: &DetectorModel, metrics: &DetectorFi
 /// Returns the opinions of the monitor and the other live workers about the focused worker.
 fn opinions(frame: &Frame, model: &DetectorModel) -> Vec<Opinion> {
     let world = recent_events::world(frame);
-    let others = frame.view.workers.iter().filter(|it| it.id != model.focus.id && !is_down(it)).map(|it| Some(it.id));
-    [None].into_iter().chain(others).filter_map(|member| world.opinion(member, model.focus.id)).collect()
+    let others = frame
+        .view
+        .workers
+        .iter()
+        .filter(|it| it.id != model.focus.id && !is_down(it))
+        .map(|it| Some(it.id));
+    [None]
+        .into_iter()
+        .chain(others)
+        .filter_map(|member| world.opinion(member, model.focus.id))
+        .collect()
 }
 
 /// Describes how the members' opinions are divided or, for heartbeats, how long the monitor will wait.
@@ -69,40 +95,62 @@ fn beliefs(frame: &Frame, lang: Lang, model: &DetectorModel) -> String {
     let world = recent_events::world(frame);
     let now = frame.view.now;
     match model.method {
-        Method::Swim => lang.fill(Text::DetectorCaptionSwim, &[&total, &count(Status::Suspect), &name, &dead]),
+        Method::Swim => {
+            lang.fill(Text::DetectorCaptionSwim, &[&total, &count(Status::Suspect), &name, &dead])
+        }
         Method::Gossip => {
             let highest = opinions.iter().filter_map(Opinion::counter).max().unwrap_or(0);
             lang.fill(Text::DetectorCaptionGossip, &[&name, &highest.to_string(), &dead, &total])
         }
         Method::Heartbeats => {
             let last_heartbeat = world.silences(model.focus.id).last().map(|silence| silence[0].0);
-            let Some((last_heartbeat, deadline)) = last_heartbeat.zip(world.heartbeat_deadline(model.focus.id)) else {
+            let Some((last_heartbeat, deadline)) =
+                last_heartbeat.zip(world.heartbeat_deadline(model.focus.id))
+            else {
                 return lang.translate(Text::DetectorNoMonitor).to_owned();
             };
             lang.fill(
                 Text::DetectorCaptionSilent,
-                &[&name, &format_rounded(now.since(last_heartbeat)), &format_duration(deadline.since(last_heartbeat))],
+                &[
+                    &name,
+                    &format_rounded(now.since(last_heartbeat)),
+                    &format_duration(deadline.since(last_heartbeat)),
+                ],
             )
         }
     }
 }
 
-fn detector_caption(frame: &Frame, lang: Lang, model: &DetectorModel, metrics: &DetectorFigures) -> StageCaption {
+fn detector_caption(
+    frame: &Frame,
+    lang: Lang,
+    model: &DetectorModel,
+    metrics: &DetectorFigures,
+) -> StageCaption {
     let now = frame.view.now;
     let name = truncate_name(&model.focus.name);
     let beliefs = beliefs(frame, lang, model);
-    let false_alarms_text = lang.fill(Text::DetectorCaptionSoFar, &[&metrics.false_alarms.to_string()]);
+    let false_alarms_text =
+        lang.fill(Text::DetectorCaptionSoFar, &[&metrics.false_alarms.to_string()]);
     let fault = model.fault().filter(|fault| fault.to.is_none());
     let recent_from = model.periods_before(now, 2);
     let is_recent = |at: Time| at >= recent_from && fault.is_none_or(|fault| at > fault.from);
-    if let Some(false_alarm) = model.verdicts.last().filter(|it| it.failed_at.is_none() && is_recent(it.from)) {
-        let values = [truncate_name(&frame.node_name(false_alarm.node)), format_duration(false_alarm.silence)];
+    if let Some(false_alarm) =
+        model.verdicts.last().filter(|it| it.failed_at.is_none() && is_recent(it.from))
+    {
+        let values = [
+            truncate_name(&frame.node_name(false_alarm.node)),
+            format_duration(false_alarm.silence),
+        ];
         return StageCaption {
             text: lang.fill(Text::DetectorCaptionFalse, &[&values[0], &values[1]]),
             detail: false_alarms_text,
         };
     }
-    let verdict = model.verdict().filter(|it| it.to.is_none()).and_then(|it| Some(it.from.since(it.failed_at?)));
+    let verdict = model
+        .verdict()
+        .filter(|it| it.to.is_none())
+        .and_then(|it| Some(it.from.since(it.failed_at?)));
     match (fault, verdict) {
         (Some(_), Some(after)) => StageCaption {
             text: lang.fill(Text::DetectorCaptionDead, &[&name, &format_duration(after)]),
@@ -120,9 +168,11 @@ fn detector_caption(frame: &Frame, lang: Lang, model: &DetectorModel, metrics: &
 }
 
 fn service_caption(frame: &Frame, lang: Lang, metrics: &AvailabilityFigures) -> StageCaption {
-    let [measured, formula] = [metrics.measured, metrics.formula].map(|share| format_decimal(share * 100.0, 3));
+    let [measured, formula] =
+        [metrics.measured, metrics.formula].map(|share| format_decimal(share * 100.0, 3));
     if frame.view.over {
-        let summary = lang.fill(Text::DetectorServiceResult, &[&measured, &metrics.outages.to_string()]);
+        let summary =
+            lang.fill(Text::DetectorServiceResult, &[&measured, &metrics.outages.to_string()]);
         return StageCaption {
             text: summary,
             detail: lang.fill(
@@ -137,22 +187,30 @@ fn service_caption(frame: &Frame, lang: Lang, metrics: &AvailabilityFigures) -> 
     let [common_cause_failures, spares] =
         [UnitState::CommonCause, UnitState::Spare].map(|state| matching(state).count());
     let summary = match (metrics.up, matching(UnitState::TakingOver).next()) {
-        (false, Some(unit)) => lang.fill(Text::DetectorCaptionTakeover, &[&truncate_name(&unit.worker.name)]),
-        (true, _) if common_cause_failures > 0 => {
-            lang.fill(Text::DetectorCaptionSurvives, &[&common_cause_failures.to_string(), &serving, &needed])
+        (false, Some(unit)) => {
+            lang.fill(Text::DetectorCaptionTakeover, &[&truncate_name(&unit.worker.name)])
         }
+        (true, _) if common_cause_failures > 0 => lang.fill(
+            Text::DetectorCaptionSurvives,
+            &[&common_cause_failures.to_string(), &serving, &needed],
+        ),
         (false, _) if common_cause_failures > 0 => {
             lang.fill(Text::DetectorCaptionCommon, &[&common_cause_failures.to_string()])
         }
         (false, _) => lang.fill(Text::DetectorCaptionOutage, &[&serving, &needed]),
         (true, _) if spares == 0 => lang.fill(Text::DetectorCaptionUp, &[&serving, &needed]),
-        (true, _) => lang.fill(Text::DetectorCaptionUpSpares, &[&serving, &needed, &spares.to_string()]),
+        (true, _) => {
+            lang.fill(Text::DetectorCaptionUpSpares, &[&serving, &needed, &spares.to_string()])
+        }
     };
     let is_notable = |event: &&Event| match &event.kind {
-        EventKind::Resilience(it) => matches!(**it, Incident::TookOver { .. } | Incident::OutageEnded { .. }),
+        EventKind::Resilience(it) => {
+            matches!(**it, Incident::TookOver { .. } | Incident::OutageEnded { .. })
+        }
         kind => matches!(kind, EventKind::NodeCrashed { .. } | EventKind::NodeRestarted { .. }),
     };
-    let last = recent_events::events_since(frame, &frame.trace(), Time::ZERO).rfind(is_notable).cloned();
+    let last =
+        recent_events::events_since(frame, &frame.trace(), Time::ZERO).rfind(is_notable).cloned();
     let detail = last.map(|event| {
         let ago = frame.view.now.since(event.at);
         let ago = if ago.0 < 3 * DAY {
@@ -166,7 +224,9 @@ fn service_caption(frame: &Frame, lang: Lang, metrics: &AvailabilityFigures) -> 
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
-    let describe_state = |name: &str, state: Text| lang.fill(Text::RequestsTellState, &[name, lang.translate(state)]);
+    let describe_state = |name: &str, state: Text| {
+        lang.fill(Text::RequestsTellState, &[name, lang.translate(state)])
+    };
     let mut sentences = vec![caption(frame, lang).text];
     if frame.view.metrics.availability().is_some() {
         sentences.extend(
@@ -177,14 +237,15 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
         );
     } else if let Some(model) = DetectorModel::from_frame(frame) {
         let method_text =
-            [Text::DetectorTellHeartbeats, Text::DetectorTellSwim, Text::DetectorTellGossip][model.method as usize];
-        sentences.extend([lang.fill(method_text, &[&format_duration(model.period)]), beliefs(frame, lang, &model)]);
-        sentences.extend(
-            model
-                .drawn_workers
-                .iter()
-                .map(|it| describe_state(&it.name, StateStyle::of_verdict(is_down(it), it.suspected).label)),
-        );
+            [Text::DetectorTellHeartbeats, Text::DetectorTellSwim, Text::DetectorTellGossip]
+                [model.method as usize];
+        sentences.extend([
+            lang.fill(method_text, &[&format_duration(model.period)]),
+            beliefs(frame, lang, &model),
+        ]);
+        sentences.extend(model.drawn_workers.iter().map(|it| {
+            describe_state(&it.name, StateStyle::of_verdict(is_down(it), it.suspected).label)
+        }));
     }
     sentences
 }

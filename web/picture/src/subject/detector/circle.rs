@@ -28,7 +28,8 @@ struct Circle<'a> {
 
 pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: Area) {
     let radius = (area.height.min(area.width) / 14.0).clamp(15.0, 36.0);
-    let inner = Area { height: area.height - 14.0, ..area }.inset((1.6 * radius).max(46.0), radius + 3.0);
+    let inner =
+        Area { height: area.height - 14.0, ..area }.inset((1.6 * radius).max(46.0), radius + 3.0);
     let (x, y) = inner.middle();
     let radius_x = (inner.width / 2.0).min(inner.height);
     let radius_y = inner.height / 2.0;
@@ -40,11 +41,18 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: 
         let angle = TAU * (index as f64 + first) / count;
         (worker.id, (x + radius_x * libm::sin(angle), y - radius_y * libm::cos(angle)))
     };
-    let workers = model.drawn_workers.iter().enumerate().map(seat).map(|(id, at)| (canvas.frame.worker(id), at));
-    let seats = [(None, (x, if has_hub { y } else { y - radius_y }))].into_iter().chain(workers).collect();
+    let workers = model
+        .drawn_workers
+        .iter()
+        .enumerate()
+        .map(seat)
+        .map(|(id, at)| (canvas.frame.worker(id), at));
+    let seats =
+        [(None, (x, if has_hub { y } else { y - radius_y }))].into_iter().chain(workers).collect();
     let mut circle = Circle { canvas, model, radius, seats, label_areas: Vec::new() };
     if !has_hub {
-        let [left, top, a, b, diameter] = [x - radius_x, y, radius_x, radius_y, 2.0 * radius_x].map(number);
+        let [left, top, a, b, diameter] =
+            [x - radius_x, y, radius_x, radius_y, 2.0 * radius_x].map(number);
         svg.path(
             &format!("M{left} {top}a{a} {b} 0 1 0 {diameter} 0a{a} {b} 0 1 0 -{diameter} 0"),
             Style::line(Colour::Line, 1.5),
@@ -73,20 +81,31 @@ fn lerp(from: Point, to: Point, share: f64) -> Point {
 }
 
 pub fn heart(svg: &mut SvgBuilder, (x, y): Point, style: Style) {
-    svg.path(&format!("M{} {}c-12 -8 -4 -14 0 -8c4 -6 12 0 0 8z", number(x), number(y + 5.0)), style);
+    svg.path(
+        &format!("M{} {}c-12 -8 -4 -14 0 -8c4 -6 12 0 0 8z", number(x), number(y + 5.0)),
+        style,
+    );
 }
 
 fn cross(svg: &mut SvgBuilder, (x, y): Point) {
-    svg.path(&format!("M{} {}m-5 -5l10 10m0 -10l-10 10", number(x), number(y)), Style::line(Colour::Bad, 2.2));
+    svg.path(
+        &format!("M{} {}m-5 -5l10 10m0 -10l-10 10", number(x), number(y)),
+        Style::line(Colour::Bad, 2.2),
+    );
 }
 
 impl Circle<'_> {
     /// Returns the line from the edge of one member's disc to the edge of another's.
     fn segment(&self, ends: [Member; 2]) -> [Point; 2] {
-        let seat =
-            |member| self.seats.iter().find(|seat| seat.0.map(|it| it.id) == member).map_or((0.0, 0.0), |it| it.1);
+        let seat = |member| {
+            self.seats
+                .iter()
+                .find(|seat| seat.0.map(|it| it.id) == member)
+                .map_or((0.0, 0.0), |it| it.1)
+        };
         let [from, to] = ends.map(seat);
-        let share = ((self.radius + 7.0) / libm::hypot(to.0 - from.0, to.1 - from.1).max(1.0)).min(0.45);
+        let share =
+            ((self.radius + 7.0) / libm::hypot(to.0 - from.0, to.1 - from.1).max(1.0)).min(0.45);
         [lerp(from, to, share), lerp(to, from, share)]
     }
 
@@ -97,7 +116,10 @@ impl Circle<'_> {
         for worker in self.model.drawn_workers.iter().filter(|_| method == Method::Heartbeats) {
             let [from, to] = self.segment([Some(worker.id), None]);
             let style = Style::line(Colour::Strong, 1.2);
-            svg.line([from.0, from.1, to.0, to.1], if is_down(worker) { style.dash("2 5") } else { style });
+            svg.line(
+                [from.0, from.1, to.0, to.1],
+                if is_down(worker) { style.dash("2 5") } else { style },
+            );
             svg.arrowhead(from, to, if is_down(worker) { Colour::Line } else { Colour::Strong });
         }
         for message in messages.iter().rev().take(200) {
@@ -106,12 +128,20 @@ impl Circle<'_> {
                 let colour = if method == Method::Gossip { Colour::Accent } else { Colour::Strong };
                 svg.line(
                     [from.0, from.1, to.0, to.1],
-                    Style::line(colour, 1.5).opacity(if method == Method::Gossip { 1.0 } else { 0.4 }),
+                    Style::line(colour, 1.5).opacity(if method == Method::Gossip {
+                        1.0
+                    } else {
+                        0.4
+                    }),
                 );
                 if message.is_lost { cross(svg, to) } else { svg.arrowhead(from, to, colour) }
             }
             if now < message.due {
-                let at = lerp(from, to, now.since(message.sent).0 as f64 / message.due.since(message.sent).0 as f64);
+                let at = lerp(
+                    from,
+                    to,
+                    now.since(message.sent).0 as f64 / message.due.since(message.sent).0 as f64,
+                );
                 match method {
                     Method::Heartbeats => heart(svg, at, Style::fill(Colour::Term1)),
                     _ => svg.circle(at.0, at.1, 4.5, Style::fill(Colour::Accent)),
@@ -121,11 +151,14 @@ impl Circle<'_> {
     }
 
     fn probe(&self, svg: &mut SvgBuilder, steps: &[Vec<&Message>; 3]) {
-        for (step, message) in
-            steps.iter().enumerate().flat_map(|(step, messages)| messages.iter().map(move |it| (step, it)))
+        for (step, message) in steps
+            .iter()
+            .enumerate()
+            .flat_map(|(step, messages)| messages.iter().map(move |it| (step, it)))
         {
             let [from, to] = self.segment([message.from, message.to]);
-            let colour = if step == 0 && !steps[1].is_empty() { Colour::Bad } else { Colour::Accent };
+            let colour =
+                if step == 0 && !steps[1].is_empty() { Colour::Bad } else { Colour::Accent };
             svg.line(
                 [from.0, from.1, to.0, to.1],
                 Style::line(colour, 2.2).dash(if message.is_lost { "5 4" } else { "" }),
@@ -138,16 +171,29 @@ impl Circle<'_> {
     fn steps(&mut self, svg: &mut SvgBuilder, steps: &[Vec<&Message>; 3]) {
         let is_small = self.radius < 24.0;
         let is_unanswered = !steps[1].is_empty();
-        let first = if is_unanswered && !is_small { Text::DetectorStepSilent } else { Text::DetectorStepPing };
+        let first = if is_unanswered && !is_small {
+            Text::DetectorStepSilent
+        } else {
+            Text::DetectorStepPing
+        };
         let second = if is_small { Text::DetectorStepAskShort } else { Text::DetectorStepAsk };
         for (step, text) in [first, second, Text::DetectorStepIndirect].into_iter().enumerate() {
-            let text = self.canvas.fill(text, &[&Font::bold(12.0).truncate(&self.model.focus.name, 50.0)]);
+            let text =
+                self.canvas.fill(text, &[&Font::bold(12.0).truncate(&self.model.focus.name, 50.0)]);
             let colour = if step == 0 && is_unanswered { Colour::Bad } else { Colour::Accent };
             let text_style = TextStyle::new(12.0, colour).bold();
-            let segments = steps[step].iter().map(|message| self.segment([message.from, message.to]));
-            let points = segments.flat_map(|[from, to]| [0.5, 0.35, 0.65, 0.2, 0.8].map(|share| lerp(from, to, share)));
-            let mut candidates = points
-                .map(|at| Area::around(at, text_width(text_style, &text) + 14.0, if is_small { 17.0 } else { 22.0 }));
+            let segments =
+                steps[step].iter().map(|message| self.segment([message.from, message.to]));
+            let points = segments.flat_map(|[from, to]| {
+                [0.5, 0.35, 0.65, 0.2, 0.8].map(|share| lerp(from, to, share))
+            });
+            let mut candidates = points.map(|at| {
+                Area::around(
+                    at,
+                    text_width(text_style, &text) + 14.0,
+                    if is_small { 17.0 } else { 22.0 },
+                )
+            });
             let is_free = |area: &Area| {
                 area.x >= 0.0
                     && area.right() <= self.canvas.area.right()
@@ -174,13 +220,19 @@ impl Circle<'_> {
             let last_heartbeat = world.silences(worker.id).last().map(|silence| silence[0].0);
             let now = canvas.frame.view.now;
             let interval = last_heartbeat.zip(world.heartbeat_deadline(worker.id));
-            let elapsed = interval.map_or(0.0, |(from, to)| now.since(from).0 as f64 / to.since(from).0.max(1) as f64);
+            let elapsed = interval.map_or(0.0, |(from, to)| {
+                now.since(from).0 as f64 / to.since(from).0.max(1) as f64
+            });
             return labelled(StateStyle::of_verdict(is_down(worker), worker.suspected), elapsed);
         }
         if let Some(worker) = member.filter(|worker| is_down(worker)) {
             return labelled(
                 StateStyle {
-                    label: if worker.health == Health::Paused { Text::Paused } else { Text::Crashed },
+                    label: if worker.health == Health::Paused {
+                        Text::Paused
+                    } else {
+                        Text::Crashed
+                    },
                     colour: Colour::Bad,
                     is_solid: true,
                 },
@@ -190,15 +242,18 @@ impl Circle<'_> {
         let id = member.map(|worker| worker.id);
         let opinion = world.opinion(id, focus.id).filter(|_| id != Some(focus.id))?;
         let (short_label, state_style) =
-            match (opinion.counter(), StateStyle::from_status(opinion.status(), self.model.method)) {
+            match (opinion.counter(), StateStyle::from_status(opinion.status(), self.model.method))
+            {
                 (Some(count), state_style) if opinion.status() != Status::Confirm => (
                     canvas.fill(Text::DetectorCount, &[&count.to_string()]),
                     if opinion.timeout_fraction() < 0.4 { ALIVE } else { state_style },
                 ),
                 (_, state_style) => (canvas.translate(state_style.label).to_owned(), state_style),
             };
-        let long_label =
-            canvas.fill(Text::RequestsBecause, &[&Font::bold(12.0).truncate(&focus.name, 30.0), &short_label]);
+        let long_label = canvas.fill(
+            Text::RequestsBecause,
+            &[&Font::bold(12.0).truncate(&focus.name, 30.0), &short_label],
+        );
         Some((
             if text_width(state_style.text_style(), &long_label) <= 3.4 * self.radius {
                 long_label
@@ -215,11 +270,17 @@ impl Circle<'_> {
         let radius = self.radius;
         let state = self.state(member);
         let name = member.map_or(self.canvas.translate(Text::DetectorMonitor), |it| &it.name);
-        let text_style = TextStyle::new((radius * if member.is_some() { 0.55 } else { 0.4 }).max(11.0), Colour::Text)
-            .bold()
-            .middle();
-        let width =
-            if member.is_some() { 2.0 * radius } else { (text_width(text_style, name) + 10.0).max(2.0 * radius) };
+        let text_style = TextStyle::new(
+            (radius * if member.is_some() { 0.55 } else { 0.4 }).max(11.0),
+            Colour::Text,
+        )
+        .bold()
+        .middle();
+        let width = if member.is_some() {
+            2.0 * radius
+        } else {
+            (text_width(text_style, name) + 10.0).max(2.0 * radius)
+        };
         let tag = state.as_ref().map(|(text, state_style, _)| {
             Area::around(
                 (0.0, radius + 4.0),
@@ -228,9 +289,15 @@ impl Circle<'_> {
             )
         });
         let disc = Area::around((0.0, 0.0), width, 2.0 * radius);
-        self.label_areas.extend([disc].into_iter().chain(tag).map(|it| Area { x: it.x + at.0, y: it.y + at.1, ..it }));
+        self.label_areas.extend([disc].into_iter().chain(tag).map(|it| Area {
+            x: it.x + at.0,
+            y: it.y + at.1,
+            ..it
+        }));
         let style = match member {
-            Some(worker) if is_down(worker) => Style::fill(Colour::Line).edge(Colour::Bad, 1.5).dash("4 3"),
+            Some(worker) if is_down(worker) => {
+                Style::fill(Colour::Line).edge(Colour::Bad, 1.5).dash("4 3")
+            }
             Some(worker) if worker.id == self.model.focus.id => {
                 Style::fill(Colour::AccentWash).edge(Colour::Accent, 1.5)
             }
@@ -258,6 +325,11 @@ fn ring(svg: &mut SvgBuilder, disc: Area, share: f64, colour: Colour) {
     let radius_x = disc.width / 2.0;
     let radius_y = disc.height / 2.0;
     let angle = |step: u32| TAU * share.min(1.0) * f64::from(step) / 32.0;
-    let points = (0..=32).map(angle).map(|angle| (radius_x * libm::sin(angle), -radius_y * libm::cos(angle)));
-    svg.polyline(&points.filter(|_| share > 0.0).collect::<Vec<_>>(), Style::line(colour, (radius_y / 7.0).max(3.0)));
+    let points = (0..=32)
+        .map(angle)
+        .map(|angle| (radius_x * libm::sin(angle), -radius_y * libm::cos(angle)));
+    svg.polyline(
+        &points.filter(|_| share > 0.0).collect::<Vec<_>>(),
+        Style::line(colour, (radius_y / 7.0).max(3.0)),
+    );
 }

@@ -20,15 +20,27 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: 
     let now = canvas.frame.view.now;
     let values = model.policy.keyed_values();
     let (title, text, threshold) = match model.policy.key() {
-        "phi_accrual" => (Text::DetectorPhiOf, Text::DetectorThreshold, format_trimmed(values.real("threshold"), 1)),
+        "phi_accrual" => (
+            Text::DetectorPhiOf,
+            Text::DetectorThreshold,
+            format_trimmed(values.real("threshold"), 1),
+        ),
         "chen" => (
             Text::DetectorScheduleOf,
             Text::DetectorMargin,
             format_seconds((model.period + values.duration("margin")).as_secs_f64()),
         ),
-        _ => (Text::DetectorSilenceOf, Text::DetectorTimeout, format_seconds(values.duration("timeout").as_secs_f64())),
+        _ => (
+            Text::DetectorSilenceOf,
+            Text::DetectorTimeout,
+            format_seconds(values.duration("timeout").as_secs_f64()),
+        ),
     };
-    let body = draw_title(svg, area, &canvas.fill(title, &[&Font::bold(13.0).truncate(&model.focus.name, 60.0)]));
+    let body = draw_title(
+        svg,
+        area,
+        &canvas.fill(title, &[&Font::bold(13.0).truncate(&model.focus.name, 60.0)]),
+    );
     let silences = world.silences(model.focus.id);
     // Stop scrolling the axis soon after a missed deadline.
     let deadline = world.heartbeat_deadline(model.focus.id).unwrap_or(now);
@@ -36,10 +48,15 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: 
     let last_heartbeat = silences.last().map_or(now, |silence| silence[0].0);
     let from = model.periods_before(end, 14).min(model.periods_before(last_heartbeat, 4));
     let left = text_width(small_style(), &threshold) + 8.0;
-    let inner = Area::new(body.x + left, body.y + 16.0, body.width - left, (body.height - 54.0).max(10.0));
-    let scale = Scale { area: inner, span: (from, end.max(from + model.periods(14))), range: (0.0, TOP) };
+    let inner =
+        Area::new(body.x + left, body.y + 16.0, body.width - left, (body.height - 54.0).max(10.0));
+    let scale =
+        Scale { area: inner, span: (from, end.max(from + model.periods(14))), range: (0.0, TOP) };
     let y = scale.y(1.0);
-    svg.line([inner.x, inner.bottom(), inner.right(), inner.bottom()], Style::line(Colour::Line, 1.0));
+    svg.line(
+        [inner.x, inner.bottom(), inner.right(), inner.bottom()],
+        Style::line(Colour::Line, 1.0),
+    );
     svg.text(inner.x - 6.0, inner.bottom() + 3.0, small_style().end(), "0");
     svg.text(inner.x - 6.0, y + 4.0, small_style().end(), &threshold);
     svg.line([inner.x, y, inner.right(), y], Style::line(Colour::Text, 1.3).dash("5 4"));
@@ -52,7 +69,13 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: 
         Colour::Panel,
         canvas.translate(text),
     );
-    for verdict in model.verdicts.iter().rev().filter(|it| it.node == model.focus.id && it.from >= from).take(24) {
+    for verdict in model
+        .verdicts
+        .iter()
+        .rev()
+        .filter(|it| it.node == model.focus.id && it.from >= from)
+        .take(24)
+    {
         svg.circle(
             scale.x(verdict.from),
             y,
@@ -64,7 +87,13 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: 
 }
 
 /// Draws a heart below the plot for each heartbeat received and a hollow one for each that is overdue, and then the time axis.
-fn beats(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, heartbeats: Vec<Time>, scale: Scale) {
+fn beats(
+    svg: &mut SvgBuilder,
+    canvas: &Canvas,
+    model: &DetectorModel,
+    heartbeats: Vec<Time>,
+    scale: Scale,
+) {
     let y = scale.area.bottom() + 10.0;
     let now = canvas.frame.view.now;
     let last = heartbeats.last().copied().unwrap_or(now);
@@ -72,10 +101,12 @@ fn beats(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, heartbeat
         heart(svg, (scale.x(at), y), Style::fill(Colour::Term1));
     }
     let missed = (1..40).map(|count| last + model.periods(count));
-    for at in missed.take_while(|at| *at + Duration(model.period.0 / 2) < now && *at < scale.span.1) {
+    for at in missed.take_while(|at| *at + Duration(model.period.0 / 2) < now && *at < scale.span.1)
+    {
         heart(svg, (scale.x(at), y), Style::line(Colour::Strong, 1.0));
     }
-    Scale { area: Area { height: scale.area.height + 18.0, ..scale.area }, ..scale }.draw_round_axis(svg);
+    Scale { area: Area { height: scale.area.height + 18.0, ..scale.area }, ..scale }
+        .draw_round_axis(svg);
 }
 
 /// Converts `points` to pixels. Parts of the curve above the axis run along its top edge.
@@ -87,7 +118,10 @@ fn clip_curve(scale: Scale, points: &[(Time, f64)]) -> Vec<(f64, f64)> {
         line.push((scale.x(from), scale.y(start_value)));
         if start_value < TOP && end_value > TOP {
             let share = (TOP - start_value) / (end_value.min(1e9) - start_value);
-            line.push((scale.x(from + Duration((to.since(from).0 as f64 * share) as u64)), scale.y(TOP)));
+            line.push((
+                scale.x(from + Duration((to.since(from).0 as f64 * share) as u64)),
+                scale.y(TOP),
+            ));
         }
     }
     line.extend(points.last().map(|(at, value)| (scale.x(*at), scale.y(*value))));

@@ -25,12 +25,18 @@ pub struct StateStyle {
     pub is_solid: bool,
 }
 
-pub const ALIVE: StateStyle = StateStyle { label: Text::DetectorAlive, colour: Colour::Good, is_solid: false };
-pub const SUSPECT: StateStyle = StateStyle { label: Text::DetectorSuspect, colour: Colour::Class1, is_solid: false };
-pub const DEAD: StateStyle = StateStyle { label: Text::DetectorDead, colour: Colour::Text, is_solid: true };
-const NO_NEWS: StateStyle = StateStyle { label: Text::DetectorNoNews, colour: Colour::Class1, is_solid: false };
-const UNDETECTED: StateStyle = StateStyle { label: Text::DetectorUndetected, colour: Colour::Bad, is_solid: false };
-const FALSE_ALARM: StateStyle = StateStyle { label: Text::DetectorFalseAlarm, colour: Colour::Bad, is_solid: true };
+pub const ALIVE: StateStyle =
+    StateStyle { label: Text::DetectorAlive, colour: Colour::Good, is_solid: false };
+pub const SUSPECT: StateStyle =
+    StateStyle { label: Text::DetectorSuspect, colour: Colour::Class1, is_solid: false };
+pub const DEAD: StateStyle =
+    StateStyle { label: Text::DetectorDead, colour: Colour::Text, is_solid: true };
+const NO_NEWS: StateStyle =
+    StateStyle { label: Text::DetectorNoNews, colour: Colour::Class1, is_solid: false };
+const UNDETECTED: StateStyle =
+    StateStyle { label: Text::DetectorUndetected, colour: Colour::Bad, is_solid: false };
+const FALSE_ALARM: StateStyle =
+    StateStyle { label: Text::DetectorFalseAlarm, colour: Colour::Bad, is_solid: true };
 
 impl StateStyle {
     pub fn from_status(status: Status, method: Method) -> Self {
@@ -44,7 +50,8 @@ impl StateStyle {
 
     /// Returns the style for a detector's verdict compared with the worker's actual state.
     pub fn of_verdict(is_down: bool, is_declared_dead: bool) -> Self {
-        [[ALIVE, FALSE_ALARM], [UNDETECTED, DEAD]][usize::from(is_down)][usize::from(is_declared_dead)]
+        [[ALIVE, FALSE_ALARM], [UNDETECTED, DEAD]][usize::from(is_down)]
+            [usize::from(is_declared_dead)]
     }
 
     pub fn style(self) -> Style {
@@ -79,14 +86,17 @@ pub fn draw(
     let bold = TextStyle::new(12.0, Colour::Text).bold();
     let height = (area.height - 20.0).max(12.0);
     let lanes = &lanes[..lanes.len().min((height / 11.5) as usize)];
-    let left = lanes.iter().map(|lane| text_width(bold, &lane.name)).fold(0.0, f64::max).min(80.0) + 8.0;
+    let left =
+        lanes.iter().map(|lane| text_width(bold, &lane.name)).fold(0.0, f64::max).min(80.0) + 8.0;
     let scale = Scale::new(Area::new(area.x + left, area.y, area.width - left, height), span);
     for (index, lane) in lanes.iter().enumerate() {
         let row = scale.area.cell(index, [1, lanes.len()], 0.0);
         let row = row.inset(0.0, (row.height / 12.0).max((row.height - 34.0) / 2.0));
         label(svg, (area.x, row.middle().1 + 4.0), bold, left - 4.0, &lane.name);
         svg.rect(row, 2.0, Style::fill(Colour::Line).fill_opacity(0.3));
-        keyed_group(svg, &format!("{key}-{index}"), (0.0, 0.0), |svg| draw_intervals(svg, canvas, lane, scale, row));
+        keyed_group(svg, &format!("{key}-{index}"), (0.0, 0.0), |svg| {
+            draw_intervals(svg, canvas, lane, scale, row)
+        });
     }
     let x = scale.x(canvas.frame.view.now);
     if canvas.frame.view.now <= span.1 {
@@ -97,18 +107,27 @@ pub fn draw(
 
 fn draw_intervals(svg: &mut SvgBuilder, canvas: &Canvas, lane: &Lane, scale: Scale, row: Area) {
     let ends = lane.changes.iter().skip(1).map(|change| change.0).chain([canvas.frame.view.now]);
-    let intervals = lane.changes.iter().zip(ends).filter(|((from, _), to)| *to > scale.span.0 && *from < scale.span.1);
+    let intervals = lane
+        .changes
+        .iter()
+        .zip(ends)
+        .filter(|((from, _), to)| *to > scale.span.0 && *from < scale.span.1);
     let intervals: Vec<_> = intervals.collect();
     // Draw solid intervals last, because very short ones are widened.
     for is_solid in [false, true] {
-        for ((from, state_style), to) in
-            intervals.iter().rev().take(INTERVALS_MAX).filter(|((_, state_style), _)| state_style.is_solid == is_solid)
+        for ((from, state_style), to) in intervals
+            .iter()
+            .rev()
+            .take(INTERVALS_MAX)
+            .filter(|((_, state_style), _)| state_style.is_solid == is_solid)
         {
             let x = scale.x(*from);
-            let bar = Area { x, width: (scale.x(*to) - x).max(if is_solid { 3.0 } else { 0.0 }), ..row };
+            let bar =
+                Area { x, width: (scale.x(*to) - x).max(if is_solid { 3.0 } else { 0.0 }), ..row };
             svg.rect(bar, 0.0, state_style.style());
             let text = canvas.translate(state_style.label);
-            if text_width(state_style.text_style(), text) + 10.0 <= bar.width && row.height >= 10.0 {
+            if text_width(state_style.text_style(), text) + 10.0 <= bar.width && row.height >= 10.0
+            {
                 svg.text(x + 6.0, row.middle().1 + 4.0, state_style.text_style(), text);
             }
         }
@@ -116,7 +135,13 @@ fn draw_intervals(svg: &mut SvgBuilder, canvas: &Canvas, lane: &Lane, scale: Sca
 }
 
 /// Draws a title, with as much of a legend for `states` as fits beside it. Returns the area below.
-pub fn draw_legend(svg: &mut SvgBuilder, canvas: &Canvas, title: &str, states: &[StateStyle], area: Area) -> Area {
+pub fn draw_legend(
+    svg: &mut SvgBuilder,
+    canvas: &Canvas,
+    title: &str,
+    states: &[StateStyle],
+    area: Area,
+) -> Area {
     let mut x = area.right();
     for state_style in states.iter().rev() {
         let text = canvas.translate(state_style.label);
@@ -131,7 +156,9 @@ pub fn draw_legend(svg: &mut SvgBuilder, canvas: &Canvas, title: &str, states: &
 
 /// Marks the times at which the focused worker failed and was declared dead, with labels in the 16 pixels above the plot.
 pub fn marks(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, scale: Scale) {
-    let failed = model.fault().map(|fault| (fault.from, Colour::Bad, canvas.translate(fault.kind).to_owned()));
+    let failed = model
+        .fault()
+        .map(|fault| (fault.from, Colour::Bad, canvas.translate(fault.kind).to_owned()));
     let declared = model.verdict().map(|verdict| match verdict.failed_at {
         Some(at) => (
             verdict.from,
@@ -142,7 +169,9 @@ pub fn marks(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, scale
     });
     let mut occupied = Area::default();
     for (index, mark) in [declared, failed].into_iter().enumerate() {
-        let Some((at, colour, text)) = mark.filter(|mark| (scale.span.0..=scale.span.1).contains(&mark.0)) else {
+        let Some((at, colour, text)) =
+            mark.filter(|mark| (scale.span.0..=scale.span.1).contains(&mark.0))
+        else {
             continue;
         };
         let x = scale.x(at);
@@ -156,8 +185,11 @@ pub fn marks(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, scale
             (x - width / 2.0).min(if occupied.x > x - 8.0 { occupied.x - width - 8.0 } else { x })
         };
         let label_area = Area::new(left.min(scale.area.right() - width), top - 16.0, width, 14.0);
-        let label_area =
-            if label_area.overlaps(occupied) { Area { x: occupied.x - width - 8.0, ..label_area } } else { label_area };
+        let label_area = if label_area.overlaps(occupied) {
+            Area { x: occupied.x - width - 8.0, ..label_area }
+        } else {
+            label_area
+        };
         if label_area.x >= scale.area.x - 4.0 {
             svg.text(label_area.x, top - 6.0, text_style, &text);
             occupied = label_area;
@@ -170,18 +202,32 @@ pub fn opinions(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, ar
     let world = recent_events::world(canvas.frame);
     let now = canvas.frame.view.now;
     let lane = |member: Option<&WorkerView>| {
-        let opinion = world.opinion(member.map(|worker| worker.id), model.focus.id).unwrap_or_default();
-        let changes =
-            opinion.changes().iter().map(|(at, status)| (*at, StateStyle::from_status(*status, model.method)));
-        let name = member.map_or(canvas.translate(Text::DetectorMonitor), |worker| &worker.name).to_owned();
+        let opinion =
+            world.opinion(member.map(|worker| worker.id), model.focus.id).unwrap_or_default();
+        let changes = opinion
+            .changes()
+            .iter()
+            .map(|(at, status)| (*at, StateStyle::from_status(*status, model.method)));
+        let name = member
+            .map_or(canvas.translate(Text::DetectorMonitor), |worker| &worker.name)
+            .to_owned();
         Lane { name, changes: [(Time::ZERO, ALIVE)].into_iter().chain(changes).collect() }
     };
-    let others = model.drawn_workers.iter().filter(|worker| worker.id != model.focus.id).map(|worker| Some(*worker));
+    let others = model
+        .drawn_workers
+        .iter()
+        .filter(|worker| worker.id != model.focus.id)
+        .map(|worker| Some(*worker));
     let lanes: Vec<_> = [None].into_iter().chain(others).map(lane).collect();
-    let last = lanes.iter().filter_map(|lane| lane.changes.last()).map(|it| if it.1 == DEAD { it.0 } else { now });
+    let last = lanes
+        .iter()
+        .filter_map(|lane| lane.changes.last())
+        .map(|it| if it.1 == DEAD { it.0 } else { now });
     let end = (last.max().unwrap_or(now) + model.periods(3)).min(now) + model.period;
-    let fault = model.fault().filter(|fault| fault.to.is_none_or(|to| to >= model.periods_before(now, 20)));
-    let from = fault.map_or(model.periods_before(end, 14), |fault| model.periods_before(fault.from, 4));
+    let fault =
+        model.fault().filter(|fault| fault.to.is_none_or(|to| to >= model.periods_before(now, 20)));
+    let from =
+        fault.map_or(model.periods_before(end, 14), |fault| model.periods_before(fault.from, 4));
     let name = Font::bold(13.0).truncate(&model.focus.name, 80.0);
     let body = draw_title(svg, area, &canvas.fill(Text::DetectorOpinions, &[&name]));
     let span = (from, end.max(from + model.periods(14)));
@@ -198,31 +244,55 @@ pub fn verdicts(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, ar
     let frame = canvas.frame;
     let start = recent_events::window_start(canvas.frame, &canvas.frame.trace());
     let lane = |worker: &&WorkerView| {
-        let faults = model.faults.iter().filter(|it| it.node == Some(worker.id)).map(|it| (IS_DOWN, it.from, it.to));
-        let verdicts =
-            model.verdicts.iter().filter(|it| it.node == worker.id).map(|it| (IS_DECLARED_DEAD, it.from, it.to));
-        let ends =
-            |(kind, from, to): (usize, Time, Option<Time>)| [Some((from, kind, true)), to.map(|to| (to, kind, false))];
+        let faults = model
+            .faults
+            .iter()
+            .filter(|it| it.node == Some(worker.id))
+            .map(|it| (IS_DOWN, it.from, it.to));
+        let verdicts = model
+            .verdicts
+            .iter()
+            .filter(|it| it.node == worker.id)
+            .map(|it| (IS_DECLARED_DEAD, it.from, it.to));
+        let ends = |(kind, from, to): (usize, Time, Option<Time>)| {
+            [Some((from, kind, true)), to.map(|to| (to, kind, false))]
+        };
         let mut transitions: Vec<_> = faults.chain(verdicts).flat_map(ends).flatten().collect();
         // A verdict that is older than the retained trace still applies.
-        let mut state =
-            [false, worker.suspected && !transitions.iter().any(|transition| transition.1 == IS_DECLARED_DEAD)];
+        let mut state = [
+            false,
+            worker.suspected
+                && !transitions.iter().any(|transition| transition.1 == IS_DECLARED_DEAD),
+        ];
         switchyard::order::sort_by_key(&mut transitions, |transition| (transition.0.0, 0));
-        let mut changes = vec![(Time::ZERO, StateStyle::of_verdict(false, state[IS_DECLARED_DEAD]))];
+        let mut changes =
+            vec![(Time::ZERO, StateStyle::of_verdict(false, state[IS_DECLARED_DEAD]))];
         for (at, kind, is_active) in transitions {
             // A worker that recovers is considered dead a little longer, which is not a false alarm.
             let has_recovered = kind == IS_DOWN && !is_active && state[IS_DECLARED_DEAD];
             state[kind] = is_active;
-            changes.extend(
-                (!has_recovered).then(|| (at, StateStyle::of_verdict(state[IS_DOWN], state[IS_DECLARED_DEAD]))),
-            );
+            changes
+                .extend((!has_recovered).then(|| {
+                    (at, StateStyle::of_verdict(state[IS_DOWN], state[IS_DECLARED_DEAD]))
+                }));
         }
         Lane { name: worker.name.clone(), changes }
     };
     let lanes: Vec<_> = model.drawn_workers.iter().map(lane).collect();
-    let body =
-        draw_legend(svg, canvas, canvas.translate(Text::DetectorVerdicts), &[UNDETECTED, DEAD, FALSE_ALARM], area);
-    let span =
-        (start, if start > Time::ZERO || frame.view.until == Time::NEVER { frame.view.now } else { frame.view.until });
+    let body = draw_legend(
+        svg,
+        canvas,
+        canvas.translate(Text::DetectorVerdicts),
+        &[UNDETECTED, DEAD, FALSE_ALARM],
+        area,
+    );
+    let span = (
+        start,
+        if start > Time::ZERO || frame.view.until == Time::NEVER {
+            frame.view.now
+        } else {
+            frame.view.until
+        },
+    );
     draw(svg, canvas, ("verdicts", &lanes), span, body).draw_round_axis(svg);
 }

@@ -55,10 +55,15 @@ impl<'a> DetectorModel<'a> {
         faults.retain(|fault| matches!(fault.kind, Text::Crashed | Text::Paused));
         let verdicts = verdicts(frame, &faults);
         let workers = &frame.view.workers;
-        let still_down = faults.iter().rfind(|fault| fault.to.is_none()).and_then(|fault| fault.node);
-        let last = [faults.last().map(|it| (it.from, it.node)), verdicts.last().map(|it| (it.from, Some(it.node)))];
-        let last_affected =
-            still_down.or(last.into_iter().flatten().max().and_then(|last| last.1)).and_then(|it| frame.worker(it));
+        let still_down =
+            faults.iter().rfind(|fault| fault.to.is_none()).and_then(|fault| fault.node);
+        let last = [
+            faults.last().map(|it| (it.from, it.node)),
+            verdicts.last().map(|it| (it.from, Some(it.node))),
+        ];
+        let last_affected = still_down
+            .or(last.into_iter().flatten().max().and_then(|last| last.1))
+            .and_then(|it| frame.worker(it));
         let focus = last_affected.or(workers.iter().find(|it| is_down(it))).or(workers.first())?;
         let mut drawn_workers: Vec<_> = workers.iter().take(DRAWN_MAX).collect();
         if focus.id.index() >= DRAWN_MAX {
@@ -100,14 +105,20 @@ fn verdicts(frame: &Frame, faults: &[Fault]) -> Vec<Verdict> {
     for event in recent_events::events_since(frame, &trace, Time::ZERO) {
         match event.kind {
             EventKind::NodeDown { node, silence, .. } => {
-                let latest_fault =
-                    faults.iter().rev().take(LOOK_BACK).find(|it| it.node == Some(node) && it.from <= event.at);
-                let failed_at =
-                    latest_fault.filter(|fault| fault.to.is_none_or(|to| to > event.at)).map(|fault| fault.from);
+                let latest_fault = faults
+                    .iter()
+                    .rev()
+                    .take(LOOK_BACK)
+                    .find(|it| it.node == Some(node) && it.from <= event.at);
+                let failed_at = latest_fault
+                    .filter(|fault| fault.to.is_none_or(|to| to > event.at))
+                    .map(|fault| fault.from);
                 verdicts.push(Verdict { node, from: event.at, to: None, silence, failed_at });
             }
             EventKind::NodeUp { node } => {
-                if let Some(verdict) = verdicts.iter_mut().rev().take(LOOK_BACK).find(|it| it.node == node) {
+                if let Some(verdict) =
+                    verdicts.iter_mut().rev().take(LOOK_BACK).find(|it| it.node == node)
+                {
                     verdict.to.get_or_insert(event.at);
                 }
             }

@@ -45,7 +45,8 @@ fn verdicts_match_the_detector_metrics() {
         for_each_frame(&mut player(key), 9, |frame| {
             let model = DetectorModel::from_frame(frame).unwrap();
             let metrics = frame.view.metrics.detector().unwrap();
-            let false_alarms = model.verdicts.iter().filter(|verdict| verdict.failed_at.is_none()).count() as u64;
+            let false_alarms =
+                model.verdicts.iter().filter(|verdict| verdict.failed_at.is_none()).count() as u64;
             assert_eq!(
                 [false_alarms, model.verdicts.len() as u64 - false_alarms],
                 [metrics.false_alarms, metrics.detected],
@@ -53,8 +54,14 @@ fn verdicts_match_the_detector_metrics() {
             );
             let caption = (PICTURE.caption)(frame, Lang::En).text;
             let focus = model.focus;
-            assert!(!caption.contains("has not declared") || focus.health == Health::Crashed && !focus.suspected);
-            assert!(!caption.starts_with("The monitor declared") || focus.health == Health::Crashed && focus.suspected);
+            assert!(
+                !caption.contains("has not declared")
+                    || focus.health == Health::Crashed && !focus.suspected
+            );
+            assert!(
+                !caption.starts_with("The monitor declared")
+                    || focus.health == Health::Crashed && focus.suspected
+            );
         });
     }
 }
@@ -78,8 +85,10 @@ fn monitor_label_matches_the_workers_suspected_flag() {
 
 #[test]
 fn an_unanswered_ping_is_drawn_with_its_three_steps() {
-    let drawn = Drawn::render(&frame_at(&mut player("detect-swim"), 21_990), Lang::En, DESKTOP_SIZE);
-    let steps: Vec<_> = drawn.texts_of("").into_iter().filter(|text| text.contains("ping")).collect();
+    let drawn =
+        Drawn::render(&frame_at(&mut player("detect-swim"), 21_990), Lang::En, DESKTOP_SIZE);
+    let steps: Vec<_> =
+        drawn.texts_of("").into_iter().filter(|text| text.contains("ping")).collect();
     assert_eq!(steps, ["1. ping: no answer", "2. “ping w3 for me”", "3. ping"]);
 }
 
@@ -89,7 +98,8 @@ fn the_curve_meets_the_threshold_at_the_verdict() {
         let frame = frame_at(&mut player(key), 30_000);
         let verdict = DetectorModel::from_frame(&frame).unwrap().verdict().unwrap().from;
         let silences = recent_events::world(&frame).silences(NodeId(2));
-        let (_, suspicion) = silences.last().unwrap().iter().find(|point| point.0 == verdict).unwrap();
+        let (_, suspicion) =
+            silences.last().unwrap().iter().find(|point| point.0 == verdict).unwrap();
         assert!((suspicion - 1.0).abs() < 1e-3, "{key}: {suspicion}");
     }
 }
@@ -102,19 +112,29 @@ fn unit_labels_match_the_view() {
             let view = frame.view.metrics.resilience.as_ref().unwrap();
             for worker in &frame.view.workers {
                 let serves = worker.health == Health::Up && !view.spares.contains(&worker.id);
-                assert_eq!(drawn.texts_of(&format!("unit-{}", worker.id.0))[1] == "serving", serves, "{key}");
+                assert_eq!(
+                    drawn.texts_of(&format!("unit-{}", worker.id.0))[1] == "serving",
+                    serves,
+                    "{key}"
+                );
             }
             let is_up = view.availability.as_ref().unwrap().up;
             assert_eq!(drawn.texts_of("service")[0] == "Service up", is_up);
-            assert!(frame.view.over || (PICTURE.caption)(frame, Lang::En).text.contains("is down") != is_up);
+            assert!(
+                frame.view.over
+                    || (PICTURE.caption)(frame, Lang::En).text.contains("is down") != is_up
+            );
         });
     }
 }
 
 #[test]
 fn each_knob_changes_the_result() {
-    let scenarios = builtin::SCENARIOS.iter().map(|(key, _)| (*key, builtin::scenario(key).unwrap()));
-    for (key, scenario) in scenarios.filter(|(_, it)| PictureKind::from_scenario(it) == PictureKind::Detector) {
+    let scenarios =
+        builtin::SCENARIOS.iter().map(|(key, _)| (*key, builtin::scenario(key).unwrap()));
+    for (key, scenario) in
+        scenarios.filter(|(_, it)| PictureKind::from_scenario(it) == PictureKind::Detector)
+    {
         let result = |choice: &Choice| {
             let mut player = Player::new(choice.apply_to(&scenario).unwrap()).unwrap();
             player.seek(Time::NEVER);

@@ -38,13 +38,19 @@ impl Message {
 /// Returns the recent messages between the members that are drawn, oldest first.
 pub fn recent(frame: &Frame, model: &DetectorModel) -> Vec<Message> {
     let member = |site| match site {
-        Site::Worker(node) => model.drawn_workers.iter().any(|worker| worker.id == node).then_some(Some(node)),
+        Site::Worker(node) => {
+            model.drawn_workers.iter().any(|worker| worker.id == node).then_some(Some(node))
+        }
         Site::Control(_) => Some(None),
         _ => None,
     };
     let trace = frame.trace();
     let mut messages = Vec::<Message>::new();
-    for event in recent_events::events_since(frame, &trace, model.periods_before(frame.view.now, SHOWN_PERIODS)) {
+    for event in recent_events::events_since(
+        frame,
+        &trace,
+        model.periods_before(frame.view.now, SHOWN_PERIODS),
+    ) {
         match event.kind {
             EventKind::MessageSent {
                 to,
@@ -54,10 +60,21 @@ pub fn recent(frame: &Frame, model: &DetectorModel) -> Vec<Message> {
             } => {
                 let (Some(from), Some(to)) = (member(event.site), member(to)) else { continue };
                 let cause = event.cause.and_then(|delivery| trace.get(delivery)?.cause);
-                messages.push(Message { seq: event.seq, cause, kind, from, to, sent: event.at, due, is_lost: false });
+                messages.push(Message {
+                    seq: event.seq,
+                    cause,
+                    kind,
+                    from,
+                    to,
+                    sent: event.at,
+                    due,
+                    is_lost: false,
+                });
             }
             EventKind::MessageDropped { message, .. } => {
-                if let Ok(index) = messages.binary_search_by_key(&message, |candidate| candidate.seq) {
+                if let Ok(index) =
+                    messages.binary_search_by_key(&message, |candidate| candidate.seq)
+                {
                     messages[index].is_lost = true;
                 }
             }
@@ -72,13 +89,17 @@ pub fn probe<'a>(messages: &'a [Message], model: &DetectorModel) -> [Vec<&'a Mes
     let requests = |ping: &Message| {
         let period = ping.sent..ping.sent + model.period;
         let is_follow_up = |candidate: &&Message| {
-            candidate.kind == REQUEST && candidate.from == ping.from && period.contains(&candidate.sent)
+            candidate.kind == REQUEST
+                && candidate.from == ping.from
+                && period.contains(&candidate.sent)
         };
         messages.iter().filter(is_follow_up).collect::<Vec<_>>()
     };
     let pings = || {
         messages.iter().rev().filter(|candidate| {
-            candidate.kind == PING && candidate.is_periodic() && candidate.to == Some(model.focus.id)
+            candidate.kind == PING
+                && candidate.is_periodic()
+                && candidate.to == Some(model.focus.id)
         })
     };
     let Some(ping) = pings().find(|ping| !requests(ping).is_empty()).or(pings().next()) else {
@@ -86,7 +107,8 @@ pub fn probe<'a>(messages: &'a [Message], model: &DetectorModel) -> [Vec<&'a Mes
     };
     let requests = requests(ping);
     let is_indirect_ping = |candidate: &&Message| {
-        candidate.kind == PING && requests.iter().any(|request| Some(request.seq) == candidate.cause)
+        candidate.kind == PING
+            && requests.iter().any(|request| Some(request.seq) == candidate.cause)
     };
     let indirect = messages.iter().filter(is_indirect_ping).collect();
     [vec![ping], requests, indirect]

@@ -17,11 +17,14 @@ use switchyard::world::UnitState;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 pub const DAY: u64 = 86_400 * SECOND;
-const SERVING: StateStyle = StateStyle { label: Text::Serving, colour: Colour::Good, is_solid: false };
+const SERVING: StateStyle =
+    StateStyle { label: Text::Serving, colour: Colour::Good, is_solid: false };
 const SPARE: StateStyle = StateStyle { label: Text::Spare, colour: Colour::Line, is_solid: false };
 const DOWN: StateStyle = StateStyle { label: Text::Crashed, colour: Colour::Text, is_solid: true };
-const UP: StateStyle = StateStyle { label: Text::DetectorUp, colour: Colour::Good, is_solid: false };
-const OUTAGE: StateStyle = StateStyle { label: Text::DetectorOutage, colour: Colour::Bad, is_solid: true };
+const UP: StateStyle =
+    StateStyle { label: Text::DetectorUp, colour: Colour::Good, is_solid: false };
+const OUTAGE: StateStyle =
+    StateStyle { label: Text::DetectorOutage, colour: Colour::Bad, is_solid: true };
 
 pub struct Unit<'a> {
     pub worker: &'a WorkerView,
@@ -31,16 +34,24 @@ pub struct Unit<'a> {
 
 pub fn all(frame: &Frame) -> Vec<Unit<'_>> {
     let world = recent_events::world(frame);
-    let with_state = frame.view.workers.iter().filter_map(|worker| Some((worker, world.unit(worker.id)?)));
+    let with_state =
+        frame.view.workers.iter().filter_map(|worker| Some((worker, world.unit(worker.id)?)));
     with_state
-        .map(|(worker, (state, zone))| Unit { worker, state, zone: zone.unwrap_or_default().to_owned() })
+        .map(|(worker, (state, zone))| Unit {
+            worker,
+            state,
+            zone: zone.unwrap_or_default().to_owned(),
+        })
         .collect()
 }
 
 /// Returns the number of serving units and the number required, as strings.
 pub fn serving_counts(frame: &Frame, units: &[Unit]) -> [String; 2] {
     let needed = frame.session().scenario().redundancy.map_or(0, |it| it.needed);
-    [units.iter().filter(|unit| unit.state == UnitState::Serving).count().to_string(), needed.to_string()]
+    [
+        units.iter().filter(|unit| unit.state == UnitState::Serving).count().to_string(),
+        needed.to_string(),
+    ]
 }
 
 pub fn state_label(state: UnitState) -> Text {
@@ -60,10 +71,14 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let units = all(canvas.frame);
     let is_small = area.height < 250.0;
     let is_up = canvas.frame.view.metrics.availability().is_some_and(|metrics| metrics.up);
-    let (top, below) = area.split_top(if is_small { 38.0 } else { 56.0 }, if is_small { 18.0 } else { 44.0 });
+    let (top, below) =
+        area.split_top(if is_small { 38.0 } else { 56.0 }, if is_small { 18.0 } else { 44.0 });
     let service = Area::around(top.middle(), top.width.min(300.0) - 2.0, top.height - 2.0);
     let tiles = zones(svg, canvas, &units, below);
-    for (unit, tile) in tiles.iter().filter(|(it, _)| matches!(it.state, UnitState::Serving | UnitState::TakingOver)) {
+    for (unit, tile) in tiles
+        .iter()
+        .filter(|(it, _)| matches!(it.state, UnitState::Serving | UnitState::TakingOver))
+    {
         let from = (service.middle().0, service.bottom());
         let x = tile.middle().0;
         let style = if unit.state == UnitState::Serving {
@@ -76,28 +91,50 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     }
     for (unit, area) in &tiles {
         let draw = |svg: &mut SvgBuilder| {
-            button(svg, ClickAction::Worker(unit.worker.id), &unit.worker.name, |svg| tile(svg, canvas, unit, *area))
+            button(svg, ClickAction::Worker(unit.worker.id), &unit.worker.name, |svg| {
+                tile(svg, canvas, unit, *area)
+            })
         };
         keyed_group(svg, &format!("unit-{}", unit.worker.id.0), (0.0, 0.0), draw);
     }
     let [count, needed] = serving_counts(canvas.frame, &units);
-    let (colour, text) =
-        if is_up { (Colour::Good, Text::DetectorServiceUp) } else { (Colour::Bad, Text::DetectorServiceDown) };
-    let note = if tiles.len() < units.len() { Text::DetectorServingOf } else { Text::DetectorServing };
-    svg.rect(service, 10.0, Style::fill(if is_up { Colour::Panel } else { Colour::BadWash }).edge(colour, 2.0));
-    let (upper, lower) =
-        service.inset(0.0, if is_small { 2.0 } else { 7.0 }).split_top(if is_small { 17.0 } else { 22.0 }, 0.0);
+    let (colour, text) = if is_up {
+        (Colour::Good, Text::DetectorServiceUp)
+    } else {
+        (Colour::Bad, Text::DetectorServiceDown)
+    };
+    let note =
+        if tiles.len() < units.len() { Text::DetectorServingOf } else { Text::DetectorServing };
+    svg.rect(
+        service,
+        10.0,
+        Style::fill(if is_up { Colour::Panel } else { Colour::BadWash }).edge(colour, 2.0),
+    );
+    let (upper, lower) = service
+        .inset(0.0, if is_small { 2.0 } else { 7.0 })
+        .split_top(if is_small { 17.0 } else { 22.0 }, 0.0);
     keyed_group(svg, "service", (0.0, 0.0), |svg| {
         centred_label(svg, upper, TextStyle { colour, ..name_style() }, &[canvas.translate(text)]);
-        centred_label(svg, lower, small_style(), &[&canvas.fill(note, &[&count, &needed, &units.len().to_string()])]);
+        centred_label(
+            svg,
+            lower,
+            small_style(),
+            &[&canvas.fill(note, &[&count, &needed, &units.len().to_string()])],
+        );
     });
 }
 
 /// Draws the zones side by side. Returns the area of each unit that fits.
-fn zones<'a>(svg: &mut SvgBuilder, canvas: &Canvas, units: &'a [Unit<'a>], area: Area) -> Vec<(&'a Unit<'a>, Area)> {
+fn zones<'a>(
+    svg: &mut SvgBuilder,
+    canvas: &Canvas,
+    units: &'a [Unit<'a>],
+    area: Area,
+) -> Vec<(&'a Unit<'a>, Area)> {
     let mut zones: Vec<&str> = Vec::new();
     for unit in units {
-        let is_new = !zones.contains(&unit.zone.as_str()) && zones.len() < (area.width / 92.0) as usize;
+        let is_new =
+            !zones.contains(&unit.zone.as_str()) && zones.len() < (area.width / 92.0) as usize;
         zones.extend(is_new.then_some(unit.zone.as_str()));
     }
     let mut tiles = Vec::new();
@@ -110,14 +147,13 @@ fn zones<'a>(svg: &mut SvgBuilder, canvas: &Canvas, units: &'a [Unit<'a>], area:
             area.cell(index, [zones.len(), 1], if area.width < 600.0 { 4.0 } else { 12.0 }),
         );
         let columns = zone_units.len().min(((body.width + 6.0) / 88.0) as usize).max(1);
-        let rows = zone_units.len().div_ceil(columns).min((body.height / 38.0) as usize).clamp(1, 2);
+        let rows =
+            zone_units.len().div_ceil(columns).min((body.height / 38.0) as usize).clamp(1, 2);
         let columns = zone_units.len().div_ceil(rows).min(columns).min(12 / zones.len()).max(1);
         let cells = (0..columns * rows).map(|index| body.cell(index, [columns, rows], 6.0));
-        tiles.extend(
-            zone_units
-                .into_iter()
-                .zip(cells.map(|it| Area::around(it.middle(), it.width.min(170.0), it.height.min(150.0)))),
-        );
+        tiles.extend(zone_units.into_iter().zip(
+            cells.map(|it| Area::around(it.middle(), it.width.min(170.0), it.height.min(150.0))),
+        ));
     }
     tiles
 }
@@ -127,18 +163,32 @@ fn zone_box(svg: &mut SvgBuilder, canvas: &Canvas, zone: &str, area: Area) -> Ar
     if zone.is_empty() {
         return area;
     }
-    svg.rect(area.inset(0.5, 0.5), 10.0, Style::fill(Colour::Line).fill_opacity(0.4).edge(Colour::Strong, 1.0));
+    svg.rect(
+        area.inset(0.5, 0.5),
+        10.0,
+        Style::fill(Colour::Line).fill_opacity(0.4).edge(Colour::Strong, 1.0),
+    );
     let inner = area.inset(if area.width < 140.0 { 4.0 } else { 8.0 }, 6.0);
     let title = canvas.fill(Text::DetectorZone, &[zone]);
-    label(svg, (area.middle().0, inner.bottom() - 1.0), small_style().bold().middle(), inner.width, &title);
+    label(
+        svg,
+        (area.middle().0, inner.bottom() - 1.0),
+        small_style().bold().middle(),
+        inner.width,
+        &title,
+    );
     inner.split_top(inner.height - 16.0, 0.0).0
 }
 
 fn tile(svg: &mut SvgBuilder, canvas: &Canvas, unit: &Unit, area: Area) {
     let (colour, style) = match unit.state {
         UnitState::Serving => (Colour::Good, Style::fill(Colour::Panel).edge(Colour::Good, 2.0)),
-        UnitState::TakingOver => (Colour::Term3, Style::fill(Colour::Panel).edge(Colour::Term3, 2.0).dash("5 4")),
-        UnitState::Spare => (Colour::Soft, Style::fill(Colour::Stage).edge(Colour::Strong, 1.0).dash("4 3")),
+        UnitState::TakingOver => {
+            (Colour::Term3, Style::fill(Colour::Panel).edge(Colour::Term3, 2.0).dash("5 4"))
+        }
+        UnitState::Spare => {
+            (Colour::Soft, Style::fill(Colour::Stage).edge(Colour::Strong, 1.0).dash("4 3"))
+        }
         _ => (Colour::Bad, Style::fill(Colour::BadWash).edge(Colour::Bad, 1.5)),
     };
     svg.rect(area.inset(1.0, 1.0), 8.0, style);
@@ -147,7 +197,11 @@ fn tile(svg: &mut SvgBuilder, canvas: &Canvas, unit: &Unit, area: Area) {
     let x = area.middle().0;
     let mut y = area.middle().1 - (f64::from(shelves) * 22.0 + 32.0) / 2.0;
     for _ in 0..shelves {
-        svg.rect([x - 28.0, y, 56.0, 17.0], 3.0, Style::fill(colour).fill_opacity(0.12).edge(colour, 1.2));
+        svg.rect(
+            [x - 28.0, y, 56.0, 17.0],
+            3.0,
+            Style::fill(colour).fill_opacity(0.12).edge(colour, 1.2),
+        );
         svg.circle(
             x + 18.0,
             y + 8.5,
@@ -172,11 +226,16 @@ pub fn history(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let frame = canvas.frame;
     let units = all(canvas.frame);
     let Some(redundancy) = frame.session().scenario().redundancy else { return };
-    let standby = frame.view.metrics.resilience.as_ref().and_then(|view| view.policies.standby.as_ref());
+    let standby =
+        frame.view.metrics.resilience.as_ref().and_then(|view| view.policies.standby.as_ref());
     let idle = if standby.is_some_and(|policy| policy.build().serves) { SERVING } else { SPARE };
-    let lane = |name: &str, state_style| Lane { name: name.to_owned(), changes: vec![(Time::ZERO, state_style)] };
-    let unit_lane =
-        |(index, unit): (u32, &Unit)| lane(&unit.worker.name, if index < redundancy.needed { SERVING } else { idle });
+    let lane = |name: &str, state_style| Lane {
+        name: name.to_owned(),
+        changes: vec![(Time::ZERO, state_style)],
+    };
+    let unit_lane = |(index, unit): (u32, &Unit)| {
+        lane(&unit.worker.name, if index < redundancy.needed { SERVING } else { idle })
+    };
     let mut lanes: Vec<_> = [lane(canvas.translate(Text::DetectorService), UP)]
         .into_iter()
         .chain((0..12).zip(&units).map(unit_lane))
@@ -184,8 +243,12 @@ pub fn history(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let trace = frame.trace();
     for event in recent_events::events_since(frame, &trace, Time::ZERO) {
         let (index, state_style) = match event.kind {
-            EventKind::NodeCrashed { node, .. } | EventKind::NodePaused { node } => (node.index() + 1, DOWN),
-            EventKind::NodeRestarted { node } | EventKind::NodeResumed { node } => (node.index() + 1, idle),
+            EventKind::NodeCrashed { node, .. } | EventKind::NodePaused { node } => {
+                (node.index() + 1, DOWN)
+            }
+            EventKind::NodeRestarted { node } | EventKind::NodeResumed { node } => {
+                (node.index() + 1, idle)
+            }
             EventKind::Resilience(ref incident) => match **incident {
                 Incident::TookOver { node, .. } => (node.index() + 1, SERVING),
                 Incident::OutageBegan { .. } => (0, OUTAGE),
@@ -194,21 +257,36 @@ pub fn history(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
             },
             _ => continue,
         };
-        lanes.get_mut(index).into_iter().for_each(|lane| lane.changes.push((event.at, state_style)));
+        lanes
+            .get_mut(index)
+            .into_iter()
+            .for_each(|lane| lane.changes.push((event.at, state_style)));
     }
-    let length = redundancy.mttf.0.saturating_mul((area.width / 130.0) as u64 + 1).min(frame.view.until.0);
-    let from = Time(frame.view.now.0.saturating_sub(length)).max(recent_events::window_start(frame, &trace));
+    let length =
+        redundancy.mttf.0.saturating_mul((area.width / 130.0) as u64 + 1).min(frame.view.until.0);
+    let from = Time(frame.view.now.0.saturating_sub(length))
+        .max(recent_events::window_start(frame, &trace));
     let span = (from, if from == Time::ZERO { Time(length) } else { frame.view.now });
-    let body =
-        lanes::draw_legend(svg, canvas, canvas.translate(Text::DetectorHistory), &[SERVING, SPARE, DOWN, OUTAGE], area);
+    let body = lanes::draw_legend(
+        svg,
+        canvas,
+        canvas.translate(Text::DetectorHistory),
+        &[SERVING, SPARE, DOWN, OUTAGE],
+        area,
+    );
     let scale = lanes::draw(svg, canvas, ("history", &lanes), span, body);
-    if span.1.since(span.0).0 < 3 * DAY { scale.draw_round_axis(svg) } else { day_axis(svg, canvas, scale) }
+    if span.1.since(span.0).0 < 3 * DAY {
+        scale.draw_round_axis(svg)
+    } else {
+        day_axis(svg, canvas, scale)
+    }
 }
 
 fn day_axis(svg: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
     let area = scale.area;
     let (from, to) = scale.span;
-    let step = crate::ticks::axis_max((to.since(from).0 / DAY) as f64 * 90.0 / area.width).max(1.0) as u64;
+    let step =
+        crate::ticks::axis_max((to.since(from).0 / DAY) as f64 * 90.0 / area.width).max(1.0) as u64;
     for day in (from.0.div_ceil(step * DAY)..=to.0 / (step * DAY)).map(|count| count * step) {
         let x = scale.x(Time(day * DAY));
         let text = canvas.fill(Text::DetectorDay, &[&day.to_string()]);
@@ -220,7 +298,12 @@ fn day_axis(svg: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
 }
 
 /// Draws a bar of the availability, in nines, for each number of spares. The current number's bar is solid.
-pub fn draw_spare_options(svg: &mut SvgBuilder, canvas: &Canvas, metrics: &AvailabilityFigures, area: Area) {
+pub fn draw_spare_options(
+    svg: &mut SvgBuilder,
+    canvas: &Canvas,
+    metrics: &AvailabilityFigures,
+    area: Area,
+) {
     let body = draw_title(svg, area, canvas.translate(Text::DetectorOptions));
     let max_nines = metrics.options.iter().map(|option| option.nines).fold(1.0, f64::max);
     let needed = canvas.frame.session().scenario().redundancy.map_or(0, |it| it.needed);
@@ -229,13 +312,25 @@ pub fn draw_spare_options(svg: &mut SvgBuilder, canvas: &Canvas, metrics: &Avail
         let row = body.cell(index, [1, metrics.options.len()], 0.0);
         let is_current = option.spares as usize == current_spares;
         let y = row.middle().1 + 4.0;
-        let text_style = if is_current { TextStyle::new(12.0, Colour::Text).bold() } else { small_style() };
-        let spares = canvas.lang.count(option.spares.into(), Text::DetectorOneSpare, Text::DetectorManySpares);
+        let text_style =
+            if is_current { TextStyle::new(12.0, Colour::Text).bold() } else { small_style() };
+        let spares = canvas.lang.count(
+            option.spares.into(),
+            Text::DetectorOneSpare,
+            Text::DetectorManySpares,
+        );
         label(svg, (row.x, y), text_style, 70.0, &spares);
-        let bar = Area::new(row.x + 74.0, y - 14.0, (row.width - 304.0) * option.nines / max_nines, 20.0);
-        svg.rect(bar, 3.0, Style::fill(Colour::Accent).fill_opacity(if is_current { 1.0 } else { 0.25 }));
-        let values =
-            [format_trimmed(option.nines, 1), format_trimmed(option.downtime, u32::from(option.downtime < 100.0))];
+        let bar =
+            Area::new(row.x + 74.0, y - 14.0, (row.width - 304.0) * option.nines / max_nines, 20.0);
+        svg.rect(
+            bar,
+            3.0,
+            Style::fill(Colour::Accent).fill_opacity(if is_current { 1.0 } else { 0.25 }),
+        );
+        let values = [
+            format_trimmed(option.nines, 1),
+            format_trimmed(option.downtime, u32::from(option.downtime < 100.0)),
+        ];
         let text = canvas.fill(Text::DetectorOption, &[&values[0], &values[1]]);
         label(svg, (bar.right() + 8.0, y), text_style, row.right() - bar.right() - 8.0, &text);
     }

@@ -31,22 +31,33 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
     let area = draw_title(svg, area, &title, (lang.translate(Text::JobBagLegend), Colour::Soft));
     let bags: Vec<_> = columns.chunk_by(|a, b| a.arrival == b.arrival).collect();
     let gap = if bags.len() <= 8 { 0.02 * area.width } else { 0.0 };
-    let pitch = ((area.width - gap * (bags.len() as f64 - 1.0)) / columns.len().max(1) as f64).max(0.0);
+    let pitch =
+        ((area.width - gap * (bags.len() as f64 - 1.0)) / columns.len().max(1) as f64).max(0.0);
     let longest = columns.iter().map(|column| column.work.0).max().unwrap_or(1).max(1) as f64;
     let baseline = area.bottom() - 16.0;
     let mut x = area.x;
     for bag in bags {
         let arrival = duration_label(bag[0].arrival.since(Time::ZERO));
         let below = Area::new(x, baseline + 2.0, pitch * bag.len() as f64, 14.0);
-        centred_label(svg, below, small_style(), &[&lang.fill(Text::JobArrivalAt, &[&arrival]), &arrival]);
+        centred_label(
+            svg,
+            below,
+            small_style(),
+            &[&lang.fill(Text::JobArrivalAt, &[&arrival]), &arrival],
+        );
         for column in bag {
             let height = ((baseline - area.y) * column.work.0 as f64 / longest).max(4.0);
-            let column_area = Area::new(x, baseline - height, pitch, height).inset((0.1 * pitch).max(0.5), 0.0);
+            let column_area =
+                Area::new(x, baseline - height, pitch, height).inset((0.1 * pitch).max(0.5), 0.0);
             let draw = |svg: &mut SvgBuilder| {
                 let colour = column.state.draw(
                     svg,
                     column_area,
-                    if column.work >= model.long_threshold { Colour::Class1 } else { Colour::Accent },
+                    if column.work >= model.long_threshold {
+                        Colour::Class1
+                    } else {
+                        Colour::Accent
+                    },
                 );
                 let work = duration_label(column.work);
                 centred_label(
@@ -57,13 +68,18 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
                 );
             };
             match column.task {
-                Some(task) => keyed_group(svg, &format!("tile-{:?}-{}", column.state, task.0), (0.0, 0.0), |svg| {
-                    if columns.len() <= CLICKABLE_MAX {
-                        button(svg, ClickAction::Task(task), &column.name, draw)
-                    } else {
-                        draw(svg)
-                    }
-                }),
+                Some(task) => keyed_group(
+                    svg,
+                    &format!("tile-{:?}-{}", column.state, task.0),
+                    (0.0, 0.0),
+                    |svg| {
+                        if columns.len() <= CLICKABLE_MAX {
+                            button(svg, ClickAction::Task(task), &column.name, draw)
+                        } else {
+                            draw(svg)
+                        }
+                    },
+                ),
                 None => draw(svg),
             }
             x += pitch;
@@ -78,15 +94,24 @@ fn columns(model: &Model) -> Vec<Column> {
     let view = &model.frame.view;
     let arrived = view.tally.arrived as u32;
     // If many tasks are waiting, show the front of the queue rather than its end.
-    let first = (view.tally.completed as u32).saturating_sub(16).min(arrived.saturating_sub(COLUMNS_MAX as u32));
+    let first = (view.tally.completed as u32)
+        .saturating_sub(16)
+        .min(arrived.saturating_sub(COLUMNS_MAX as u32));
     let column = |id: TaskId| {
         let detail = session.task(id)?;
         let is_running = detail.node.and_then(|node| session.world().done(node, id)).is_some();
         let task = detail.task;
         let state = State::from_status(Some(detail.status), is_running, true);
-        Some(Column { task: Some(id), name: task.name, arrival: task.arrival, work: task.work, state })
+        Some(Column {
+            task: Some(id),
+            name: task.name,
+            arrival: task.arrival,
+            work: task.work,
+            state,
+        })
     };
-    let mut columns: Vec<_> = (first..arrived).take(COLUMNS_MAX).map(TaskId).filter_map(column).collect();
+    let mut columns: Vec<_> =
+        (first..arrived).take(COLUMNS_MAX).map(TaskId).filter_map(column).collect();
     let mut listed = listed_tasks(session.scenario(), COLUMNS_MAX).unwrap_or_default();
     sort_by_key(&mut listed, |task| (task.arrival.0, 0));
     columns.extend(listed.iter().skip(arrived as usize).map(|task| {

@@ -34,7 +34,10 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
         (None, Some(event)) => describe_event(&model, &event),
         (None, None) => lang.translate(Text::JobNotYet).to_owned(),
     };
-    StageCaption { text: summary, detail: lang.fill(Text::JobCounts, &[&done, &total, &idle, &processors]) }
+    StageCaption {
+        text: summary,
+        detail: lang.fill(Text::JobCounts, &[&done, &total, &idle, &processors]),
+    }
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
@@ -47,26 +50,35 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     match &model.shape {
         Shape::Graph(vertices) => {
             let path = vertices.iter().filter(|(vertex, _)| vertex.critical).take(SENTENCES_MAX);
-            sentences.push(lang.fill(Text::JobPathIs, &[&duration_label(Model::critical_work(vertices))]));
+            sentences.push(
+                lang.fill(Text::JobPathIs, &[&duration_label(Model::critical_work(vertices))]),
+            );
             sentences.extend(path.map(|(vertex, progress)| {
                 line(
                     &vertex.name,
-                    lang.translate(State::from_status(progress.status, progress.running, progress.free).text()),
+                    lang.translate(
+                        State::from_status(progress.status, progress.running, progress.free).text(),
+                    ),
                 )
             }));
         }
-        Shape::Stages(batch) => {
-            sentences.extend(batch.jobs.iter().flat_map(|job| &job.stages).take(SENTENCES_MAX).map(|stage| {
-                let done = lang.fill(Text::StageDone, &[&stage.done.to_string(), &stage.tasks.to_string()]);
+        Shape::Stages(batch) => sentences.extend(
+            batch.jobs.iter().flat_map(|job| &job.stages).take(SENTENCES_MAX).map(|stage| {
+                let done = lang
+                    .fill(Text::StageDone, &[&stage.done.to_string(), &stage.tasks.to_string()]);
                 line(&frame.class_name(lang, stage.class), &done)
+            }),
+        ),
+        Shape::Bag => {
+            sentences.extend(frame.view.workers.iter().take(SENTENCES_MAX).map(|worker| {
+                line(
+                    &worker.name,
+                    &worker.running.first().map_or(lang.translate(Text::Idle).to_owned(), |task| {
+                        truncate_name(&task.name)
+                    }),
+                )
             }))
         }
-        Shape::Bag => sentences.extend(frame.view.workers.iter().take(SENTENCES_MAX).map(|worker| {
-            line(
-                &worker.name,
-                &worker.running.first().map_or(lang.translate(Text::Idle).to_owned(), |task| truncate_name(&task.name)),
-            )
-        })),
     }
     sentences.retain(|sentence| !sentence.is_empty());
     sentences
@@ -99,7 +111,10 @@ fn describe_event(model: &Model, event: &Event) -> String {
             } else {
                 Text::JobStarts
             };
-            lang.fill(text, &[&name(task), &truncate_name(&frame.node_name(node)), &duration_label(remaining)])
+            lang.fill(
+                text,
+                &[&name(task), &truncate_name(&frame.node_name(node)), &duration_label(remaining)],
+            )
         }
         EventKind::TaskCompleted { task, node, .. } => {
             lang.fill(Text::JobEnds, &[&name(task), &truncate_name(&frame.node_name(node))])
@@ -115,11 +130,16 @@ fn describe_race(model: &Model, Straggler { original, copy }: &Straggler) -> Str
     let name = truncate_name(&original.task.name);
     let original_progress = format_percent(original.progress());
     let Some(copy) = copy else {
-        return model
-            .lang
-            .fill(Text::JobStraggles, &[&name, &original_progress, &format_trimmed(original.member.slowdown(), 1)]);
+        return model.lang.fill(
+            Text::JobStraggles,
+            &[&name, &original_progress, &format_trimmed(original.member.slowdown(), 1)],
+        );
     };
-    let text = if copy.progress() > original.progress() { Text::JobCopyAhead } else { Text::JobCopyBehind };
+    let text = if copy.progress() > original.progress() {
+        Text::JobCopyAhead
+    } else {
+        Text::JobCopyBehind
+    };
     model.lang.fill(text, &[&name, &format_percent(copy.progress()), &original_progress])
 }
 
@@ -129,15 +149,22 @@ fn verdict(model: &Model) -> String {
     let lang = model.lang;
     if let Shape::Stages(batch) = model.shape {
         let counts = [batch.copies_won, batch.copies].map(|count| count.to_string());
-        return lang.fill(Text::JobCopiesCost, &[&counts[0], &counts[1], &seconds_label(batch.wasted)]);
+        return lang
+            .fill(Text::JobCopiesCost, &[&counts[0], &counts[1], &seconds_label(batch.wasted)]);
     }
     let recent = RecentBars::collect(frame, usize::MAX, 1_000);
-    let Some(last) = recent.bars.iter().max_by_key(|bar| bar.end).filter(|_| model.done == model.total) else {
+    let Some(last) =
+        recent.bars.iter().max_by_key(|bar| bar.end).filter(|_| model.done == model.total)
+    else {
         return String::new();
     };
     let duration = duration_label(last.end.unwrap_or(Time::ZERO).since(last.start));
     lang.fill(
         Text::JobLast,
-        &[&truncate_name(&frame.task_name(last.task)), &truncate_name(&frame.node_name(last.node)), &duration],
+        &[
+            &truncate_name(&frame.task_name(last.task)),
+            &truncate_name(&frame.node_name(last.node)),
+            &duration,
+        ],
     )
 }

@@ -6,9 +6,13 @@ use super::tile::stage_colour;
 use crate::chart::Scale;
 use crate::chart::bars::{Bars, caption_bar};
 use crate::numbers::format_trimmed;
-use crate::parts::{card, centred_label, heading_style, headline_metric, label, small_style, text_width};
+use crate::parts::{
+    card, centred_label, heading_style, headline_metric, label, small_style, text_width,
+};
 use crate::subject::canvas::{Canvas, keyed_group};
-use crate::subject::lanes::{RecentBars, duration_label, metric_line, round_times, seconds_label, time_labels};
+use crate::subject::lanes::{
+    RecentBars, duration_label, metric_line, round_times, seconds_label, time_labels,
+};
 use crate::text::Text;
 use switchyard::clock::{Duration, Time};
 use switchyard::view::{Health, Outcome, Span, TaskPhase, WorkerView};
@@ -26,15 +30,20 @@ const STRAGGLER_HEIGHT: f64 = 68.0;
 
 pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let inner = card(svg, area);
-    let inner = draw_metrics(svg, model, if area.height < 260.0 { area.inset(10.0, 7.0) } else { inner });
+    let inner =
+        draw_metrics(svg, model, if area.height < 260.0 { area.inset(10.0, 7.0) } else { inner });
     let workers = &canvas.frame.view.workers;
     let body = inner.split_top(inner.height - 18.0, 0.0).0;
-    let offsets = lane_offsets(workers, ((body.height / LANE_HEIGHT_MIN) as usize).clamp(NODE_LANES_MAX, LANES_MAX));
+    let offsets = lane_offsets(
+        workers,
+        ((body.height / LANE_HEIGHT_MIN) as usize).clamp(NODE_LANES_MAX, LANES_MAX),
+    );
     let shown = &workers[..offsets.len() - 1];
     let pitch = body.height / offsets[offsets.len() - 1].max(1) as f64;
     let names: Vec<_> = shown.iter().map(node_label).collect();
-    let omitted_label =
-        Some(workers.len() - shown.len()).filter(|count| *count > 0).map_or(String::new(), |count| format!("+{count}"));
+    let omitted_label = Some(workers.len() - shown.len())
+        .filter(|count| *count > 0)
+        .map_or(String::new(), |count| format!("+{count}"));
     let min_label_width = text_width(small_style(), &omitted_label) + 12.0;
     let left = names
         .iter()
@@ -43,13 +52,15 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
         .min(0.32 * body.width);
     label(svg, (body.x, body.bottom() + 16.0), small_style(), left - 10.0, &omitted_label);
     let recent = RecentBars::collect(canvas.frame, shown.len(), BARS_MAX);
-    let scale = Scale::new(body.split_left(left, 0.0).1, recent.window(canvas.frame, horizon(model)));
+    let scale =
+        Scale::new(body.split_left(left, 0.0).1, recent.window(canvas.frame, horizon(model)));
     let lane = |node: usize, lane: usize| {
         let y = body.y + pitch * (offsets[node] + lane).min(offsets[node + 1] - 1) as f64;
         Area { y, height: pitch, ..scale.area }.inset(0.0, (0.07 * pitch).max((pitch - 44.0) / 2.0))
     };
     for (node, (worker, name)) in shown.iter().zip(&names).enumerate() {
-        let [top, bottom] = [offsets[node], offsets[node + 1]].map(|lane| body.y + pitch * lane as f64);
+        let [top, bottom] =
+            [offsets[node], offsets[node + 1]].map(|lane| body.y + pitch * lane as f64);
         svg.line([body.x, bottom, body.right(), bottom], Style::line(Colour::Line, 1.0));
         let colour = if matches!(worker.health, Health::Up) { Colour::Soft } else { Colour::Bad };
         let text_style = TextStyle::new((bottom - top).clamp(11.0, 13.0), colour).bold();
@@ -62,7 +73,10 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
         );
     }
     bars(svg, model, &recent, scale, lane);
-    svg.line([scale.x(recent.now), body.y - 3.0, scale.x(recent.now), body.bottom()], Style::line(Colour::Accent, 1.5));
+    svg.line(
+        [scale.x(recent.now), body.y - 3.0, scale.x(recent.now), body.bottom()],
+        Style::line(Colour::Accent, 1.5),
+    );
     time_labels(svg, scale, body.bottom(), recent.now, &round_times(scale));
 }
 
@@ -88,7 +102,11 @@ fn node_label(worker: &WorkerView) -> String {
 fn horizon(model: &Model) -> Time {
     let session = model.frame.session();
     let view = &model.frame.view;
-    let running = view.workers.iter().take(LANES_MAX).flat_map(|it| it.running.iter().map(|task| (it.id, task.id)));
+    let running = view
+        .workers
+        .iter()
+        .take(LANES_MAX)
+        .flat_map(|it| it.running.iter().map(|task| (it.id, task.id)));
     let ends = running.filter_map(|(node, task)| session.world().projected_end(node, task));
     let min_end = match model.shape {
         Shape::Stages(_) if view.until != Time::NEVER => Time(view.until.0 / 2),
@@ -122,21 +140,32 @@ fn draw_metrics(svg: &mut SvgBuilder, model: &Model, area: Area) -> Area {
         match model.stragglers.first() {
             Some(first) => straggler::draw(svg, model, first, below),
             None => {
-                keyed_group(svg, "figure", (0.0, 0.0), |svg| metric_line(svg, below, Colour::Text, [name, &value]));
+                keyed_group(svg, "figure", (0.0, 0.0), |svg| {
+                    metric_line(svg, below, Colour::Text, [name, &value])
+                });
                 notes(svg, model, below.split_top(18.0, 0.0).1);
             }
         }
         return rest;
     }
-    let (rest, side) = area.split_left(area.width - 24.0 - if is_batch { SIDEBAR_WIDTH } else { 190.0 }, 24.0);
+    let (rest, side) =
+        area.split_left(area.width - 24.0 - if is_batch { SIDEBAR_WIDTH } else { 190.0 }, 24.0);
     svg.line([side.x - 12.0, side.y, side.x - 12.0, side.bottom()], Style::line(Colour::Line, 1.0));
-    keyed_group(svg, "figure", (0.0, 0.0), |svg| headline_metric(svg, side, Colour::Text, [name, &value, ""]));
+    keyed_group(svg, "figure", (0.0, 0.0), |svg| {
+        headline_metric(svg, side, Colour::Text, [name, &value, ""])
+    });
     let mut below = side.split_top(62.0, 0.0).1;
     below = below.split_top(notes(svg, model, below), 12.0).1;
-    let count = model.stragglers.len().min(((below.height + 12.0) / (STRAGGLER_HEIGHT + 12.0)) as usize);
+    let count =
+        model.stragglers.len().min(((below.height + 12.0) / (STRAGGLER_HEIGHT + 12.0)) as usize);
     for (index, straggler) in model.stragglers.iter().enumerate().take(count) {
         let cell = below.cell(index, [1, count], 12.0);
-        straggler::draw(svg, model, straggler, Area { height: cell.height.min(1.5 * STRAGGLER_HEIGHT), ..cell });
+        straggler::draw(
+            svg,
+            model,
+            straggler,
+            Area { height: cell.height.min(1.5 * STRAGGLER_HEIGHT), ..cell },
+        );
     }
     rest
 }
@@ -147,10 +176,14 @@ fn notes(svg: &mut SvgBuilder, model: &Model, area: Area) -> f64 {
     let metrics = &model.frame.view.metrics;
     let lines = match model.shape {
         Shape::Stages(batch) => [
-            lang.fill(Text::JobCopiesWon, &[&batch.copies_won.to_string(), &batch.copies.to_string()]),
+            lang.fill(
+                Text::JobCopiesWon,
+                &[&batch.copies_won.to_string(), &batch.copies.to_string()],
+            ),
             lang.fill(Text::JobWasted, &[&seconds_label(batch.wasted)]),
         ],
-        Shape::Graph(_) => [Text::JobLegendCritical, Text::JobLegendFetch].map(|text| lang.translate(text).to_owned()),
+        Shape::Graph(_) => [Text::JobLegendCritical, Text::JobLegendFetch]
+            .map(|text| lang.translate(text).to_owned()),
         Shape::Bag => [
             lang.fill(Text::JobMeanTurnaround, &[&seconds_label(metrics.all.turnaround.mean)]),
             lang.fill(Text::JobLongestTurnaround, &[&seconds_label(metrics.all.turnaround.max)]),
@@ -163,14 +196,21 @@ fn notes(svg: &mut SvgBuilder, model: &Model, area: Area) -> f64 {
     17.0 * count as f64
 }
 
-fn bars(svg: &mut SvgBuilder, model: &Model, recent: &RecentBars, scale: Scale, lane: impl Fn(usize, usize) -> Area) {
+fn bars(
+    svg: &mut SvgBuilder,
+    model: &Model,
+    recent: &RecentBars,
+    scale: Scale,
+    lane: impl Fn(usize, usize) -> Area,
+) {
     let session = model.frame.session();
     let mut bars = Bars::default();
     let mut labelled = Vec::<Area>::new();
     for bar in recent.bars.iter().filter(|bar| bar.stretch == TaskPhase::Run) {
         let lane = lane(bar.node.index(), bar.lane.into());
         let Some(full_bar) = recent.area(scale, bar, lane) else { continue };
-        let fetch = scale.x(bar.start + session.world().fetch_time(bar.node, bar.task)) - full_bar.x;
+        let fetch =
+            scale.x(bar.start + session.world().fetch_time(bar.node, bar.task)) - full_bar.x;
         let (fetching, area) = full_bar.split_left(fetch.min(full_bar.width), 0.0);
         let (colour, texts) = style(model, bar);
         let is_running = bar.end.is_none();
@@ -194,9 +234,15 @@ fn bars(svg: &mut SvgBuilder, model: &Model, recent: &RecentBars, scale: Scale, 
             if is_running { Colour::OnClass } else { Colour::Text },
             &texts.each_ref().map(String::as_str),
         );
-        if let Some(end) = session.world().projected_end(bar.node, bar.task).filter(|_| is_running) {
-            let ahead = Area { x: full_bar.right(), width: scale.x(end) - full_bar.right(), ..lane };
-            svg.rect(ahead.inset(0.0, 0.5), 2.0, Style::fill(colour).fill_opacity(0.07).edge(colour, 1.0).dash("4 3"));
+        if let Some(end) = session.world().projected_end(bar.node, bar.task).filter(|_| is_running)
+        {
+            let ahead =
+                Area { x: full_bar.right(), width: scale.x(end) - full_bar.right(), ..lane };
+            svg.rect(
+                ahead.inset(0.0, 0.5),
+                2.0,
+                Style::fill(colour).fill_opacity(0.07).edge(colour, 1.0).dash("4 3"),
+            );
             forecast(svg, model, bar, ahead, colour);
         }
     }
@@ -208,7 +254,8 @@ fn style(model: &Model, bar: &Span) -> (Colour, [String; 2]) {
     let session = model.frame.session();
     let name = session.task_name(bar.task);
     if let Some(member) = session.world().job_task(bar.task) {
-        let is_straggler = model.stragglers.iter().any(|straggler| straggler.original.task.id == bar.task);
+        let is_straggler =
+            model.stragglers.iter().any(|straggler| straggler.original.task.id == bar.task);
         return match member.slowdown() {
             _ if member.is_copy() => (
                 Colour::Good,
@@ -217,9 +264,13 @@ fn style(model: &Model, bar: &Span) -> (Colour, [String; 2]) {
                     model.lang.translate(Text::JobCopy).to_owned(),
                 ],
             ),
-            slowdown if slowdown > 1.0 => {
-                (Colour::Bad, [model.lang.fill(Text::JobTimesSlower, &[&name, &format_trimmed(slowdown, 1)]), name])
-            }
+            slowdown if slowdown > 1.0 => (
+                Colour::Bad,
+                [
+                    model.lang.fill(Text::JobTimesSlower, &[&name, &format_trimmed(slowdown, 1)]),
+                    name,
+                ],
+            ),
             _ if is_straggler => (Colour::Bad, [name, String::new()]),
             _ => (stage_colour(bar.class), Default::default()),
         };
@@ -236,9 +287,14 @@ fn style(model: &Model, bar: &Span) -> (Colour, [String; 2]) {
 
 /// Draws the projected end time of a straggler or its copy on `ahead`, the future part of its bar.
 fn forecast(svg: &mut SvgBuilder, model: &Model, bar: &Span, ahead: Area, colour: Colour) {
-    let mut runners =
-        model.stragglers.iter().flat_map(|straggler| [Some(straggler.original), straggler.copy]).flatten();
-    let Some(RunningTask { end, .. }) = runners.find(|runner| runner.task.id == bar.task) else { return };
+    let mut runners = model
+        .stragglers
+        .iter()
+        .flat_map(|straggler| [Some(straggler.original), straggler.copy])
+        .flatten();
+    let Some(RunningTask { end, .. }) = runners.find(|runner| runner.task.id == bar.task) else {
+        return;
+    };
     let end = duration_label(end.since(Time::ZERO));
     centred_label(
         svg,

@@ -20,10 +20,14 @@ const MARGINS: f64 = 16.0;
 const LANE: u32 = 6;
 
 pub fn draw(svg: &mut SvgBuilder, model: &Model, vertices: &[Vertex], area: Area) {
-    let critical = model.lang.fill(Text::JobCritical, &[&duration_label(Model::critical_work(vertices))]);
-    let done = model.lang.fill(Text::StageDone, &[&model.done.to_string(), &model.total.to_string()]);
+    let critical =
+        model.lang.fill(Text::JobCritical, &[&duration_label(Model::critical_work(vertices))]);
+    let done =
+        model.lang.fill(Text::StageDone, &[&model.done.to_string(), &model.total.to_string()]);
     let area = draw_title(svg, area, &done, (&critical, Colour::Bad));
-    let Some((layers, cell)) = fit_layout(vertices, area) else { return levels(svg, vertices, area) };
+    let Some((layers, cell)) = fit_layout(vertices, area) else {
+        return levels(svg, vertices, area);
+    };
     let x = area.middle().0 - f64::from(layers.width) / 2.0;
     let y = area.middle().1 - f64::from(layers.height) / 2.0;
     svg.transformed(x, y, 1.0, |svg| {
@@ -35,22 +39,37 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, vertices: &[Vertex], area: Area
                 .map(|dependency| *dependency as usize)
                 .filter(|dependency| vertices[*dependency].0.critical);
             let is_critical = vertices[line.to].0.critical
-                && on_path.max_by_key(|dependency| vertices[*dependency].0.level) == Some(line.from);
-            let style = if is_critical { Style::line(Colour::Bad, 2.5) } else { Style::line(Colour::Link, 1.0) };
-            svg.path(&line.path, if state(&vertices[line.from]) == State::Done { style } else { style.dash("5 3") });
+                && on_path.max_by_key(|dependency| vertices[*dependency].0.level)
+                    == Some(line.from);
+            let style = if is_critical {
+                Style::line(Colour::Bad, 2.5)
+            } else {
+                Style::line(Colour::Link, 1.0)
+            };
+            svg.path(
+                &line.path,
+                if state(&vertices[line.from]) == State::Done { style } else { style.dash("5 3") },
+            );
         }
         for (index, vertex) in vertices.iter().enumerate() {
             let corner = layers.position(index).unwrap_or_default();
-            keyed_group(svg, &format!("vertex-{index}"), (corner.x.into(), corner.y.into()), |svg| {
-                let label =
-                    model.lang.fill(Text::GraphLabel, &[&vertex.0.name, model.lang.translate(state(vertex).text())]);
-                match vertex.1.task.filter(|_| vertices.len() <= CLICKABLE_MAX) {
-                    Some(task) => {
-                        button(svg, ClickAction::Task(task), &label, |svg| task_box(svg, model, vertex, cell))
+            keyed_group(
+                svg,
+                &format!("vertex-{index}"),
+                (corner.x.into(), corner.y.into()),
+                |svg| {
+                    let label = model.lang.fill(
+                        Text::GraphLabel,
+                        &[&vertex.0.name, model.lang.translate(state(vertex).text())],
+                    );
+                    match vertex.1.task.filter(|_| vertices.len() <= CLICKABLE_MAX) {
+                        Some(task) => button(svg, ClickAction::Task(task), &label, |svg| {
+                            task_box(svg, model, vertex, cell)
+                        }),
+                        None => task_box(svg, model, vertex, cell),
                     }
-                    None => task_box(svg, model, vertex, cell),
-                }
-            });
+                },
+            );
         }
     });
 }
@@ -61,12 +80,15 @@ fn state((_, progress): &Vertex) -> State {
 
 /// Returns a layout that fills `area` and the size of one box, or `None` if the graph is too large or its boxes would be too small.
 fn fit_layout(vertices: &[Vertex], area: Area) -> Option<(Layers, Area)> {
-    let dependencies = |(vertex, _): &Vertex| vertex.after.iter().map(|index| *index as usize).collect();
+    let dependencies =
+        |(vertex, _): &Vertex| vertex.after.iter().map(|index| *index as usize).collect();
     let items: Vec<_> = vertices
         .iter()
         .map(|vertex| Item { layer: vertex.0.level as usize, dependencies: dependencies(vertex) })
         .collect();
-    if Layers::slot_count(&items) + items.iter().map(|item| item.dependencies.len()).sum::<usize>() > PARTS_MAX {
+    if Layers::slot_count(&items) + items.iter().map(|item| item.dependencies.len()).sum::<usize>()
+        > PARTS_MAX
+    {
         return None;
     }
     let count = items.iter().map(|item| item.layer + 1).max()?;
@@ -78,11 +100,14 @@ fn fit_layout(vertices: &[Vertex], area: Area) -> Option<(Layers, Area)> {
                 .count()
         };
         let lanes = f64::from(LANE) * items.iter().map(crossing_edges).sum::<usize>() as f64;
-        (area.height - lanes) / items.iter().filter(|item| item.layer == layer).count().max(1) as f64
+        (area.height - lanes)
+            / items.iter().filter(|item| item.layer == layer).count().max(1) as f64
     };
     let pitch = (0..count).map(row_height).fold(64.0, f64::min);
-    let box_width = ((area.width + MARGINS) / (count as f64 * 1.25 - 0.25) - 4.0).min(170.0).floor();
-    let layer_gap = ((area.width - box_width * count as f64) / (count - 1).max(1) as f64).min(260.0);
+    let box_width =
+        ((area.width + MARGINS) / (count as f64 * 1.25 - 0.25) - 4.0).min(170.0).floor();
+    let layer_gap =
+        ((area.width - box_width * count as f64) / (count - 1).max(1) as f64).min(260.0);
     let gap = (0.14 * pitch) as u32;
     let cell = Area::new(0.0, 0.0, box_width, (0.86 * pitch).floor());
     let sizes = Sizes {
@@ -126,18 +151,27 @@ fn levels(svg: &mut SvgBuilder, vertices: &[Vertex], area: Area) {
     let columns = count.min((area.width / 12.0) as usize).max(1);
     let mut counts = vec![[0_usize; 3]; columns];
     for vertex in vertices {
-        let part = [State::Done, State::Running].iter().position(|it| *it == state(vertex)).unwrap_or(2);
+        let part =
+            [State::Done, State::Running].iter().position(|it| *it == state(vertex)).unwrap_or(2);
         counts[vertex.0.level as usize * columns / count][part] += 1;
     }
-    let max_tasks = counts.iter().map(|parts| parts.iter().sum::<usize>()).max().unwrap_or(1).max(1);
+    let max_tasks =
+        counts.iter().map(|parts| parts.iter().sum::<usize>()).max().unwrap_or(1).max(1);
     for (column, parts) in counts.iter().enumerate() {
         let cell = area.cell(column, [columns, 1], 3.0);
         let mut y = area.bottom();
-        for (tasks, state) in parts.iter().zip([State::Done, State::Running, State::Held]).filter(|it| *it.0 > 0) {
+        for (tasks, state) in
+            parts.iter().zip([State::Done, State::Running, State::Held]).filter(|it| *it.0 > 0)
+        {
             let height = area.height * *tasks as f64 / max_tasks as f64;
             y -= height;
             let colour = state.draw(svg, Area { y, height, ..cell }, Colour::Accent);
-            centred_label(svg, Area { y, height, ..cell }, TextStyle::new(12.0, colour), &[&tasks.to_string()]);
+            centred_label(
+                svg,
+                Area { y, height, ..cell },
+                TextStyle::new(12.0, colour),
+                &[&tasks.to_string()],
+            );
         }
     }
 }

@@ -65,20 +65,27 @@ impl<'a> Model<'a> {
             }
             None => Shape::Bag,
         };
-        let speeds = || view.workers.iter().map(|worker| (worker.nominal_speed, worker.capacity[0]));
+        let speeds =
+            || view.workers.iter().map(|worker| (worker.nominal_speed, worker.capacity[0]));
         let fastest = speeds().map(|(speed, _)| speed).fold(1e-3, f64::max);
         let work: f64 = tasks.iter().map(|task| task.work.0 as f64).sum();
-        let earliest_task_ends = tasks.iter().map(|task| task.arrival.0 as f64 + task.work.0 as f64 / fastest);
-        let lower_bound =
-            earliest_task_ends.fold(work / speeds().map(|(speed, cpu)| speed * cpu).sum::<f64>().max(1e-3), f64::max);
-        let long_threshold =
-            Duration(if tasks.is_empty() { u64::MAX } else { (2.0 * work / tasks.len() as f64) as u64 });
-        let listed: usize = session.scenario().workload.iter().map(|source| source.tasks.len()).sum();
+        let earliest_task_ends =
+            tasks.iter().map(|task| task.arrival.0 as f64 + task.work.0 as f64 / fastest);
+        let lower_bound = earliest_task_ends
+            .fold(work / speeds().map(|(speed, cpu)| speed * cpu).sum::<f64>().max(1e-3), f64::max);
+        let long_threshold = Duration(if tasks.is_empty() {
+            u64::MAX
+        } else {
+            (2.0 * work / tasks.len() as f64) as u64
+        });
+        let listed: usize =
+            session.scenario().workload.iter().map(|source| source.tasks.len()).sum();
         let mut total = view.tally.arrived.max(listed as u64);
         let mut done = view.tally.completed;
         if let Shape::Stages(batch) = shape {
             let stages = batch.jobs.iter().flat_map(|job| &job.stages);
-            (total, done) = stages.fold((0, 0), |sum, it| (sum.0 + u64::from(it.tasks), sum.1 + u64::from(it.done)));
+            (total, done) = stages
+                .fold((0, 0), |sum, it| (sum.0 + u64::from(it.tasks), sum.1 + u64::from(it.done)));
         }
         Self {
             frame,
@@ -104,8 +111,14 @@ impl<'a> Model<'a> {
 
     /// Returns the numbers of idle processors and of processors that are up, as strings.
     pub fn idle_counts(&self) -> [String; 2] {
-        let up = self.frame.view.workers.iter().filter(|it| !matches!(it.health, Health::Crashed | Health::Removed));
-        let (used, capacity) = up.fold((0.0, 0.0), |sum, worker| (sum.0 + worker.used[0], sum.1 + worker.capacity[0]));
+        let up = self
+            .frame
+            .view
+            .workers
+            .iter()
+            .filter(|it| !matches!(it.health, Health::Crashed | Health::Removed));
+        let (used, capacity) =
+            up.fold((0.0, 0.0), |sum, worker| (sum.0 + worker.used[0], sum.1 + worker.capacity[0]));
         [capacity - used, capacity].map(|count| crate::numbers::format_trimmed(count, 1))
     }
 }
@@ -127,16 +140,24 @@ fn stragglers(frame: &Frame) -> Vec<Straggler<'_>> {
             Some(RunningTask { task, member, node: worker.id, end })
         }));
     }
-    let copies: Vec<_> = running.iter().filter(|it| it.member.is_copy()).take(STRAGGLERS_MAX).copied().collect();
-    let copy_index =
-        |original: &RunningTask<'_>| copies.iter().position(|copy| copy.member.indices() == original.member.indices());
+    let copies: Vec<_> =
+        running.iter().filter(|it| it.member.is_copy()).take(STRAGGLERS_MAX).copied().collect();
+    let copy_index = |original: &RunningTask<'_>| {
+        copies.iter().position(|copy| copy.member.indices() == original.member.indices())
+    };
     let originals = running.iter().filter(|it| !it.member.is_copy());
-    let candidates = originals.map(|it| Straggler { original: *it, copy: copy_index(it).map(|index| copies[index]) });
-    let mut stragglers: Vec<_> =
-        candidates.filter(|straggler| straggler.copy.is_some() || straggler.original.member.slowdown() > 1.0).collect();
+    let candidates = originals
+        .map(|it| Straggler { original: *it, copy: copy_index(it).map(|index| copies[index]) });
+    let mut stragglers: Vec<_> = candidates
+        .filter(|straggler| straggler.copy.is_some() || straggler.original.member.slowdown() > 1.0)
+        .collect();
     // The top bit puts tasks with a copy first; the other bits sort by descending end time.
     let order = |straggler: &Straggler| {
-        (u64::from(straggler.copy.is_none()) << 63 | (u64::MAX >> 1).saturating_sub(straggler.original.end.0), 0)
+        (
+            u64::from(straggler.copy.is_none()) << 63
+                | (u64::MAX >> 1).saturating_sub(straggler.original.end.0),
+            0,
+        )
     };
     switchyard::order::sort_by_key(&mut stragglers, order);
     stragglers.truncate(STRAGGLERS_MAX);

@@ -17,7 +17,9 @@ const STAGE_INDEX: usize = 1;
 const TASK_INDEX: usize = 2;
 
 pub fn draw(svg: &mut SvgBuilder, model: &Model, batch: &BatchView, area: Area) {
-    let has_tiles = |job: &BatchJobView| job.stages.len() <= 3 && job.stages.iter().all(|it| it.tasks <= TILES_MAX);
+    let has_tiles = |job: &BatchJobView| {
+        job.stages.len() <= 3 && job.stages.iter().all(|it| it.tasks <= TILES_MAX)
+    };
     match &batch.jobs[..] {
         [job] if has_tiles(job) && area.width >= 600.0 => flow(svg, model, job, area),
         [job] if has_tiles(job) && area.height >= 70.0 * job.stages.len() as f64 => {
@@ -73,8 +75,13 @@ fn flow(svg: &mut SvgBuilder, model: &Model, job: &BatchJobView, area: Area) {
             if is_done { Colour::Good } else { Colour::Text },
         );
         let (above, below) = barrier.inset(0.0, 9.0).split_top(20.0, 0.0);
-        let has_output =
-            model.frame.session().scenario().batch.iter().any(|it| it.jobs[0].stages[stage_index].output > 0.0);
+        let has_output = model
+            .frame
+            .session()
+            .scenario()
+            .batch
+            .iter()
+            .any(|it| it.jobs[0].stages[stage_index].output > 0.0);
         let title = if is_last {
             Text::JobResult
         } else if has_output {
@@ -82,7 +89,12 @@ fn flow(svg: &mut SvgBuilder, model: &Model, job: &BatchJobView, area: Area) {
         } else {
             Text::JobBarrier
         };
-        centred_label(svg, above, TextStyle { colour, ..name_style() }, &[model.lang.translate(title)]);
+        centred_label(
+            svg,
+            above,
+            TextStyle { colour, ..name_style() },
+            &[model.lang.translate(title)],
+        );
         let barrier_note = model.lang.fill(Text::JobNeedsAll, &[&stage.tasks.to_string()]);
         centred_label(svg, below, small_style(), &[if is_done { "✓" } else { &barrier_note }]);
         rest = after.split_left(barrier_width, link_width).1;
@@ -90,15 +102,29 @@ fn flow(svg: &mut SvgBuilder, model: &Model, job: &BatchJobView, area: Area) {
 }
 
 /// Draws the title and task tiles of a stage, in a run with a single job. Returns the area of the tiles.
-fn tiles(svg: &mut SvgBuilder, model: &Model, (stage_index, stage): (usize, &BatchStageView), area: Area) -> Area {
+fn tiles(
+    svg: &mut SvgBuilder,
+    model: &Model,
+    (stage_index, stage): (usize, &BatchStageView),
+    area: Area,
+) -> Area {
     let session = model.frame.session();
     let count = stage.tasks as usize;
-    let stragglers =
-        || model.stragglers.iter().filter(|straggler| straggler.original.member.indices()[STAGE_INDEX] == stage_index);
-    let is_slow =
-        |index: &usize| stragglers().any(|straggler| straggler.original.member.indices()[TASK_INDEX] == *index);
+    let stragglers = || {
+        model
+            .stragglers
+            .iter()
+            .filter(|straggler| straggler.original.member.indices()[STAGE_INDEX] == stage_index)
+    };
+    let is_slow = |index: &usize| {
+        stragglers().any(|straggler| straggler.original.member.indices()[TASK_INDEX] == *index)
+    };
     let slow: Vec<_> = (0..count).filter(is_slow).map(|index| (index + 1).to_string()).collect();
-    let note = if slow.is_empty() { String::new() } else { model.lang.fill(Text::JobSlow, &[&slow.join(", ")]) };
+    let note = if slow.is_empty() {
+        String::new()
+    } else {
+        model.lang.fill(Text::JobSlow, &[&slow.join(", ")])
+    };
     let grid = draw_title(
         svg,
         area,
@@ -106,32 +132,63 @@ fn tiles(svg: &mut SvgBuilder, model: &Model, (stage_index, stage): (usize, &Bat
         (&note, Colour::Bad),
     );
     let mut states = vec![State::Held; count];
-    for member in session.world().job_tasks().filter(|member| member.indices()[STAGE_INDEX] == stage_index) {
-        let is_running = model.frame.view.workers.iter().flat_map(|it| &it.running).any(|task| task.id == member.id());
+    for member in
+        session.world().job_tasks().filter(|member| member.indices()[STAGE_INDEX] == stage_index)
+    {
+        let is_running = model
+            .frame
+            .view
+            .workers
+            .iter()
+            .flat_map(|it| &it.running)
+            .any(|task| task.id == member.id());
         // The simulator discards a task some time after it has ended.
-        let task_state =
-            session.task(member.id()).map_or(State::Done, |it| State::from_status(Some(it.status), is_running, true));
+        let task_state = session
+            .task(member.id())
+            .map_or(State::Done, |it| State::from_status(Some(it.status), is_running, true));
         let state = &mut states[member.indices()[TASK_INDEX]];
         if !member.is_copy() || task_state == State::Done {
             *state = task_state;
         }
     }
-    let rows = ((count as f64 * grid.height / grid.width.max(1.0)).sqrt().round() as usize).clamp(1, count.max(1));
+    let rows = ((count as f64 * grid.height / grid.width.max(1.0)).sqrt().round() as usize)
+        .clamp(1, count.max(1));
     for (index, state) in states.into_iter().enumerate() {
-        let cell = grid.cell(index, [count.div_ceil(rows), rows], if grid.width < 300.0 { 2.0 } else { 4.0 });
-        let straggler = stragglers().find(|straggler| straggler.original.member.indices()[TASK_INDEX] == index);
+        let cell = grid.cell(
+            index,
+            [count.div_ceil(rows), rows],
+            if grid.width < 300.0 { 2.0 } else { 4.0 },
+        );
+        let straggler =
+            stragglers().find(|straggler| straggler.original.member.indices()[TASK_INDEX] == index);
         let draw = |svg: &mut SvgBuilder| {
             let tile_area = Area { x: 0.0, y: 0.0, ..cell };
-            let colour =
-                state.draw(svg, tile_area, if straggler.is_some() { Colour::Bad } else { stage_colour(stage.class) });
-            centred_label(svg, tile_area, TextStyle::new(11.0, colour), &[&(index + 1).to_string()]);
+            let colour = state.draw(
+                svg,
+                tile_area,
+                if straggler.is_some() { Colour::Bad } else { stage_colour(stage.class) },
+            );
+            centred_label(
+                svg,
+                tile_area,
+                TextStyle::new(11.0, colour),
+                &[&(index + 1).to_string()],
+            );
         };
-        keyed_group(svg, &format!("tile-{state:?}-{stage_index}-{index}"), (cell.x, cell.y), |svg| match straggler {
-            Some(straggler) => {
-                button(svg, ClickAction::Task(straggler.original.task.id), &straggler.original.task.name, draw)
-            }
-            None => draw(svg),
-        });
+        keyed_group(
+            svg,
+            &format!("tile-{state:?}-{stage_index}-{index}"),
+            (cell.x, cell.y),
+            |svg| match straggler {
+                Some(straggler) => button(
+                    svg,
+                    ClickAction::Task(straggler.original.task.id),
+                    &straggler.original.task.name,
+                    draw,
+                ),
+                None => draw(svg),
+            },
+        );
     }
     grid
 }
@@ -140,23 +197,35 @@ fn tiles(svg: &mut SvgBuilder, model: &Model, (stage_index, stage): (usize, &Bat
 fn bars(svg: &mut SvgBuilder, model: &Model, batch: &BatchView, area: Area) {
     let session = model.frame.session();
     let max_rows = ((area.height / 20.0) as usize).max(1);
-    let stages = || batch.jobs.iter().flat_map(|job| job.stages.iter().map(move |stage| (job, stage)));
-    let is_over = |job: &BatchJobView| matches!(job.status, BatchStatus::Done | BatchStatus::Failed);
-    let finished_count = stages().take_while(|(job, stage)| is_over(job) || stage.done == stage.tasks).count();
-    let shown: Vec<_> =
-        stages().skip(finished_count.min(stages().count().saturating_sub(max_rows))).take(max_rows).collect();
+    let stages =
+        || batch.jobs.iter().flat_map(|job| job.stages.iter().map(move |stage| (job, stage)));
+    let is_over =
+        |job: &BatchJobView| matches!(job.status, BatchStatus::Done | BatchStatus::Failed);
+    let finished_count =
+        stages().take_while(|(job, stage)| is_over(job) || stage.done == stage.tasks).count();
+    let shown: Vec<_> = stages()
+        .skip(finished_count.min(stages().count().saturating_sub(max_rows)))
+        .take(max_rows)
+        .collect();
     let titles = shown.iter().map(|(job, stage)| {
         let stage_name = model.frame.class_name(model.lang, stage.class);
         let job = class_name(model.lang, &session.scenario().title, &job.name);
         title(
             model,
-            &if batch.jobs.len() > 1 && job != stage_name { format!("{job}/{stage_name}") } else { stage_name },
+            &if batch.jobs.len() > 1 && job != stage_name {
+                format!("{job}/{stage_name}")
+            } else {
+                stage_name
+            },
             stage,
         )
     });
     let titles: Vec<_> = titles.collect();
-    let left =
-        titles.iter().map(|title| text_width(heading_style(), title) + 8.0).fold(0.0, f64::max).min(0.62 * area.width);
+    let left = titles
+        .iter()
+        .map(|title| text_width(heading_style(), title) + 8.0)
+        .fold(0.0, f64::max)
+        .min(0.62 * area.width);
     for (stage_index, ((_, stage), title)) in shown.iter().zip(&titles).enumerate() {
         let row = area.cell(stage_index, [1, shown.len()], 0.0);
         label(svg, (row.x, row.middle().1 + 4.0), heading_style(), left - 6.0, title);
@@ -164,8 +233,16 @@ fn bars(svg: &mut SvgBuilder, model: &Model, batch: &BatchView, area: Area) {
         let colour = stage_colour(stage.class);
         let share = |tasks: u32| f64::from(tasks) / f64::from(stage.tasks.max(1));
         let done = meter(svg, bar, colour, share(stage.done));
-        let running = Area { x: done.right(), width: bar.width * share(stage.running + stage.fetching), ..bar };
-        let slow = model.stragglers.iter().filter(|straggler| straggler.original.task.class == stage.class).count();
+        let running = Area {
+            x: done.right(),
+            width: bar.width * share(stage.running + stage.fetching),
+            ..bar
+        };
+        let slow = model
+            .stragglers
+            .iter()
+            .filter(|straggler| straggler.original.task.class == stage.class)
+            .count();
         svg.rect(running, 2.0, Style::fill(colour).fill_opacity(0.4));
         svg.rect(
             Area { width: running.width.min(bar.width * share(slow as u32)), ..running },
@@ -176,6 +253,7 @@ fn bars(svg: &mut SvgBuilder, model: &Model, batch: &BatchView, area: Area) {
 }
 
 fn title(model: &Model, name: &str, stage: &BatchStageView) -> String {
-    let done = model.lang.fill(Text::StageDone, &[&stage.done.to_string(), &stage.tasks.to_string()]);
+    let done =
+        model.lang.fill(Text::StageDone, &[&stage.done.to_string(), &stage.tasks.to_string()]);
     model.lang.fill(Text::GraphLabel, &[&truncate_name(name), &done])
 }

@@ -17,16 +17,30 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, straggler: &Straggler, mut area
             if straggler.copy.is_some() { Text::JobRace } else { Text::JobStraggler },
             &[&straggler.original.task.name],
         );
-        label(svg, (area.x, area.y + 12.0), TextStyle { colour: Colour::Text, ..heading_style() }, area.width, &title);
+        label(
+            svg,
+            (area.x, area.y + 12.0),
+            TextStyle { colour: Colour::Text, ..heading_style() },
+            area.width,
+            &title,
+        );
         area = area.split_top(19.0, 0.0).1;
     }
-    let sides =
-        [(Some(straggler.original), Text::JobOriginalOn, Colour::Bad), (straggler.copy, Text::JobCopyOn, Colour::Good)];
+    let sides = [
+        (Some(straggler.original), Text::JobOriginalOn, Colour::Bad),
+        (straggler.copy, Text::JobCopyOn, Colour::Good),
+    ];
     for (row, (runner, text, colour)) in sides.into_iter().enumerate() {
         let (left, bar) = area.cell(row, [1, 2], 4.0).split_left(108.0, 4.0);
         let position = (left.x, left.middle().1 + 4.0);
         let Some(runner @ RunningTask { node, .. }) = runner else {
-            label(svg, position, TextStyle::new(12.0, Colour::Soft), area.width, lang.translate(Text::JobNoCopy));
+            label(
+                svg,
+                position,
+                TextStyle::new(12.0, Colour::Soft),
+                area.width,
+                lang.translate(Text::JobNoCopy),
+            );
             continue;
         };
         label(

@@ -20,7 +20,8 @@ fn caption_text(frame: &Frame) -> String {
 
 #[test]
 fn picture_is_legible_for_every_scenario() {
-    let task = |index: usize| format!("{{name: t{index}, work: 1s, after: [t{}]}}", (index - 1) / 3);
+    let task =
+        |index: usize| format!("{{name: t{index}, work: 1s, after: [t{}]}}", (index - 1) / 3);
     let tree = format!(
         "version: 1\ntitle: tree\nnodes: [{{count: 4}}]\nworkload: [{{class: a, cpu: 0.5, tasks: [{{name: t0, work: 1s}}, {}]}}]",
         (1..200).map(task).collect::<Vec<_>>().join(", ")
@@ -44,7 +45,11 @@ fn tiles_are_the_tasks_of_the_run() {
             let view = &frame.view;
             let stages = view.metrics.batch.iter().flat_map(|batch| &batch.jobs[0].stages);
             let copies: u32 = stages.map(|stage| stage.copies).sum();
-            assert_eq!(drawn.items_with_prefix("tile-Done").len() as u64, view.tally.completed, "{key}");
+            assert_eq!(
+                drawn.items_with_prefix("tile-Done").len() as u64,
+                view.tally.completed,
+                "{key}"
+            );
             assert_eq!(
                 drawn.items_with_prefix("tile-Running").len() as u64,
                 view.tally.running - u64::from(copies),
@@ -60,9 +65,14 @@ fn task_is_drawn_right_of_its_dependencies_and_ticked_when_done() {
         let drawn = Drawn::render(frame, Lang::En, DESKTOP_SIZE);
         let boxes = drawn.items_with_prefix("vertex-");
         for (vertex, (_, position)) in frame.session().graph().iter().zip(&boxes) {
-            assert!(vertex.after.iter().all(|dependency| boxes[*dependency as usize].1.0 < position.0));
+            assert!(
+                vertex.after.iter().all(|dependency| boxes[*dependency as usize].1.0 < position.0)
+            );
         }
-        let ticked = drawn.texts.iter().filter(|(text, _, key)| key.starts_with("vertex-") && text.starts_with('✓'));
+        let ticked = drawn
+            .texts
+            .iter()
+            .filter(|(text, _, key)| key.starts_with("vertex-") && text.starts_with('✓'));
         assert_eq!(boxes.len(), 10);
         assert_eq!(ticked.count() as u64, frame.view.tally.completed);
     });
@@ -74,8 +84,14 @@ fn the_copy_races_the_straggler() {
     let drawn = Drawn::render(&frame, Lang::En, DESKTOP_SIZE);
     assert_eq!([drawn.texts_of("runner-49"), drawn.texts_of("runner-64")], [["23 %"], ["71 %"]]);
     assert!(drawn.texts.iter().any(|(text, ..)| text == "would end at 302 s"));
-    assert_eq!(caption_text(&frame), "The copy of map-50 has overtaken the original: 71 % against 23 %.");
-    assert_eq!(caption_text(&frame_at("mapreduce", 420)), "76 of 76 tasks are done. The makespan is 206 s.");
+    assert_eq!(
+        caption_text(&frame),
+        "The copy of map-50 has overtaken the original: 71 % against 23 %."
+    );
+    assert_eq!(
+        caption_text(&frame_at("mapreduce", 420)),
+        "76 of 76 tasks are done. The makespan is 206 s."
+    );
 }
 
 #[test]
@@ -97,7 +113,8 @@ fn the_knob_changes_the_makespan() {
             player.seek(Time::NEVER);
             caption_text(&player.frame())
         };
-        let results: Vec<_> = (PICTURE.knob)(&scenario, Lang::En).unwrap().choices.iter().map(result).collect();
+        let results: Vec<_> =
+            (PICTURE.knob)(&scenario, Lang::En).unwrap().choices.iter().map(result).collect();
         assert!(results.iter().any(|result| *result != results[0]), "{key}: {results:?}");
     }
 }

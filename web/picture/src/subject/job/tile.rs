@@ -61,10 +61,22 @@ pub fn stage_colour(class: ClassId) -> Colour {
 }
 
 /// Draws a title at the left of `area`, and a note at the right if it fits. Returns the area below.
-pub fn draw_title(svg: &mut SvgBuilder, area: Area, title: &str, (note, colour): (&str, Colour)) -> Area {
+pub fn draw_title(
+    svg: &mut SvgBuilder,
+    area: Area,
+    title: &str,
+    (note, colour): (&str, Colour),
+) -> Area {
     label(svg, (area.x, area.y + 13.0), heading_style(), area.width, title);
-    if text_width(heading_style(), title) + text_width(small_style().bold(), note) + 12.0 <= area.width {
-        svg.text(area.right(), area.y + 13.0, TextStyle { colour, ..small_style().bold().end() }, note);
+    if text_width(heading_style(), title) + text_width(small_style().bold(), note) + 12.0
+        <= area.width
+    {
+        svg.text(
+            area.right(),
+            area.y + 13.0,
+            TextStyle { colour, ..small_style().bold().end() },
+            note,
+        );
     }
     area.split_top(20.0, 0.0).1
 }

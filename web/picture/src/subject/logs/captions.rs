@@ -25,9 +25,14 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
         return caption;
     }
     let commit = logs.rows.iter().map(|row| row.commit).fold(view.control_tally.entries, u64::max);
-    let has_committed_entries = |row: &&Row| row.last >= commit && row.conflict.is_none_or(|first| first > commit);
-    let counts = [logs.rows.iter().filter(has_committed_entries).count() as u64, logs.rows.len() as u64, commit]
-        .map(|it| it.to_string());
+    let has_committed_entries =
+        |row: &&Row| row.last >= commit && row.conflict.is_none_or(|first| first > commit);
+    let counts = [
+        logs.rows.iter().filter(has_committed_entries).count() as u64,
+        logs.rows.len() as u64,
+        commit,
+    ]
+    .map(|it| it.to_string());
     let with_counts = |text| lang.fill(text, &[&counts[0], &counts[1], &counts[2]]);
     let first_note_in = |target_colour: Colour| {
         let notes = logs.rows.iter().map(|row| (row, note(frame, lang, &logs, row)));
@@ -36,21 +41,31 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
             .map(|(row, (_, note))| lang.fill(Text::LogsOf, &[&row.node.name, &note]))
             .next()
     };
-    let detail =
-        first_note_in(Colour::Bad).or_else(|| first_note_in(Colour::Good)).or_else(|| first_note_in(Colour::Text));
+    let detail = first_note_in(Colour::Bad)
+        .or_else(|| first_note_in(Colour::Good))
+        .or_else(|| first_note_in(Colour::Text));
     if view.over {
-        let unfinished = (frame.side == StageSide::Shown).then(|| session.world().progress().unfinished).flatten();
+        let unfinished = (frame.side == StageSide::Shown)
+            .then(|| session.world().progress().unfinished)
+            .flatten();
         let detail = unfinished.map(|unfinished| unfinished_sentence(lang, &unfinished)).or(detail);
-        return StageCaption { text: with_counts(Text::LogsEnd), detail: detail.unwrap_or_default() };
+        return StageCaption {
+            text: with_counts(Text::LogsEnd),
+            detail: detail.unwrap_or_default(),
+        };
     }
     let summary = event_caption(frame, lang).unwrap_or_else(|| match logs.leader() {
-        Some(leader) => lang.fill(Text::LogsCaptionCommitted, &[&leader.node.name, &leader.commit.to_string()]),
+        Some(leader) => {
+            lang.fill(Text::LogsCaptionCommitted, &[&leader.node.name, &leader.commit.to_string()])
+        }
         None if commit == 0 => lang.translate(Text::LogsCaptionStart).to_owned(),
         None => lang.fill(Text::LogsCaptionLeaderless, &[&counts[2]]),
     });
     StageCaption {
         text: summary,
-        detail: detail.unwrap_or_else(|| with_counts(if commit == 0 { Text::LogsRule } else { Text::LogsHeld })),
+        detail: detail.unwrap_or_else(|| {
+            with_counts(if commit == 0 { Text::LogsRule } else { Text::LogsHeld })
+        }),
     }
 }
 
@@ -59,11 +74,19 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let vocabulary = Vocabulary::from_view(&frame.view, lang);
     let logs = Logs::new(frame, &session);
     let row = |row: &Row| {
-        let [last, durable, commit] = [row.last, row.durable, row.commit].map(|index| index.to_string());
+        let [last, durable, commit] =
+            [row.last, row.durable, row.commit].map(|index| index.to_string());
         let note = note(frame, lang, &logs, row).1;
-        lang.fill(Text::LogsRow, &[&row.node.name, role_label(vocabulary, row), &last, &durable, &commit, &note])
+        lang.fill(
+            Text::LogsRow,
+            &[&row.node.name, role_label(vocabulary, row), &last, &durable, &commit, &note],
+        )
     };
-    violation(frame, lang, &logs).map(|caption| caption.text).into_iter().chain(logs.rows.iter().map(row)).collect()
+    violation(frame, lang, &logs)
+        .map(|caption| caption.text)
+        .into_iter()
+        .chain(logs.rows.iter().map(row))
+        .collect()
 }
 
 fn violation(frame: &Frame, lang: Lang, logs: &Logs) -> Option<StageCaption> {
@@ -80,7 +103,8 @@ fn violation(frame: &Frame, lang: Lang, logs: &Logs) -> Option<StageCaption> {
         }
         _ => describe_violation(frame, lang, &violation),
     };
-    let property = || lang.fill(Text::LogsProperty, &[lang.translate(invariant_text(violation.invariant))]);
+    let property =
+        || lang.fill(Text::LogsProperty, &[lang.translate(invariant_text(violation.invariant))]);
     let detail = broken_assumptions(frame, lang).into_iter().next().unwrap_or_else(property);
     Some(StageCaption { text: lang.fill(Text::LogsCaptionViolated, &[&description]), detail })
 }
@@ -91,14 +115,25 @@ fn event_caption(frame: &Frame, lang: Lang) -> Option<String> {
     let view = &frame.view;
     let is_quiet = view.classes.is_empty();
     let max_age = Duration::from_millis(if is_quiet { 25 } else { 800 });
-    let past = || trace.until(view.next).rev().take(LOOK_BACK).filter(|event| weight(event) > u8::from(!is_quiet));
+    let past = || {
+        trace
+            .until(view.next)
+            .rev()
+            .take(LOOK_BACK)
+            .filter(|event| weight(event) > u8::from(!is_quiet))
+    };
     let recent = past().take_while(|event| view.now.since(event.at) <= max_age);
-    let event = recent.min_by_key(|event| u8::MAX - weight(event)).or_else(|| past().next().filter(|_| is_quiet))?;
+    let event = recent
+        .min_by_key(|event| u8::MAX - weight(event))
+        .or_else(|| past().next().filter(|_| is_quiet))?;
     if let (EventKind::Consensus { note }, Site::Control(id)) = (&event.kind, event.site)
         && let Why::CommitHeldBack { quorum_index, entry_term, term } = **note
     {
-        let [index, old, current] = [quorum_index.0, entry_term.0, term.0].map(|number| number.to_string());
-        return Some(lang.fill(Text::LogsCaptionHeld, &[&frame.replica_name(id), &index, &old, &current]));
+        let [index, old, current] =
+            [quorum_index.0, entry_term.0, term.0].map(|number| number.to_string());
+        return Some(
+            lang.fill(Text::LogsCaptionHeld, &[&frame.replica_name(id), &index, &old, &current]),
+        );
     }
     Some(headline(frame, lang, event))
 }
@@ -119,7 +154,9 @@ fn weight(event: &Event) -> u8 {
             Why::CommitHeldBack { .. } | Why::CommitAdvanced { from: Index::ZERO, .. } => 3,
             Why::SnapshotSent { .. } | Why::AppendAccepted { cut_after: Some(_), .. } => 3,
             Why::BecameLeader { .. } | Why::LogCompacted { .. } => 2,
-            Why::AppendRejected { .. } | Why::CommitAdvanced { .. } | Why::BecameCandidate { .. } => 1,
+            Why::AppendRejected { .. }
+            | Why::CommitAdvanced { .. }
+            | Why::BecameCandidate { .. } => 1,
             _ => 0,
         },
         other => match other.milestone() {
@@ -138,7 +175,11 @@ pub fn role_label(vocabulary: Vocabulary, row: &Row) -> &'static str {
 }
 
 pub fn range_label(lang: Lang, first: u64, last: u64) -> String {
-    if first < last { lang.fill(Text::LogsRange, &[&first.to_string(), &last.to_string()]) } else { last.to_string() }
+    if first < last {
+        lang.fill(Text::LogsRange, &[&first.to_string(), &last.to_string()])
+    } else {
+        last.to_string()
+    }
 }
 
 /// Returns the most important note about a log. The colour distinguishes damage, repair, a difference from the leader, and the normal state.
@@ -146,13 +187,20 @@ pub fn note(frame: &Frame, lang: Lang, logs: &Logs, row: &Row) -> (Colour, Strin
     let node = row.node;
     let with_number = |text, number: u64| lang.fill(text, &[&number.to_string()]);
     let damage = match node.disk_corrupted.first() {
-        Some(index) => Some(with_number(if node.repairing { Text::LogsRepairing } else { Text::LogsCorrupt }, index.0)),
-        None if node.disk_forgot > 0 => Some(with_number(Text::LogsForgot, node.disk_forgot.into())),
+        Some(index) => Some(with_number(
+            if node.repairing { Text::LogsRepairing } else { Text::LogsCorrupt },
+            index.0,
+        )),
+        None if node.disk_forgot > 0 => {
+            Some(with_number(Text::LogsForgot, node.disk_forgot.into()))
+        }
         None if row.durable < row.confirmed => {
             Some(lang.fill(Text::LogsCached, &[&range_label(lang, row.durable + 1, row.confirmed)]))
         }
         None if node.disk_misread > 0 => Some(with_number(Text::LogsMisread, 0)),
-        None if node.disk_truncated > 0 => Some(with_number(Text::LogsTruncated, node.disk_truncated)),
+        None if node.disk_truncated > 0 => {
+            Some(with_number(Text::LogsTruncated, node.disk_truncated))
+        }
         None => node.disk_full.then(|| with_number(Text::LogsFull, 0)),
     };
     // The view service and the spares of primary-backup keep no log.
@@ -165,7 +213,10 @@ pub fn note(frame: &Frame, lang: Lang, logs: &Logs, row: &Row) -> (Colour, Strin
         {
             (
                 Colour::Good,
-                lang.fill(Text::LogsReceiving, &[&format_bytes(received as usize), &format_bytes(total as usize)]),
+                lang.fill(
+                    Text::LogsReceiving,
+                    &[&format_bytes(received as usize), &format_bytes(total as usize)],
+                ),
             )
         }
         (_, _, Some(first), ..) => (Colour::Text, with_number(Text::LogsConflict, first)),
@@ -175,10 +226,14 @@ pub fn note(frame: &Frame, lang: Lang, logs: &Logs, row: &Row) -> (Colour, Strin
         (.., Some(leader), _) if row.last + allowed_lag < leader.last => {
             (Colour::Text, with_number(Text::LogsBehind, row.last + 1))
         }
-        (.., Some((index, from))) => {
-            (Colour::Good, lang.fill(Text::LogsRepaired, &[&index.to_string(), &frame.replica_name(from)]))
-        }
+        (.., Some((index, from))) => (
+            Colour::Good,
+            lang.fill(Text::LogsRepaired, &[&index.to_string(), &frame.replica_name(from)]),
+        ),
         (.., Some(_), _) if !row.is_down() => (Colour::Soft, with_number(Text::LogsFollows, 0)),
-        _ => (Colour::Soft, with_number(if row.last == 0 { Text::LogsEmpty } else { Text::LogsEnds }, row.last)),
+        _ => (
+            Colour::Soft,
+            with_number(if row.last == 0 { Text::LogsEmpty } else { Text::LogsEnds }, row.last),
+        ),
     }
 }

@@ -39,10 +39,14 @@ impl Cell {
         let unsynced = in_memory.filter(|_| in_memory != on_disk).map(Self::Unsynced);
         let stored = match on_disk {
             Some(_) if row.node.disk_corrupted.contains(&Index(index)) => Some(Self::Corrupt),
-            Some(term) if row.conflict.is_some_and(|first| index >= first) => Some(Self::Conflicting(term)),
+            Some(term) if row.conflict.is_some_and(|first| index >= first) => {
+                Some(Self::Conflicting(term))
+            }
             Some(term) if index > row.durable => Some(Self::Cached(term)),
             Some(term) => Some(Self::Stored(term)),
-            None => (index > row.confirmed && index <= row.once_confirmed).then_some(Self::Forgotten),
+            None => {
+                (index > row.confirmed && index <= row.once_confirmed).then_some(Self::Forgotten)
+            }
         };
         match store {
             Store::Memory => unsynced.or(in_memory.map(Self::InMemory)),
@@ -56,12 +60,17 @@ pub fn strip(svg: &mut SvgBuilder, table: &Table, row: &Row, store: Store, area:
     let canvas = table.canvas;
     let node = row.node;
     draw_background(svg, table, row, store, area);
-    let margin = (0.09 * area.height).min(0.05 * area.width / table.columns.len() as f64).clamp(1.0, 4.0);
+    let margin =
+        (0.09 * area.height).min(0.05 * area.width / table.columns.len() as f64).clamp(1.0, 4.0);
     if store == Store::Memory && row.is_down() {
         svg.rect(area.inset(margin, margin), 5.0, pending_style());
         return centred_label(svg, area, small_style(), &[canvas.translate(Text::LogsGone)]);
     }
-    let snapshot_end = if store == Store::Disk { row.snapshot_index.min(row.confirmed) } else { row.snapshot_index };
+    let snapshot_end = if store == Store::Disk {
+        row.snapshot_index.min(row.confirmed)
+    } else {
+        row.snapshot_index
+    };
     if table.x_after(snapshot_end) > area.x {
         snapshot(
             svg,
@@ -71,21 +80,31 @@ pub fn strip(svg: &mut SvgBuilder, table: &Table, row: &Row, store: Store, area:
             Area { width: table.x_after(snapshot_end) - area.x, ..area }.inset(margin, margin),
         );
     }
-    for (column, (first, last)) in table.columns.iter().enumerate().filter(|(_, (_, last))| *last > snapshot_end) {
+    for (column, (first, last)) in
+        table.columns.iter().enumerate().filter(|(_, (_, last))| *last > snapshot_end)
+    {
         // A column that spans several indexes shows its first entry. If the snapshot covers part of it, only its right half is used.
         let index = (snapshot_end + 1).max(*first);
         let mut cell_area = table.cell_area(area, column);
         if index > *first {
             cell_area = cell_area.cell(1, [2, 1], 0.0);
         }
-        let (Some(cell), cell_area) = (Cell::at(row, store, index), cell_area.inset(margin, margin)) else { continue };
-        let symbol = node.log.iter().find(|entry| entry.index.0 == index).and_then(|entry| entry.letter);
+        let (Some(cell), cell_area) =
+            (Cell::at(row, store, index), cell_area.inset(margin, margin))
+        else {
+            continue;
+        };
+        let symbol =
+            node.log.iter().find(|entry| entry.index.0 == index).and_then(|entry| entry.letter);
         if first < last {
             dots(svg, table, cell, cell_area)
         } else {
             entry(svg, table, cell, symbol, cell_area)
         }
-        if store != Store::Memory && first == last && row.repaired.is_some_and(|(repaired, _)| repaired == index) {
+        if store != Store::Memory
+            && first == last
+            && row.repaired.is_some_and(|(repaired, _)| repaired == index)
+        {
             svg.rect(cell_area.inset(-2.0, -2.0), 7.0, Style::line(Colour::Good, 3.0));
         }
     }
@@ -99,9 +118,10 @@ fn draw_background(svg: &mut SvgBuilder, table: &Table, row: &Row, store: Store,
         svg.rect(area, 7.0, Style::fill(Colour::Strong).fill_opacity(0.14));
     }
     if store != Store::Both {
-        let is_faulty =
-            store == Store::Disk && (node.disk_lies > 0 || node.disk_full || !node.disk_corrupted.is_empty());
-        let text_style = if is_faulty { TextStyle::new(12.0, Colour::Bad).bold() } else { small_style() };
+        let is_faulty = store == Store::Disk
+            && (node.disk_lies > 0 || node.disk_full || !node.disk_corrupted.is_empty());
+        let text_style =
+            if is_faulty { TextStyle::new(12.0, Colour::Bad).bold() } else { small_style() };
         let y = area.middle().1 + 4.0;
         svg.text(
             area.x - 6.0,
@@ -114,7 +134,8 @@ fn draw_background(svg: &mut SvgBuilder, table: &Table, row: &Row, store: Store,
 
 fn snapshot(svg: &mut SvgBuilder, table: &Table, row: &Row, store: Store, block: Area) {
     let Some((last, _)) = row.node.replica.snapshot else { return };
-    let (opacity, foreground) = if store == Store::Memory { (0.16, Colour::Text) } else { (1.0, Colour::OnClass) };
+    let (opacity, foreground) =
+        if store == Store::Memory { (0.16, Colour::Text) } else { (1.0, Colour::OnClass) };
     svg.rect(block, 5.0, Style::fill(Colour::Class7).fill_opacity(opacity));
     let long_label = table.canvas.fill(Text::LogsSnapshotTo, &[&last.to_string()]);
     centred_label(
@@ -127,9 +148,10 @@ fn snapshot(svg: &mut SvgBuilder, table: &Table, row: &Row, store: Store, block:
 
 fn colour(table: &Table, cell: Cell) -> Colour {
     match cell {
-        Cell::InMemory(term) | Cell::Unsynced(term) | Cell::Stored(term) | Cell::Conflicting(term) => {
-            Colour::term(table.vocabulary.ordinal(term))
-        }
+        Cell::InMemory(term)
+        | Cell::Unsynced(term)
+        | Cell::Stored(term)
+        | Cell::Conflicting(term) => Colour::term(table.vocabulary.ordinal(term)),
         Cell::Cached(_) | Cell::Corrupt | Cell::Forgotten => Colour::Bad,
     }
 }
@@ -152,7 +174,9 @@ fn entry(svg: &mut SvgBuilder, table: &Table, cell: Cell, symbol: Option<char>, 
         Cell::Unsynced(term) | Cell::Cached(term) => {
             (Style::fill(Colour::Panel).edge(colour, 1.5).dash("4 3"), colour, term)
         }
-        Cell::Conflicting(term) => (Style::fill(colour).fill_opacity(0.2).edge(Colour::Bad, 1.5), Colour::Text, term),
+        Cell::Conflicting(term) => {
+            (Style::fill(colour).fill_opacity(0.2).edge(Colour::Bad, 1.5), Colour::Text, term)
+        }
         Cell::Corrupt => {
             svg.rect(cell_area, 5.0, Style::fill(Colour::BadWash).edge(colour, 2.0));
             let crack = [

@@ -9,20 +9,33 @@ pub type Column = (u64, u64);
 pub fn choose(logs: &Logs, max_columns: usize) -> Vec<Column> {
     let last_index = logs.last_index.max(logs.violation_range.map_or(0, |(_, last)| last));
     if last_index <= max_columns as u64 {
-        return (1..=(last_index + 1).max(4).min(max_columns as u64)).map(|index| (index, index)).collect();
+        return (1..=(last_index + 1).max(4).min(max_columns as u64))
+            .map(|index| (index, index))
+            .collect();
     }
     let mut anchors = Vec::new();
-    anchors.extend(logs.violation_range.into_iter().flat_map(|(first, last)| [first, first - 1, last]));
+    anchors.extend(
+        logs.violation_range.into_iter().flat_map(|(first, last)| [first, first - 1, last]),
+    );
     for row in &logs.rows {
-        anchors.extend(row.node.disk_corrupted.first().map(|index| index.0).or(row.repaired.map(|(index, _)| index)));
+        anchors.extend(
+            row.node
+                .disk_corrupted
+                .first()
+                .map(|index| index.0)
+                .or(row.repaired.map(|(index, _)| index)),
+        );
         anchors.extend((row.durable < row.confirmed).then_some(row.durable + 1));
     }
     // Always show the last few indexes. Up-to-date logs end there, so the columns do not change with every message.
     anchors.extend((0..(max_columns as u64 / 4).max(1)).map(|back| last_index - back));
     anchors.extend(logs.rows.iter().flat_map(|row| [row.last, row.conflict.unwrap_or(0)]));
     anchors.extend(logs.leader().map(|leader| leader.snapshot_index));
-    let early_anchors = || anchors.iter().filter(|index| **index > 0 && **index + max_columns as u64 / 4 < last_index);
-    let neighbours = early_anchors().map(|index| index + 1).chain(early_anchors().map(|index| index - 1));
+    let early_anchors = || {
+        anchors.iter().filter(|index| **index > 0 && **index + max_columns as u64 / 4 < last_index)
+    };
+    let neighbours =
+        early_anchors().map(|index| index + 1).chain(early_anchors().map(|index| index - 1));
     let mut shown = vec![last_index];
     for index in anchors
         .iter()
@@ -42,5 +55,8 @@ pub fn choose(logs: &Logs, max_columns: usize) -> Vec<Column> {
 
 fn folded(shown: &[u64]) -> impl Iterator<Item = Column> {
     let before = std::iter::once(&0).chain(shown);
-    before.zip(shown).flat_map(|(before, index)| [(before + 1, index - 1), (*index, *index)]).filter(|it| it.0 <= it.1)
+    before
+        .zip(shown)
+        .flat_map(|(before, index)| [(before + 1, index - 1), (*index, *index)])
+        .filter(|it| it.0 <= it.1)
 }

@@ -30,7 +30,11 @@ impl Table<'_> {
 
     /// Returns the x at which the entries up to `index` end. For an index inside a column that spans several indexes, that is the column's middle.
     pub fn x_after(&self, index: u64) -> f64 {
-        let halves: usize = self.columns.iter().map(|it| usize::from(it.0 <= index) + usize::from(it.1 <= index)).sum();
+        let halves: usize = self
+            .columns
+            .iter()
+            .map(|it| usize::from(it.0 <= index) + usize::from(it.1 <= index))
+            .sum();
         self.cells.x + self.cells.width * halves as f64 / (2 * self.columns.len()) as f64
     }
 }

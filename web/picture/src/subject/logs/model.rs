@@ -53,20 +53,29 @@ impl<'a> Logs<'a> {
         let view = &frame.view;
         let world = session.world();
         let is_shown = frame.side == StageSide::Shown && world.next_seq() == view.next;
-        let row = |node: &'a ControlView| Row::new(node, is_shown.then(|| world.replica_log(node.id)).flatten());
+        let row = |node: &'a ControlView| {
+            Row::new(node, is_shown.then(|| world.replica_log(node.id)).flatten())
+        };
         let rows: Vec<_> = view.control.iter().map(row).collect();
         let mut logs = Self {
             leader: frame.leader().map(|leader| leader.id.index()),
             last_index: rows.iter().map(|row| row.last.max(row.confirmed)).max().unwrap_or(0),
             violation_range: violation_range(frame),
-            is_lost: view.broken.is_some_and(|violation| violation.invariant == Invariant::LeaderCompleteness),
+            is_lost: view
+                .broken
+                .is_some_and(|violation| violation.invariant == Invariant::LeaderCompleteness),
             rows,
         };
         for row_index in 0..logs.rows.len() {
             logs.rows[row_index].conflict = logs.conflict(row_index);
             logs.rows[row_index].once_confirmed = logs.once_confirmed(row_index);
         }
-        frame.trace().until(view.next).rev().take(LOOK_BACK).for_each(|event| logs.note_repair(event));
+        frame
+            .trace()
+            .until(view.next)
+            .rev()
+            .take(LOOK_BACK)
+            .for_each(|event| logs.note_repair(event));
         logs
     }
 
@@ -77,7 +86,9 @@ impl<'a> Logs<'a> {
     /// Returns the leader that `row` must follow, or `None` if there is none, it is the node itself, or it has an earlier term.
     pub fn leader_of(&self, row: &Row) -> Option<&Row<'a>> {
         let replica = &row.node.replica;
-        self.leader().filter(|it| it.node.id != replica.id && it.node.replica.current_term >= replica.current_term)
+        self.leader().filter(|it| {
+            it.node.id != replica.id && it.node.replica.current_term >= replica.current_term
+        })
     }
 
     /// Returns the leader's replication state for the node of `row`.
@@ -109,7 +120,11 @@ impl<'a> Logs<'a> {
         if node.disk_forgot == 0 && node.disk_truncated == 0 {
             return 0;
         }
-        let peers = self.rows.iter().flat_map(|row| &row.node.replica.peers).filter(|peer| peer.id == node.id);
+        let peers = self
+            .rows
+            .iter()
+            .flat_map(|row| &row.node.replica.peers)
+            .filter(|peer| peer.id == node.id);
         let lost = self.violation_range.filter(|_| self.is_lost).map_or(0, |(_, last)| last);
         peers.map(|peer| peer.match_index.0).fold(lost, u64::max)
     }
@@ -128,7 +143,8 @@ impl<'a> Row<'a> {
     fn new(node: &'a ControlView, log: Option<ReplicaLog<'a>>) -> Self {
         let replica = &node.replica;
         let last = node.replica.last_index.0;
-        let (confirmed, durable) = log.as_ref().map_or((last, last), |log| (log.confirmed().0, log.durable().0));
+        let (confirmed, durable) =
+            log.as_ref().map_or((last, last), |log| (log.confirmed().0, log.durable().0));
         let snapshot_index = replica.first_index.0.saturating_sub(1);
         let commit = replica.commit_index.0;
         let durable = durable.min(confirmed);
@@ -156,14 +172,17 @@ impl<'a> Row<'a> {
             _ if index <= self.snapshot_index || index > self.last => None,
             Some(log) if self.is_down() => log.term_on_disk(Index(index)),
             Some(log) => log.term_in_memory(Index(index)),
-            None => self.node.replica.log_terms.iter().rev().nth((self.last - index) as usize).copied(),
+            None => {
+                self.node.replica.log_terms.iter().rev().nth((self.last - index) as usize).copied()
+            }
         };
         term.filter(|term| *term != Term(0))
     }
 
     pub fn term_on_disk(&self, index: u64) -> Option<Term> {
         let Some(log) = &self.log else { return self.term(index) };
-        log.term_on_disk(Index(index)).filter(|term| *term != Term(0) && index > self.snapshot_index)
+        log.term_on_disk(Index(index))
+            .filter(|term| *term != Term(0) && index > self.snapshot_index)
     }
 }
 

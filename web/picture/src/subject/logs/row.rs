@@ -21,12 +21,16 @@ pub fn draw(svg: &mut SvgBuilder, table: &Table, row: &Row, area: Area) {
     let has_marks = area.height >= 44.0;
     let has_note = canvas.area.width < 900.0 && area.height >= 112.0;
     let lines = [has_title, has_marks, has_note].into_iter().filter(|has| *has).count() as f64;
-    let free_height = area.height - LINE_HEIGHT * lines - (0.1 * area.height).min(if has_title { 10.0 } else { 24.0 });
+    let free_height = area.height
+        - LINE_HEIGHT * lines
+        - (0.1 * area.height).min(if has_title { 10.0 } else { 24.0 });
     let height = free_height.min(if table.is_split { 112.0 } else { 56.0 });
-    let y =
-        area.y + (area.height - height - LINE_HEIGHT * lines) / 2.0 + if has_title { LINE_HEIGHT + 2.0 } else { 0.0 };
+    let y = area.y
+        + (area.height - height - LINE_HEIGHT * lines) / 2.0
+        + if has_title { LINE_HEIGHT + 2.0 } else { 0.0 };
     let strips = Area { y, height, ..area };
-    let stores: &[Store] = if table.is_split { &[Store::Memory, Store::Disk] } else { &[Store::Both] };
+    let stores: &[Store] =
+        if table.is_split { &[Store::Memory, Store::Disk] } else { &[Store::Both] };
     for (index, store) in stores.iter().enumerate() {
         cell::strip(svg, table, row, *store, strips.cell(index, [1, stores.len()], 2.0));
     }
@@ -35,7 +39,9 @@ pub fn draw(svg: &mut SvgBuilder, table: &Table, row: &Row, area: Area) {
     } else {
         Area { x: 0.0, width: area.x, ..strips }
     };
-    button(svg, ClickAction::Replica(row.node.id), &row.node.name, |svg| draw_node_label(svg, table, row, label_area));
+    button(svg, ClickAction::Replica(row.node.id), &row.node.name, |svg| {
+        draw_node_label(svg, table, row, label_area)
+    });
     marks(svg, table, row, strips, if has_marks { LINE_HEIGHT } else { 0.0 });
     let (colour, note) = captions::note(canvas.frame, canvas.lang, table.logs, row);
     if has_note {
@@ -50,7 +56,8 @@ pub fn draw(svg: &mut SvgBuilder, table: &Table, row: &Row, area: Area) {
     } else if canvas.area.width >= 900.0 {
         let size = if area.height > 100.0 { 14.0 } else { 12.0 };
         let max_lines = (((area.height - 14.0) / (size + 4.0)) as usize).clamp(1, 4);
-        let lines = Font::plain(size).wrap(&note, canvas.area.width - area.right() - 18.0, max_lines);
+        let lines =
+            Font::plain(size).wrap(&note, canvas.area.width - area.right() - 18.0, max_lines);
         let middle = if area.height > 100.0 { strips.middle().1 } else { area.middle().1 };
         for (index, line) in lines.iter().enumerate() {
             let y = middle + (index as f64 - lines.len() as f64 / 2.0) * (size + 4.0) + size;
@@ -66,7 +73,8 @@ fn draw_node_label(svg: &mut SvgBuilder, table: &Table, row: &Row, label_area: A
     let vocabulary = table.vocabulary;
     let colour = Colour::term(vocabulary.ordinal(node.replica.current_term));
     let y = label_area.middle().1;
-    let radius = if canvas.is_narrow() { 10.0_f64 } else { 26.0 }.min(0.42 * label_area.height + 2.0);
+    let radius =
+        if canvas.is_narrow() { 10.0_f64 } else { 26.0 }.min(0.42 * label_area.height + 2.0);
     let style = Style::fill(colour).opacity(if row.is_down() { 0.45 } else { 1.0 });
     let is_large = radius > 22.0;
     let x = if canvas.is_narrow() { 11.0 } else { 28.0 };
@@ -79,7 +87,8 @@ fn draw_node_label(svg: &mut SvgBuilder, table: &Table, row: &Row, label_area: A
     let is_leader = node.replica.role == Role::Leader && !row.is_down();
     if is_leader {
         let crown = if node.stale { Style::line(colour, 1.2) } else { style };
-        let draw = |svg: &mut SvgBuilder| svg.path("M-7 0L-8 -9L-3.5 -5L0 -11L3.5 -5L8 -9L7 0Z", crown);
+        let draw =
+            |svg: &mut SvgBuilder| svg.path("M-7 0L-8 -9L-3.5 -5L0 -11L3.5 -5L8 -9L7 0Z", crown);
         svg.transformed(x, y - radius - 1.0, (radius / 20.0).max(0.6), draw);
     }
     let term = vocabulary.term_label(node.replica.current_term);
@@ -100,9 +109,11 @@ fn draw_node_label(svg: &mut SvgBuilder, table: &Table, row: &Row, label_area: A
     }
     let role = captions::role_label(vocabulary, row);
     let left = 2.0 * x + if canvas.is_narrow() { 3.0 } else { 8.0 };
-    let text_style = if row.is_down() { TextStyle::new(12.0, Colour::Bad).bold() } else { small_style() };
+    let text_style =
+        if row.is_down() { TextStyle::new(12.0, Colour::Bad).bold() } else { small_style() };
     if canvas.is_narrow() || label_area.height < 28.0 {
-        let compact_name_style = TextStyle::new(13.0, if row.is_down() { Colour::Bad } else { Colour::Text }).bold();
+        let compact_name_style =
+            TextStyle::new(13.0, if row.is_down() { Colour::Bad } else { Colour::Text }).bold();
         label(svg, (left, y + 4.5), compact_name_style, 28.0, &node.name);
         label(
             svg,
@@ -130,7 +141,10 @@ fn marks(svg: &mut SvgBuilder, table: &Table, row: &Row, strips: Area, label_hei
         let left = if x - label_width - 5.0 >= strips.x { -label_width - 5.0 } else { 5.0 };
         commit_label = Area::new(x + left, y, label_width, 1.0);
         keyed_group(svg, &format!("commit-{}", row.node.id.0), (x, strips.y), |svg| {
-            svg.line([0.0, -1.0, 0.0, strips.height + (label_height - 2.0).max(0.0)], Style::line(Colour::Text, 2.5));
+            svg.line(
+                [0.0, -1.0, 0.0, strips.height + (label_height - 2.0).max(0.0)],
+                Style::line(Colour::Text, 2.5),
+            );
             label(
                 svg,
                 (left, y - strips.y),
@@ -140,16 +154,25 @@ fn marks(svg: &mut SvgBuilder, table: &Table, row: &Row, strips: Area, label_hei
             );
         });
     }
-    let Some(peer) = table.logs.peer(row).filter(|peer| peer.flow == Flow::Probe && !row.is_down()) else { return };
+    let Some(peer) = table.logs.peer(row).filter(|peer| peer.flow == Flow::Probe && !row.is_down())
+    else {
+        return;
+    };
     let x = table.x_after(peer.next_index.0.saturating_sub(1));
     let text_style = TextStyle::new(12.0, Colour::Accent).bold();
     let text = canvas.fill(Text::LogsNext, &[&peer.next_index.to_string()]);
     let label_width = text_width(text_style, &text);
     let left = if x + label_width + 9.0 <= strips.right() { 9.0 } else { -label_width - 9.0 };
-    let arrow_bottom =
-        if commit_label.overlaps(Area::new(x - 6.0, y, 12.0, 1.0)) { 3.0 } else { 0.6 * label_height + 3.0 };
+    let arrow_bottom = if commit_label.overlaps(Area::new(x - 6.0, y, 12.0, 1.0)) {
+        3.0
+    } else {
+        0.6 * label_height + 3.0
+    };
     keyed_group(svg, &format!("next-{}", row.node.id.0), (x, strips.bottom()), |svg| {
-        svg.polyline(&[(-6.0, arrow_bottom), (0.0, -4.0), (6.0, arrow_bottom)], Style::fill(Colour::Accent));
+        svg.polyline(
+            &[(-6.0, arrow_bottom), (0.0, -4.0), (6.0, arrow_bottom)],
+            Style::fill(Colour::Accent),
+        );
         if label_height > 0.0
             && x + left > 0.0
             && !commit_label.overlaps(Area::new(x + left - 4.0, y, label_width + 8.0, 1.0))

@@ -19,8 +19,11 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let logs = Logs::new(canvas.frame, &session);
     let area = canvas.area;
     let count = logs.rows.len().max(1) as f64;
-    let footer_height =
-        if area.height - HEADER_HEIGHT > 40.0 * count + 24.0 && !canvas.is_short() { 24.0 } else { 0.0 };
+    let footer_height = if area.height - HEADER_HEIGHT > 40.0 * count + 24.0 && !canvas.is_short() {
+        24.0
+    } else {
+        0.0
+    };
     let row_height = ((area.height - HEADER_HEIGHT - footer_height) / count).max(16.0);
     let is_split = row_height
         >= if canvas.is_narrow() {
@@ -41,10 +44,17 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let cells = Area::new(left, HEADER_HEIGHT, area.width - left - right, row_height * count);
     let min_column_width = (text_width(small_style().bold(), &logs.last_index.to_string()) + 8.0)
         .max(if area.width >= 900.0 { 44.0 } else { 24.0 });
-    let max_columns = ((cells.width / min_column_width) as usize).min(200 / count as usize).clamp(3, 18);
+    let max_columns =
+        ((cells.width / min_column_width) as usize).min(200 / count as usize).clamp(3, 18);
     let vocabulary = Vocabulary::from_view(&canvas.frame.view, canvas.lang);
-    let table =
-        Table { canvas, logs: &logs, vocabulary, columns: columns::choose(&logs, max_columns), cells, is_split };
+    let table = Table {
+        canvas,
+        logs: &logs,
+        vocabulary,
+        columns: columns::choose(&logs, max_columns),
+        cells,
+        is_split,
+    };
     table.head(svg);
     for (row_index, log_row) in logs.rows.iter().enumerate() {
         row::draw(svg, &table, log_row, table.row(row_index));
@@ -65,12 +75,17 @@ impl Table<'_> {
         if let Some((first, last)) = self.logs.violation_range {
             let from = self.x_after(first - 1);
             let to = self.x_after(last);
-            svg.rect([from, 0.0, to - from, self.cells.bottom()], 8.0, Style::fill(Colour::Bad).fill_opacity(0.11));
+            svg.rect(
+                [from, 0.0, to - from, self.cells.bottom()],
+                8.0,
+                Style::fill(Colour::Bad).fill_opacity(0.11),
+            );
             let text = if self.logs.is_lost { Text::LogsLost } else { Text::LogsViolated };
             let text = canvas.fill(text, &[&captions::range_label(canvas.lang, first, last)]);
             let style = TextStyle::new(13.0, Colour::Bad).bold();
             let label_width = text_width(style, &text);
-            hint_end = ((from + to - label_width) / 2.0).min(canvas.area.width - label_width).max(0.0);
+            hint_end =
+                ((from + to - label_width) / 2.0).min(canvas.area.width - label_width).max(0.0);
             label(svg, (hint_end, 14.0), style, canvas.area.width, &text);
         }
         let hint = self.vocabulary.translate(Text::LogsHint);
@@ -80,10 +95,17 @@ impl Table<'_> {
         }
         svg.text(self.cells.x - 8.0, 31.0, small_style().end(), canvas.translate(Text::LogsIndex));
         for (column, (first, last)) in self.columns.iter().enumerate() {
-            let is_violated = self.logs.violation_range.is_some_and(|(from, to)| (from..=to).contains(first));
-            let style = if is_violated { TextStyle::new(12.0, Colour::Bad).bold() } else { small_style() };
+            let is_violated =
+                self.logs.violation_range.is_some_and(|(from, to)| (from..=to).contains(first));
+            let style =
+                if is_violated { TextStyle::new(12.0, Colour::Bad).bold() } else { small_style() };
             let cell_area = self.cell_area(Area { y: 18.0, height: 18.0, ..self.cells }, column);
-            centred_label(svg, cell_area, style, &[&if first == last { first.to_string() } else { "…".to_owned() }]);
+            centred_label(
+                svg,
+                cell_area,
+                style,
+                &[&if first == last { first.to_string() } else { "…".to_owned() }],
+            );
         }
     }
 
@@ -91,8 +113,15 @@ impl Table<'_> {
     fn copies(&self, svg: &mut SvgBuilder) {
         let strip = Area { y: self.cells.bottom() + 2.0, height: 22.0, ..self.cells };
         let total = self.logs.rows.len();
-        svg.text(strip.x - 8.0, strip.y + 15.0, small_style().end(), self.canvas.translate(Text::LogsCopies));
-        for (column, (index, _)) in self.columns.iter().enumerate().filter(|(_, (first, last))| first == last) {
+        svg.text(
+            strip.x - 8.0,
+            strip.y + 15.0,
+            small_style().end(),
+            self.canvas.translate(Text::LogsCopies),
+        );
+        for (column, (index, _)) in
+            self.columns.iter().enumerate().filter(|(_, (first, last))| first == last)
+        {
             let Some((term, count)) = self.logs.copies(*index) else { continue };
             let style = if 2 * count > total {
                 TextStyle::new(13.0, Colour::term(self.vocabulary.ordinal(term))).bold()
@@ -114,7 +143,13 @@ impl Table<'_> {
         let style = TextStyle::new(12.0, Colour::Bad).bold();
         for (row_index, pair) in self.logs.rows.windows(2).enumerate() {
             let [upper, lower] = [0, 1].map(|it| Site::Control(pair[it].node.id));
-            if !canvas.frame.view.cuts.iter().any(|cut| [(upper, lower), (lower, upper)].contains(cut)) {
+            if !canvas
+                .frame
+                .view
+                .cuts
+                .iter()
+                .any(|cut| [(upper, lower), (lower, upper)].contains(cut))
+            {
                 continue;
             }
             let row = self.row(row_index);
@@ -124,7 +159,10 @@ impl Table<'_> {
                 svg.text(end, row.bottom() + 4.0, style.end(), text);
                 end -= text_width(style, text) + 8.0;
             }
-            svg.line([0.0, row.bottom(), end, row.bottom()], Style::line(Colour::Bad, 2.0).dash("9 6"));
+            svg.line(
+                [0.0, row.bottom(), end, row.bottom()],
+                Style::line(Colour::Bad, 2.0).dash("9 6"),
+            );
         }
     }
 
@@ -132,20 +170,26 @@ impl Table<'_> {
     fn transfers(&self, svg: &mut SvgBuilder) {
         let view = &self.canvas.frame.view;
         for message in view.messages.iter().filter(|message| !message.lost) {
-            let (Site::Control(from), Site::Control(to)) = (message.from, message.to) else { continue };
+            let (Site::Control(from), Site::Control(to)) = (message.from, message.to) else {
+                continue;
+            };
             let Some(row) = self.logs.rows.get(to.index()) else { continue };
             let (colour, index) = match message.what {
-                MessageKind::Append if view.classes.is_empty() => {
-                    (Colour::Accent, self.logs.peer(row).map(|peer| peer.next_index.0.min(row.last + 1)))
-                }
+                MessageKind::Append if view.classes.is_empty() => (
+                    Colour::Accent,
+                    self.logs.peer(row).map(|peer| peer.next_index.0.min(row.last + 1)),
+                ),
                 MessageKind::Snapshot => (Colour::Good, Some(row.last + 1)),
                 MessageKind::Repair(RepairMessage::RepairReply) => {
                     (Colour::Good, row.node.disk_corrupted.first().map(|it| it.0))
                 }
                 _ => continue,
             };
-            let Some(x) = index.map(|index| self.x_after(index.saturating_sub(1))) else { continue };
-            let progress = view.now.since(message.sent).0 as f64 / message.due.since(message.sent).0.max(1) as f64;
+            let Some(x) = index.map(|index| self.x_after(index.saturating_sub(1))) else {
+                continue;
+            };
+            let progress = view.now.since(message.sent).0 as f64
+                / message.due.since(message.sent).0.max(1) as f64;
             let [start, end] = [from, to].map(|id| self.row(id.index()).middle().1);
             let y = start + (end - start) * progress.clamp(0.05, 1.0);
             svg.line([x, start, x, y], Style::line(colour, 2.0));

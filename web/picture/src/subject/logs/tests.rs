@@ -41,9 +41,18 @@ fn on_disk(frame: &Frame, node: usize, predicate: fn(Cell) -> bool) -> Vec<u64> 
 
 #[test]
 fn picture_is_legible_under_every_protocol_with_a_log() {
-    let controls =
-        ["multi_paxos", "zab", "vr", "primary_backup", "{raft: {nodes: 1}}", "{raft: {nodes: 9, sync: 5ms}}"];
-    check::assert_is_sound(PictureKind::Logs, &controls.map(scenario_with_control).each_ref().map(String::as_str));
+    let controls = [
+        "multi_paxos",
+        "zab",
+        "vr",
+        "primary_backup",
+        "{raft: {nodes: 1}}",
+        "{raft: {nodes: 9, sync: 5ms}}",
+    ];
+    check::assert_is_sound(
+        PictureKind::Logs,
+        &controls.map(scenario_with_control).each_ref().map(String::as_str),
+    );
 }
 
 #[test]
@@ -59,13 +68,23 @@ fn cells_and_commit_marks_match_the_view() {
             assert!(columns.windows(2).all(|pair| pair[0].1 + 1 == pair[1].0));
             for row in logs.rows.iter().filter(|row| !row.is_down()) {
                 for entry in &row.node.log {
-                    assert_eq!(Cell::at(row, Store::Memory, entry.index.0), Some(Cell::InMemory(entry.term)));
+                    assert_eq!(
+                        Cell::at(row, Store::Memory, entry.index.0),
+                        Some(Cell::InMemory(entry.term))
+                    );
                 }
-                let (commit, key) = (row.node.replica.commit_index, format!("commit-{}", row.node.id.0));
+                let (commit, key) =
+                    (row.node.replica.commit_index, format!("commit-{}", row.node.id.0));
                 assert_eq!(drawn.texts_of(&key), [format!("commit index {commit}")]);
-                let head = drawn.texts.iter().find(|(text, area, _)| area.y < 30.0 && *text == commit.to_string());
+                let head = drawn
+                    .texts
+                    .iter()
+                    .find(|(text, area, _)| area.y < 30.0 && *text == commit.to_string());
                 let x = drawn.items_with_prefix(&key)[0].1.0;
-                assert!(head.is_none_or(|(_, area, _)| (0.0..100.0).contains(&(x - area.right()))), "{key} at {x}");
+                assert!(
+                    head.is_none_or(|(_, area, _)| (0.0..100.0).contains(&(x - area.right()))),
+                    "{key} at {x}"
+                );
             }
         });
     }
@@ -74,10 +93,16 @@ fn cells_and_commit_marks_match_the_view() {
 #[test]
 fn new_leader_lacks_the_entries_that_its_disk_only_cached() {
     let lost: Vec<_> = (112..=175).collect();
-    assert_eq!(on_disk(&frame_at("lying-disk", 5_999), 1, |cell| matches!(cell, Cell::Cached(_))), lost);
+    assert_eq!(
+        on_disk(&frame_at("lying-disk", 5_999), 1, |cell| matches!(cell, Cell::Cached(_))),
+        lost
+    );
     assert_eq!(on_disk(&frame_at("lying-disk", 6_050), 1, |cell| cell == Cell::Forgotten), lost);
     let frame = frame_at("lying-disk", 6_304);
-    assert_eq!(caption_text(&frame), "Safety violated: n2 won term 2 without the committed entries 112 to 175.");
+    assert_eq!(
+        caption_text(&frame),
+        "Safety violated: n2 won term 2 without the committed entries 112 to 175."
+    );
     let drawn = Drawn::render(&frame, Lang::En, [334.0, 230.0]);
     assert!(drawn.texts.iter().any(|(text, ..)| text == "112 to 175: committed, then lost"));
 }
@@ -88,7 +113,9 @@ fn damage_and_conflicts_are_drawn_until_they_are_repaired() {
     let repaired = frame_at("corrupt-disk", 8_200);
     assert_eq!(on_disk(&repaired, 1, |cell| cell == Cell::Corrupt), [0; 0]);
     assert_eq!(caption_text(&repaired), "n2 repairs entry 51 with the copy of n1.");
-    let conflicts = |millis| on_disk(&frame_at("log-repair", millis), 6, |cell| matches!(cell, Cell::Conflicting(_)));
+    let conflicts = |millis| {
+        on_disk(&frame_at("log-repair", millis), 6, |cell| matches!(cell, Cell::Conflicting(_)))
+    };
     assert_eq!(conflicts(35), (4..=11).collect::<Vec<_>>());
     assert!(conflicts(500).is_empty());
     assert!(caption_text(&frame_at("figure-8", 75)).starts_with("n1 does not commit entry 2"));
@@ -103,7 +130,8 @@ fn the_knob_changes_what_happens() {
         ("snapshot", 18, 9_100, "n3 has restarted"),
     ] {
         let scenario = builtin::scenario(key).unwrap();
-        let changed = knob(&scenario, Lang::En).unwrap().choices[choice].apply_to(&scenario).unwrap();
+        let changed =
+            knob(&scenario, Lang::En).unwrap().choices[choice].apply_to(&scenario).unwrap();
         let mut player = Player::new(changed).unwrap();
         player.seek(Time(millis * 1_000));
         let changed = caption_text(&player.frame());

@@ -61,12 +61,21 @@ fn class_rows(model: &Model) -> Vec<Row> {
         let wait = if done > 0 { Some(class.metrics.wait.mean) } else { wait_so_far(model, class) };
         let source = sources.iter().find(|source| source.class == class.name);
         let note = match source.and_then(|source| source.weight.zip(source.cpu)) {
-            Some((weight, cpu)) => lang.fill(Text::PackingWorth, &[&weight.to_string(), &format_trimmed(cpu, 1)]),
+            Some((weight, cpu)) => {
+                lang.fill(Text::PackingWorth, &[&weight.to_string(), &format_trimmed(cpu, 1)])
+            }
             None => lang.fill(Text::PackingDone, &[&done.to_string()]),
         };
         let name = model.translate_name(&class.name);
         let value = wait.map_or_else(|| "–".to_owned(), format_seconds);
-        Row { name, value, note, colour: Colour::class(class.id.0), fraction: wait.unwrap_or_default(), mark: None }
+        Row {
+            name,
+            value,
+            note,
+            colour: Colour::class(class.id.0),
+            fraction: wait.unwrap_or_default(),
+            mark: None,
+        }
     };
     model.frame.view.classes.iter().take(ROWS_MAX).map(row).collect()
 }
@@ -76,15 +85,22 @@ fn wait_so_far(model: &Model, class: &ClassView) -> Option<f64> {
     let view = &model.frame.view;
     let waiting = view.central.tasks.iter().map(|task| (task, view.now));
     let present = waiting.chain(model.running().map(|(_, task)| (task, task.since)));
-    let waits = present.filter(|(task, _)| task.class == class.id).map(|(task, until)| until.since(task.arrival));
-    let (count, sum) = waits.fold((0.0, 0.0), |(count, sum), wait| (count + 1.0, sum + wait.as_secs_f64()));
+    let waits = present
+        .filter(|(task, _)| task.class == class.id)
+        .map(|(task, until)| until.since(task.arrival));
+    let (count, sum) =
+        waits.fold((0.0, 0.0), |(count, sum), wait| (count + 1.0, sum + wait.as_secs_f64()));
     (count > 0.0).then(|| sum / count)
 }
 
 fn job_rows(model: &Model) -> Vec<Row> {
     let row = |(index, job): (usize, &BatchJobView)| Row {
         name: model.job_name(index),
-        value: if job.status == BatchStatus::Expected { "–".to_owned() } else { format_seconds(job.wait) },
+        value: if job.status == BatchStatus::Expected {
+            "–".to_owned()
+        } else {
+            format_seconds(job.wait)
+        },
         note: status(model.lang, job),
         colour: job_colour(index),
         fraction: job.wait,
@@ -114,17 +130,31 @@ fn tenant_rows(model: &Model) -> Vec<Row> {
         let shares = [0, 1, 2].map(|resource| held[resource] / total[resource]);
         let fraction = shares.into_iter().fold(0.0, f64::max);
         let note = if model.has_memory {
-            lang.fill(Text::PackingBoth, &[&format_percent(shares[CPU]), &format_percent(shares[MEMORY])])
+            lang.fill(
+                Text::PackingBoth,
+                &[&format_percent(shares[CPU]), &format_percent(shares[MEMORY])],
+            )
         } else {
             super::model::format_processors(lang, held[CPU])
         };
-        let name =
-            if index == 0 { lang.translate(Text::PackingNoTenant).to_owned() } else { model.translate_name(name) };
+        let name = if index == 0 {
+            lang.translate(Text::PackingNoTenant).to_owned()
+        } else {
+            model.translate_name(name)
+        };
         let value = lang.fill(Text::PackingPercent, &[&format_percent(fraction)]);
-        Row { name, value, note, colour: tenant_colour(index), fraction, mark: Some(1.0 / named_tenants.max(1) as f64) }
+        Row {
+            name,
+            value,
+            note,
+            colour: tenant_colour(index),
+            fraction,
+            mark: Some(1.0 / named_tenants.max(1) as f64),
+        }
     };
-    let is_shown =
-        |(index, (_, held)): &(usize, &(&str, [f64; 3]))| *index > 0 || named_tenants == 0 || held[CPU] > 0.0;
+    let is_shown = |(index, (_, held)): &(usize, &(&str, [f64; 3]))| {
+        *index > 0 || named_tenants == 0 || held[CPU] > 0.0
+    };
     holdings.iter().enumerate().filter(is_shown).take(ROWS_MAX).map(row).collect()
 }
 
@@ -136,20 +166,35 @@ fn team_rows(model: &Model) -> Vec<Row> {
         name: "› ".repeat(queue.depth.min(3) as usize) + &model.translate_name(&queue.name),
         value: lang.fill(Text::PackingPercent, &[&format_percent(queue.share)]),
         note: lang.fill(Text::PackingGuaranteed, &[&format_percent(queue.guaranteed)]),
-        colour: specs.iter().position(|job| job.queue.as_ref() == Some(&queue.name)).map_or(Colour::Strong, job_colour),
+        colour: specs
+            .iter()
+            .position(|job| job.queue.as_ref() == Some(&queue.name))
+            .map_or(Colour::Strong, job_colour),
         fraction: queue.share,
         mark: Some(queue.guaranteed),
     };
-    model.frame.view.metrics.batch.iter().flat_map(|batch| &batch.queues).take(ROWS_MAX).map(row).collect()
+    model
+        .frame
+        .view
+        .metrics
+        .batch
+        .iter()
+        .flat_map(|batch| &batch.queues)
+        .take(ROWS_MAX)
+        .map(row)
+        .collect()
 }
 
 pub fn draw(svg: &mut SvgBuilder, bars: &Bars, area: Area) {
     let (head, body) = card(svg, area).inset(0.0, -4.0).split_top(18.0, 2.0);
     let shown_count = bars.rows.len().min(((body.height + 1.0) / 16.0) as usize);
-    let overflow_note = bars.lang.fill(Text::PictureMore, &[&(bars.rows.len() - shown_count).to_string()]);
+    let overflow_note =
+        bars.lang.fill(Text::PictureMore, &[&(bars.rows.len() - shown_count).to_string()]);
     let legend = if shown_count < bars.rows.len() { &overflow_note } else { bars.legend };
     label(svg, (head.x, head.y + 12.0), heading_style(), head.width, bars.title);
-    if text_width(heading_style(), bars.title) + text_width(small_style(), legend) + 6.0 <= head.width {
+    if text_width(heading_style(), bars.title) + text_width(small_style(), legend) + 6.0
+        <= head.width
+    {
         svg.text(head.right(), head.y + 12.0, small_style().end(), legend);
     }
     let row_height = (body.height / shown_count.max(1) as f64).min(90.0);
@@ -165,9 +210,18 @@ pub fn draw(svg: &mut SvgBuilder, bars: &Bars, area: Area) {
     }
     for (index, row) in bars.rows[..shown_count].iter().enumerate() {
         let cell = Area::new(0.0, 0.0, body.width, row_height);
-        keyed_group(svg, &format!("bar-{index}"), (body.x, body.y + row_height * index as f64), |svg| {
-            if row_height < 36.0 { draw_compact_row(svg, row, cell) } else { draw_row(svg, row, cell) }
-        });
+        keyed_group(
+            svg,
+            &format!("bar-{index}"),
+            (body.x, body.y + row_height * index as f64),
+            |svg| {
+                if row_height < 36.0 {
+                    draw_compact_row(svg, row, cell)
+                } else {
+                    draw_row(svg, row, cell)
+                }
+            },
+        );
     }
 }
 
@@ -199,9 +253,14 @@ fn draw_row(svg: &mut SvgBuilder, row: &Row, cell: Area) {
 fn draw_bar(svg: &mut SvgBuilder, row: &Row, area: Area) {
     svg.rect(area, 3.0, Style::fill(Colour::Line));
     // An empty bar keeps a stub, because the rows also serve as the colour legend.
-    svg.rect(Area { width: (area.width * row.fraction.min(1.0)).max(5.0), ..area }, 3.0, Style::fill(row.colour));
+    svg.rect(
+        Area { width: (area.width * row.fraction.min(1.0)).max(5.0), ..area },
+        3.0,
+        Style::fill(row.colour),
+    );
     if let Some(mark) = row.mark {
-        let mark = Area::around((area.x + area.width * mark, area.middle().1), 4.0, area.height + 7.0);
+        let mark =
+            Area::around((area.x + area.width * mark, area.middle().1), 4.0, area.height + 7.0);
         svg.rect(mark, 1.0, Style::fill(Colour::Text).edge(Colour::Panel, 1.0));
     }
 }

@@ -23,17 +23,25 @@ pub fn blocks_area(area: Area) -> Area {
 }
 
 pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
-    let (axis, bins_area) = blocks_area(area)
-        .split_left(text_width(small_style(), &format_trimmed(model.largest_capacity(CPU), 1)).min(50.0) + 10.0, 0.0);
-    let shown = &model.nodes[..model.nodes.len().min(BINS_MAX).min((bins_area.width / SLOT_WIDTH_MIN) as usize)];
+    let (axis, bins_area) = blocks_area(area).split_left(
+        text_width(small_style(), &format_trimmed(model.largest_capacity(CPU), 1)).min(50.0) + 10.0,
+        0.0,
+    );
+    let shown = &model.nodes
+        [..model.nodes.len().min(BINS_MAX).min((bins_area.width / SLOT_WIDTH_MIN) as usize)];
     draw_heading(svg, model, area, model.nodes.len() - shown.len());
     draw_axis(svg, model.largest_capacity(CPU), axis);
-    let relative_width =
-        |node: &WorkerView| if model.has_memory { node.capacity[MEMORY] / model.largest_capacity(MEMORY) } else { 1.0 };
+    let relative_width = |node: &WorkerView| {
+        if model.has_memory { node.capacity[MEMORY] / model.largest_capacity(MEMORY) } else { 1.0 }
+    };
     // Even a small node needs enough width for its name.
     let min_relative_width = if bins_area.width < 400.0 { 0.8 } else { 0.4 };
-    let full_slot_width =
-        bins_area.width / shown.iter().map(|node| relative_width(node).max(min_relative_width)).sum::<f64>().max(1.0);
+    let full_slot_width = bins_area.width
+        / shown
+            .iter()
+            .map(|node| relative_width(node).max(min_relative_width))
+            .sum::<f64>()
+            .max(1.0);
     let gap = (0.14 * full_slot_width).min(28.0);
     let blocked_task = model.blocked_task();
     let mut x = bins_area.x;
@@ -42,23 +50,32 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
         let slot = full_slot_width * relative_width(node).max(min_relative_width);
         let height = bins_area.height * node.capacity[CPU] / model.largest_capacity(CPU);
         let bin_width = ((full_slot_width - gap) * relative_width(node)).min(slot - 4.0).max(4.0);
-        let inner = Area::new(x + (slot - bin_width) / 2.0, bins_area.bottom() - height, bin_width, height);
+        let inner =
+            Area::new(x + (slot - bin_width) / 2.0, bins_area.bottom() - height, bin_width, height);
         let bin = Bin { model, node, area: inner };
         button(svg, ClickAction::Worker(node.id), &node.name, |svg| {
             bin.draw_walls(svg);
-            bin.draw_name(svg, Area::new(x, bins_area.bottom() + 3.0, slot, area.bottom() - bins_area.bottom() - 3.0));
+            bin.draw_name(
+                svg,
+                Area::new(
+                    x,
+                    bins_area.bottom() + 3.0,
+                    slot,
+                    area.bottom() - bins_area.bottom() - 3.0,
+                ),
+            );
         });
         bin.draw_blocks(svg, BLOCKS_MAX / shown.len());
         bins.push(bin);
         x += slot;
     }
     let Some(blocked_task) = blocked_task else { return };
-    let candidates =
-        bins.iter().filter(|bin| fits(blocked_task.demand, bin.node.capacity) && bin.free()[CPU] > EPSILON);
-    let closest_fit =
-        candidates.reduce(
-            |best, bin| if bin.fitting_share(blocked_task) > best.fitting_share(blocked_task) { bin } else { best },
-        );
+    let candidates = bins
+        .iter()
+        .filter(|bin| fits(blocked_task.demand, bin.node.capacity) && bin.free()[CPU] > EPSILON);
+    let closest_fit = candidates.reduce(|best, bin| {
+        if bin.fitting_share(blocked_task) > best.fitting_share(blocked_task) { bin } else { best }
+    });
     for bin in &bins {
         if closest_fit.is_some_and(|closest_fit| closest_fit.node.id == bin.node.id) {
             bin.draw_overflow(svg, blocked_task, Area { y: area.y + 19.0, ..bins_area }, gap)
@@ -69,21 +86,28 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
 }
 
 fn draw_heading(svg: &mut SvgBuilder, model: &Model, area: Area, omitted: usize) {
-    let overflow_note =
-        if omitted > 0 { model.lang.fill(Text::PictureMore, &[&omitted.to_string()]) } else { String::new() };
+    let overflow_note = if omitted > 0 {
+        model.lang.fill(Text::PictureMore, &[&omitted.to_string()])
+    } else {
+        String::new()
+    };
     svg.text(area.right(), area.y + 12.0, small_style().end(), &overflow_note);
     let max_width = area.width - text_width(small_style(), &overflow_note) - 4.0;
     let axes = model.lang.translate(Text::PackingAxes);
-    let axes =
-        if text_width(heading_style(), axes) <= max_width { axes } else { model.lang.translate(Text::PackingWidth) };
+    let axes = if text_width(heading_style(), axes) <= max_width {
+        axes
+    } else {
+        model.lang.translate(Text::PackingWidth)
+    };
 
     let title = if model.has_memory { axes } else { model.lang.translate(Text::PackingProcessors) };
     label(svg, (area.x, area.y + 12.0), heading_style(), max_width, title);
 }
 
 fn draw_axis(svg: &mut SvgBuilder, max_processors: f64, area: Area) {
-    let has_tick_per_processor =
-        max_processors <= 16.0 && max_processors == max_processors.floor() && area.height / max_processors >= 16.0;
+    let has_tick_per_processor = max_processors <= 16.0
+        && max_processors == max_processors.floor()
+        && area.height / max_processors >= 16.0;
     let steps = if has_tick_per_processor { max_processors as usize } else { 1 };
     for step in 0..=steps {
         let fraction = step as f64 / steps as f64;
@@ -113,17 +137,23 @@ impl Bin<'_> {
 
     /// Returns the fraction of `task` that would fit, limited by the scarcest resource.
     fn fitting_share(&self, task: &TaskView) -> f64 {
-        (0..3).map(|resource| (self.free()[resource] + EPSILON) / (task.demand[resource] + EPSILON)).fold(1.0, f64::min)
+        (0..3)
+            .map(|resource| (self.free()[resource] + EPSILON) / (task.demand[resource] + EPSILON))
+            .fold(1.0, f64::min)
     }
 
     /// Returns the rectangle for the resources `amount` when stacked on top of the resources `below`.
     fn block_area(&self, below: [f64; 3], amount: [f64; 3]) -> Area {
-        let fraction =
-            |resources: [f64; 3], resource: usize| resources[resource] / self.node.capacity[resource].max(EPSILON);
+        let fraction = |resources: [f64; 3], resource: usize| {
+            resources[resource] / self.node.capacity[resource].max(EPSILON)
+        };
         let Area { x, width, height, .. } = self.area;
         let y = self.area.bottom() - height * (fraction(below, CPU) + fraction(amount, CPU));
-        let (left, width_fraction) =
-            if self.model.has_memory { (fraction(below, MEMORY), fraction(amount, MEMORY)) } else { (0.0, 1.0) };
+        let (left, width_fraction) = if self.model.has_memory {
+            (fraction(below, MEMORY), fraction(amount, MEMORY))
+        } else {
+            (0.0, 1.0)
+        };
         Area::new(x + width * left, y, width * width_fraction, height * fraction(amount, CPU))
     }
 
@@ -138,7 +168,11 @@ impl Bin<'_> {
         let left = walls.x;
         let right = walls.right();
         let bottom = walls.bottom() + 1.0;
-        let style = if is_down { Style::line(Colour::Bad, 1.5).dash("4 3") } else { Style::line(Colour::Text, 1.5) };
+        let style = if is_down {
+            Style::line(Colour::Bad, 1.5).dash("4 3")
+        } else {
+            Style::line(Colour::Text, 1.5)
+        };
         svg.polyline(&[(left, walls.y), (left, bottom), (right, bottom), (right, walls.y)], style);
     }
 
@@ -148,8 +182,13 @@ impl Bin<'_> {
         let node = self.node;
         let nodes = &self.model.nodes;
         let (first, second) = area.split_top(15.0, 1.0);
-        let free = format!("{} · {}", node.name, lang.fill(Text::PackingFree, &[&format_trimmed(self.free()[CPU], 1)]));
-        let style = TextStyle::new(if area.width < 60.0 { 11.0 } else { 13.0 }, Colour::Text).bold();
+        let free = format!(
+            "{} · {}",
+            node.name,
+            lang.fill(Text::PackingFree, &[&format_trimmed(self.free()[CPU], 1)])
+        );
+        let style =
+            TextStyle::new(if area.width < 60.0 { 11.0 } else { 13.0 }, Colour::Text).bold();
         if text_width(style, &free) + 8.0 <= area.width {
             centred_label(svg, first, style, &[&free])
         } else {
@@ -182,11 +221,17 @@ impl Bin<'_> {
             let members = gang.holds().iter().zip(1..).filter(|(node, _)| **node == self.node.id);
             members.map(move |(_, member)| {
                 let name = format!("{} {member}", model.job_name(gang.job()));
-                (format!("held-{}-{member}", gang.job()), name, job_colour(gang.job()), gang.demand())
+                (
+                    format!("held-{}-{member}", gang.job()),
+                    name,
+                    job_colour(gang.job()),
+                    gang.demand(),
+                )
             })
         });
         let running = self.node.running.iter().map(|task| {
-            let attempt_suffix = if task.attempt > 1 { format!("-{}", task.attempt) } else { String::new() };
+            let attempt_suffix =
+                if task.attempt > 1 { format!("-{}", task.attempt) } else { String::new() };
             (
                 format!("task-{}{attempt_suffix}", task.id.0),
                 task.name.clone(),
@@ -211,7 +256,11 @@ impl Bin<'_> {
         }
         let rest = [0, 1, 2].map(|resource| self.allocated()[resource] - below[resource]);
         if rest[CPU] > EPSILON && self.node.health != Health::Crashed {
-            svg.rect(self.block_area(below, rest), 0.0, Style::fill(Colour::Strong).fill_opacity(0.6));
+            svg.rect(
+                self.block_area(below, rest),
+                0.0,
+                Style::fill(Colour::Strong).fill_opacity(0.6),
+            );
         }
     }
 
@@ -227,16 +276,34 @@ impl Bin<'_> {
         svg.rect(block.inset(margin, margin), 3.0, Style::fill(colour));
         let large = TextStyle::new(14.0, Colour::OnClass).bold();
         let is_large = block.height >= 40.0 && text_width(large, name) + 16.0 <= block.width;
-        centred_label(svg, block, if is_large { large } else { TextStyle { size: 11.0, ..large } }, &[name]);
+        centred_label(
+            svg,
+            block,
+            if is_large { large } else { TextStyle { size: 11.0, ..large } },
+            &[name],
+        );
     }
 
     fn draw_held(&self, svg: &mut SvgBuilder, block: Area, colour: Colour, name: &str) {
-        svg.rect(block.inset(2.0, 2.0), 5.0, Style::fill(colour).fill_opacity(0.18).edge(colour, 2.0));
-        draw_name_and_note(svg, block, colour, [name, self.model.lang.translate(Text::PackingHeld)]);
+        svg.rect(
+            block.inset(2.0, 2.0),
+            5.0,
+            Style::fill(colour).fill_opacity(0.18).edge(colour, 2.0),
+        );
+        draw_name_and_note(
+            svg,
+            block,
+            colour,
+            [name, self.model.lang.translate(Text::PackingHeld)],
+        );
     }
 
     fn draw_hatching(&self, svg: &mut SvgBuilder) -> Area {
-        let free = Area { x: self.area.x, width: self.area.width, ..self.block_area(self.allocated(), self.free()) };
+        let free = Area {
+            x: self.area.x,
+            width: self.area.width,
+            ..self.block_area(self.allocated(), self.free())
+        };
         svg.hatch(free.inset(1.0, 1.0), 9.0, Style::line(Colour::Strong, 1.0).opacity(0.6));
         free
     }
@@ -250,9 +317,15 @@ impl Bin<'_> {
         let amount = format_trimmed(self.free()[CPU], 1);
         let style = TextStyle::new(12.0, Colour::Text).bold();
         let texts = [self.model.lang.fill(Text::PackingStranded, &[&amount]), amount];
-        if let Some(text) = texts.iter().find(|text| text_width(style, text) + 8.0 <= free.width && free.height >= 15.0)
+        if let Some(text) = texts
+            .iter()
+            .find(|text| text_width(style, text) + 8.0 <= free.width && free.height >= 15.0)
         {
-            svg.rect(Area::around(free.middle(), text_width(style, text) + 8.0, 15.0), 3.0, Style::fill(Colour::Panel));
+            svg.rect(
+                Area::around(free.middle(), text_width(style, text) + 8.0, 15.0),
+                3.0,
+                Style::fill(Colour::Panel),
+            );
             centred_label(svg, free, style, &[text]);
         }
     }
@@ -270,10 +343,16 @@ impl Bin<'_> {
                 svg.rect(
                     block.inset(1.0, 1.0),
                     4.0,
-                    Style::fill(Colour::BadWash).fill_opacity(0.8).edge(Colour::Bad, 2.0).dash("5 3"),
+                    Style::fill(Colour::BadWash)
+                        .fill_opacity(0.8)
+                        .edge(Colour::Bad, 2.0)
+                        .dash("5 3"),
                 );
-                let texts =
-                    [&lang.fill(Text::PackingNoFit, &[&task.name]), lang.translate(Text::PackingNoFitShort), "×"];
+                let texts = [
+                    &lang.fill(Text::PackingNoFit, &[&task.name]),
+                    lang.translate(Text::PackingNoFitShort),
+                    "×",
+                ];
                 centred_label(svg, block, TextStyle::new(12.0, Colour::Bad).bold(), &texts);
             });
         });
@@ -281,7 +360,12 @@ impl Bin<'_> {
 }
 
 /// Draws a name, with a note below it if both fit.
-pub fn draw_name_and_note(svg: &mut SvgBuilder, area: Area, colour: Colour, [name, note]: [&str; 2]) {
+pub fn draw_name_and_note(
+    svg: &mut SvgBuilder,
+    area: Area,
+    colour: Colour,
+    [name, note]: [&str; 2],
+) {
     let large = TextStyle::new(18.0, colour).bold();
     let is_large = area.height >= 60.0 && text_width(large, name) + 32.0 <= area.width;
     let style = if is_large { large } else { TextStyle { size: 11.0, ..large } };
@@ -305,7 +389,12 @@ pub fn draw_queue(svg: &mut SvgBuilder, model: &Model, area: Area) {
     };
     label(svg, (area.x, area.y + 12.0), style, area.width, &title);
     svg.line(
-        [queue_area.x, queue_area.bottom() + 1.5, queue_area.right() - 6.0, queue_area.bottom() + 1.5],
+        [
+            queue_area.x,
+            queue_area.bottom() + 1.5,
+            queue_area.right() - 6.0,
+            queue_area.bottom() + 1.5,
+        ],
         Style::line(Colour::Strong, 1.5),
     );
     if queue.length == 0 {
@@ -314,14 +403,20 @@ pub fn draw_queue(svg: &mut SvgBuilder, model: &Model, area: Area) {
             6.0,
             pending_style().opacity(0.5),
         );
-        return centred_label(svg, queue_area, small_style(), &[model.lang.translate(Text::PackingNobody)]);
+        return centred_label(
+            svg,
+            queue_area,
+            small_style(),
+            &[model.lang.translate(Text::PackingNobody)],
+        );
     }
     let columns = ((queue_area.width / 70.0) as usize).clamp(1, 6);
     let mut column = 0;
     let mut used = 0.0;
     let mut drawn = 0;
     for task in &queue.tasks {
-        let height = (queue_area.height * task.demand[CPU] / model.largest_capacity(CPU)).clamp(1.0, queue_area.height);
+        let height = (queue_area.height * task.demand[CPU] / model.largest_capacity(CPU))
+            .clamp(1.0, queue_area.height);
         if used + height > queue_area.height + 0.5 {
             column += 1;
             used = 0.0;
@@ -331,21 +426,32 @@ pub fn draw_queue(svg: &mut SvgBuilder, model: &Model, area: Area) {
         }
         used += height;
         drawn += 1;
-        let cell = Area { width: queue_area.width - 6.0, ..queue_area }.cell(columns - 1 - column, [columns, 1], 4.0);
+        let cell = Area { width: queue_area.width - 6.0, ..queue_area }.cell(
+            columns - 1 - column,
+            [columns, 1],
+            4.0,
+        );
         let colour = model.colour(task.id, task.class);
         let block = Area::new(0.0, 0.0, cell.width, height);
-        keyed_group(svg, &format!("waiting-{}", task.id.0), (cell.x, queue_area.bottom() - used), |svg| {
-            svg.rect(
-                block.inset(1.0, (height / 8.0).min(1.5)),
-                3.0,
-                Style::fill(colour).fill_opacity(0.1).edge(colour, 1.5).dash("4 3"),
-            );
-            let needs = model.lang.fill(Text::PackingNeeds, &[&format_trimmed(task.demand[CPU], 1)]);
-            draw_name_and_note(svg, block, colour, [&task.name, &needs]);
-        });
+        keyed_group(
+            svg,
+            &format!("waiting-{}", task.id.0),
+            (cell.x, queue_area.bottom() - used),
+            |svg| {
+                svg.rect(
+                    block.inset(1.0, (height / 8.0).min(1.5)),
+                    3.0,
+                    Style::fill(colour).fill_opacity(0.1).edge(colour, 1.5).dash("4 3"),
+                );
+                let needs =
+                    model.lang.fill(Text::PackingNeeds, &[&format_trimmed(task.demand[CPU], 1)]);
+                draw_name_and_note(svg, block, colour, [&task.name, &needs]);
+            },
+        );
     }
     if drawn < queue.length {
-        let overflow_note = model.lang.fill(Text::PictureMore, &[&(queue.length - drawn).to_string()]);
+        let overflow_note =
+            model.lang.fill(Text::PictureMore, &[&(queue.length - drawn).to_string()]);
         label(svg, (area.x, queue_area.bottom() + 15.0), small_style(), area.width, &overflow_note);
     }
 }

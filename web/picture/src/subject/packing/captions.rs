@@ -22,11 +22,18 @@ const RECENT_EVENTS_MAX: usize = 400;
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let session = frame.session();
     let model = Model::new(frame, &session, lang);
-    let final_caption = stuck_caption(&model).or_else(|| frame.view.over.then(|| result_caption(&model)));
-    final_caption.or_else(|| holding_caption(&model)).or_else(|| preemption(&model)).unwrap_or_else(|| {
-        let sentence = reservation(&model).or_else(|| shares(&model)).or_else(|| blocked_task(&model));
-        StageCaption { text: sentence.unwrap_or_else(|| placement(&model)), detail: state_summary(&model) }
-    })
+    let final_caption =
+        stuck_caption(&model).or_else(|| frame.view.over.then(|| result_caption(&model)));
+    final_caption.or_else(|| holding_caption(&model)).or_else(|| preemption(&model)).unwrap_or_else(
+        || {
+            let sentence =
+                reservation(&model).or_else(|| shares(&model)).or_else(|| blocked_task(&model));
+            StageCaption {
+                text: sentence.unwrap_or_else(|| placement(&model)),
+                detail: state_summary(&model),
+            }
+        },
+    )
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
@@ -35,11 +42,19 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let nodes = model.nodes.iter().take(12).map(|node| {
         lang.fill(
             Text::PackingNode,
-            &[&node.name, &format_trimmed(model.free(node)[CPU], 1), &format_trimmed(node.capacity[CPU], 1)],
+            &[
+                &node.name,
+                &format_trimmed(model.free(node)[CPU], 1),
+                &format_trimmed(node.capacity[CPU], 1),
+            ],
         )
     });
     let bars = bars::build(&model);
-    let rows = bars.rows.iter().take(12).map(|row| lang.fill(Text::PackingRow, &[bars.title, &row.name, &row.value]));
+    let rows = bars
+        .rows
+        .iter()
+        .take(12)
+        .map(|row| lang.fill(Text::PackingRow, &[bars.title, &row.name, &row.value]));
     let waits = blocked_task(&model)
         .into_iter()
         .chain(reservation(&model))
@@ -63,7 +78,10 @@ fn time_text(at: Time) -> String {
 fn state_summary(model: &Model) -> String {
     let free = model.nodes.iter().map(|node| model.free(node)[CPU]).sum();
     let waiting = model.frame.view.central.length.to_string();
-    model.lang.fill(Text::PackingState, &[&format_trimmed(free, 1), &format_trimmed(model.capacity(CPU), 1), &waiting])
+    model.lang.fill(
+        Text::PackingState,
+        &[&format_trimmed(free, 1), &format_trimmed(model.capacity(CPU), 1), &waiting],
+    )
 }
 
 fn holding_gangs<'a>(model: &'a Model) -> impl Iterator<Item = &'a GangView> {
@@ -72,7 +90,9 @@ fn holding_gangs<'a>(model: &'a Model) -> impl Iterator<Item = &'a GangView> {
 
 fn describe_holds(model: &Model, gang: &GangView) -> String {
     let [held, members] = [gang.holds().len(), gang.members()].map(|count| count.to_string());
-    model.lang.fill(Text::PackingHolding, &[&truncate_name(&model.job_name(gang.job())), &held, &members])
+    model
+        .lang
+        .fill(Text::PackingHolding, &[&truncate_name(&model.job_name(gang.job())), &held, &members])
 }
 
 /// Returns a caption if tasks can never finish. `World::progress` scans all tasks, so it is called only when the run is over or may be deadlocked.
@@ -80,20 +100,35 @@ fn stuck_caption(model: &Model) -> Option<StageCaption> {
     let lang = model.lang;
     let view = &model.frame.view;
     let may_be_stuck = view.over || view.tally.running == 0 && holding_gangs(model).count() > 1;
-    let unfinished =
-        may_be_stuck.then(|| model.world.progress().unfinished)?.filter(|unfinished| unfinished.stuck > 0)?;
+    let unfinished = may_be_stuck
+        .then(|| model.world.progress().unfinished)?
+        .filter(|unfinished| unfinished.stuck > 0)?;
     if unfinished.cause != Cause::GangDeadlock {
         let sentence = lang.fill(Text::PackingStuck, &[&unfinished.stuck.to_string()]);
-        return view.over.then(|| StageCaption { text: sentence, detail: unfinished_sentence(lang, &unfinished) });
+        return view.over.then(|| StageCaption {
+            text: sentence,
+            detail: unfinished_sentence(lang, &unfinished),
+        });
     }
     let mut jobs: Vec<_> = holding_gangs(model).map(GangView::job).collect();
     jobs.order_by(Ord::cmp);
-    let names: Vec<_> = jobs.iter().take(2).map(|job| truncate_name(&model.job_name(*job))).collect();
-    let names =
-        if jobs.len() > 2 { lang.fill(Text::PackingJobs, &[&jobs.len().to_string()]) } else { lang.list(&names) };
-    let held = holding_gangs(model).map(|gang| gang.holds().len() as f64 * gang.demand()[CPU]).sum();
-    let values = [time_text(unfinished.since), names, format_trimmed(held, 1), format_trimmed(model.capacity(CPU), 1)];
-    let details: Vec<_> = holding_gangs(model).take(3).map(|gang| describe_holds(model, gang)).collect();
+    let names: Vec<_> =
+        jobs.iter().take(2).map(|job| truncate_name(&model.job_name(*job))).collect();
+    let names = if jobs.len() > 2 {
+        lang.fill(Text::PackingJobs, &[&jobs.len().to_string()])
+    } else {
+        lang.list(&names)
+    };
+    let held =
+        holding_gangs(model).map(|gang| gang.holds().len() as f64 * gang.demand()[CPU]).sum();
+    let values = [
+        time_text(unfinished.since),
+        names,
+        format_trimmed(held, 1),
+        format_trimmed(model.capacity(CPU), 1),
+    ];
+    let details: Vec<_> =
+        holding_gangs(model).take(3).map(|gang| describe_holds(model, gang)).collect();
     Some(StageCaption {
         text: lang.fill(Text::PackingDeadlock, &values.each_ref().map(String::as_str)),
         detail: details.join(" "),
@@ -106,11 +141,21 @@ fn result_caption(model: &Model) -> StageCaption {
     let Some(batch) = &view.metrics.batch else { return task_result_caption(model) };
     let [done, jobs] = [batch.done as usize, batch.jobs.len()].map(|count| count.to_string());
     if model.topic == Topic::Teams {
-        let starved = format_seconds(batch.queues.iter().map(|queue| queue.starved).fold(0.0, f64::max));
-        let detail = lang.fill(Text::PackingWasted, &[&batch.preempted.to_string(), &format_seconds(batch.wasted)]);
-        return StageCaption { text: lang.fill(Text::PackingResultTeams, &[&done, &jobs, &starved]), detail };
+        let starved =
+            format_seconds(batch.queues.iter().map(|queue| queue.starved).fold(0.0, f64::max));
+        let detail = lang.fill(
+            Text::PackingWasted,
+            &[&batch.preempted.to_string(), &format_seconds(batch.wasted)],
+        );
+        return StageCaption {
+            text: lang.fill(Text::PackingResultTeams, &[&done, &jobs, &starved]),
+            detail,
+        };
     }
-    let longest = batch.jobs.iter().reduce(|longest, job| if job.wait > longest.wait { job } else { longest });
+    let longest = batch
+        .jobs
+        .iter()
+        .reduce(|longest, job| if job.wait > longest.wait { job } else { longest });
     let (name, wait) = longest.map_or_else(Default::default, |job| {
         (truncate_name(&model.translate_name(&job.name)), format_seconds(job.wait))
     });
@@ -127,29 +172,35 @@ fn task_result_caption(model: &Model) -> StageCaption {
     let busy = format_percent(view.metrics.utilisation);
     let classes = || view.classes.iter().filter(|class| class.metrics.tasks > 0).take(5);
     let list_by_class = |text, value: fn(&Summary) -> String| {
-        let entries: Vec<_> =
-            classes().map(|class| format!("{} {}", model.translate_name(&class.name), value(&class.metrics))).collect();
+        let entries: Vec<_> = classes()
+            .map(|class| format!("{} {}", model.translate_name(&class.name), value(&class.metrics)))
+            .collect();
         lang.fill(text, &[&entries.join(lang.translate(Text::ListComma))])
     };
     let mut details = Vec::new();
     if classes().count() > 1 {
-        details.extend(
-            (model.topic == Topic::Tenants)
-                .then(|| list_by_class(Text::PackingResultCounts, |summary| summary.tasks.to_string())),
-        );
-        details.push(list_by_class(Text::PackingResultWaits, |class| format_seconds(class.wait.mean)));
+        details.extend((model.topic == Topic::Tenants).then(|| {
+            list_by_class(Text::PackingResultCounts, |summary| summary.tasks.to_string())
+        }));
+        details
+            .push(list_by_class(Text::PackingResultWaits, |class| format_seconds(class.wait.mean)));
     }
     if model.session.scenario().nodes.iter().any(|node| node.price.is_some()) {
-        details.push(lang.fill(Text::PackingResultCost, &[&format_trimmed(view.metrics.cost_used, 3)]));
+        details.push(
+            lang.fill(Text::PackingResultCost, &[&format_trimmed(view.metrics.cost_used, 3)]),
+        );
     }
     details.extend((view.central.length > 0).then(|| state_summary(model)));
-    let sentence =
-        lang.fill(Text::PackingResult, &[&overall.tasks.to_string(), &format_seconds(overall.wait.mean), &busy]);
+    let sentence = lang.fill(
+        Text::PackingResult,
+        &[&overall.tasks.to_string(), &format_seconds(overall.wait.mean), &busy],
+    );
     StageCaption { text: sentence, detail: details.join(" ") }
 }
 
 fn holding_caption(model: &Model) -> Option<StageCaption> {
-    let sentences: Vec<_> = holding_gangs(model).take(2).map(|gang| describe_holds(model, gang)).collect();
+    let sentences: Vec<_> =
+        holding_gangs(model).take(2).map(|gang| describe_holds(model, gang)).collect();
     (!sentences.is_empty()).then(|| StageCaption {
         text: sentences.join(" "),
         detail: model.lang.translate(Text::PackingHoldingWhy).to_owned(),
@@ -161,13 +212,17 @@ fn preemption(model: &Model) -> Option<StageCaption> {
     let lang = model.lang;
     let trace = model.frame.trace();
     let describe_event = |event: &Event| match &event.kind {
-        EventKind::Resilience(incident) if matches!(**incident, Incident::Batch(JobEvent::ShareReclaimed { .. })) => {
+        EventKind::Resilience(incident)
+            if matches!(**incident, Incident::Batch(JobEvent::ShareReclaimed { .. })) =>
+        {
             Some(headline(frame, lang, event))
         }
-        EventKind::TaskPreempted { task, node, .. } if model.topic == Topic::Tenants => Some(lang.fill(
-            Text::PackingTakenBack,
-            &[&truncate_name(&frame.task_name(*task)), &truncate_name(&frame.node_name(*node))],
-        )),
+        EventKind::TaskPreempted { task, node, .. } if model.topic == Topic::Tenants => {
+            Some(lang.fill(
+                Text::PackingTakenBack,
+                &[&truncate_name(&frame.task_name(*task)), &truncate_name(&frame.node_name(*node))],
+            ))
+        }
         _ => None,
     };
     let recent = trace.until(frame.view.next).rev().take(RECENT_EVENTS_MAX);
@@ -189,7 +244,8 @@ fn reservation(model: &Model) -> Option<String> {
     if first.start <= model.frame.view.now && model.running().any(|(_, task)| is_late(task)) {
         return Some(lang.fill(Text::PackingOverdue, &[&name]));
     }
-    let backfilled = model.running().map(|(_, task)| task).filter(|task| task.arrival > first.task.arrival);
+    let backfilled =
+        model.running().map(|(_, task)| task).filter(|task| task.arrival > first.task.arrival);
     Some(match backfilled.max_by_key(|task| task.since) {
         Some(task) => {
             let backfilled_name = model
@@ -199,7 +255,10 @@ fn reservation(model: &Model) -> Option<String> {
                 .map_or_else(|| task.name.clone(), |job| model.job_name(job));
             lang.fill(Text::PackingBackfilled, &[&truncate_name(&backfilled_name), &name, &start])
         }
-        None => lang.fill(Text::PackingReservation, &[&name, &format_processors(lang, first.processors), &start]),
+        None => lang.fill(
+            Text::PackingReservation,
+            &[&name, &format_processors(lang, first.processors), &start],
+        ),
     })
 }
 
@@ -209,24 +268,32 @@ fn shares(model: &Model) -> Option<String> {
     }
     let lang = model.lang;
     let rows = bars::build(model).rows;
-    let entries =
-        rows.iter().take(4).map(|row| format!("{} {}", truncate_name(row.name.trim_start_matches("› ")), row.value));
+    let entries = rows
+        .iter()
+        .take(4)
+        .map(|row| format!("{} {}", truncate_name(row.name.trim_start_matches("› ")), row.value));
     let text = if model.has_memory { Text::PackingDominantNow } else { Text::PackingSharesNow };
-    guarantee(model)
-        .or_else(|| Some(lang.fill(text, &[&entries.collect::<Vec<_>>().join(lang.translate(Text::ListComma))])))
+    guarantee(model).or_else(|| {
+        Some(lang.fill(text, &[&entries.collect::<Vec<_>>().join(lang.translate(Text::ListComma))]))
+    })
 }
 
 /// Describes a team that is waiting while below its guaranteed share, or else the most deeply nested team that is above its guaranteed share.
 fn guarantee(model: &Model) -> Option<String> {
     let queues = &model.frame.view.metrics.batch.as_ref()?.queues;
     let specs = &model.session.scenario().batch.as_ref()?.jobs;
-    let waits =
-        |queue: &BatchQueueView| model.gangs.iter().any(|gang| specs[gang.job()].queue.as_ref() == Some(&queue.name));
-    let starving = queues.iter().find(|queue| queue.share + EPSILON < queue.guaranteed && waits(queue));
-    let borrowing =
-        queues.iter().filter(|queue| queue.share > queue.guaranteed + EPSILON).max_by_key(|queue| queue.depth);
-    let (text, queue) =
-        starving.map(|queue| (Text::PackingStarves, queue)).or(borrowing.map(|queue| (Text::PackingBorrows, queue)))?;
+    let waits = |queue: &BatchQueueView| {
+        model.gangs.iter().any(|gang| specs[gang.job()].queue.as_ref() == Some(&queue.name))
+    };
+    let starving =
+        queues.iter().find(|queue| queue.share + EPSILON < queue.guaranteed && waits(queue));
+    let borrowing = queues
+        .iter()
+        .filter(|queue| queue.share > queue.guaranteed + EPSILON)
+        .max_by_key(|queue| queue.depth);
+    let (text, queue) = starving
+        .map(|queue| (Text::PackingStarves, queue))
+        .or(borrowing.map(|queue| (Text::PackingBorrows, queue)))?;
     Some(model.lang.fill(
         text,
         &[
@@ -242,7 +309,8 @@ fn blocked_task(model: &Model) -> Option<String> {
     let task = model.blocked_task()?;
     let mut needs = format_processors(lang, task.demand[CPU]);
     if task.demand[MEMORY] > 0.0 {
-        needs = lang.fill(Text::PackingAmountBoth, &[&needs, &format_trimmed(task.demand[MEMORY], 1)]);
+        needs =
+            lang.fill(Text::PackingAmountBoth, &[&needs, &format_trimmed(task.demand[MEMORY], 1)]);
     }
     Some(lang.fill(Text::PackingFitsNowhere, &[&truncate_name(&task.name), &needs]))
 }

@@ -21,26 +21,38 @@ pub fn for_scenario(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         (None, "easy" | "conservative") if policies.predict.key() == "percentile" => {
             let current = policies.predict.keyed_values().integer("percent") as f64;
             let presets = [10.0, 50.0, 75.0, 90.0, 100.0];
-            Knob::numeric(lang.translate(Text::PackingKnobPercentile), current, &presets, |percent| {
-                let percent = (percent as u32).to_string();
-                Choice::new(percent.clone(), "policies.predict.percentile.percent", percent)
-            })
+            Knob::numeric(
+                lang.translate(Text::PackingKnobPercentile),
+                current,
+                &presets,
+                |percent| {
+                    let percent = (percent as u32).to_string();
+                    Choice::new(percent.clone(), "policies.predict.percentile.percent", percent)
+                },
+            )
         }
         (None, current @ ("easy" | "conservative")) => {
             // Offer FCFS only if tasks have CPU demands. Otherwise choosing it would switch to another picture.
-            let has_cpu_demand =
-                |source: &Source| source.cpu.or(source.tasks.first().and_then(|task| task.cpu)).is_some();
-            let presets =
-                &["fcfs", "easy", "conservative"][usize::from(!scenario.workload.iter().any(has_cpu_demand))..];
-            let choice = |key: &str| Choice::new(name_of_key::<Queue>(lang, key), "policies.queue", key);
+            let has_cpu_demand = |source: &Source| {
+                source.cpu.or(source.tasks.first().and_then(|task| task.cpu)).is_some()
+            };
+            let presets = &["fcfs", "easy", "conservative"]
+                [usize::from(!scenario.workload.iter().any(has_cpu_demand))..];
+            let choice =
+                |key: &str| Choice::new(name_of_key::<Queue>(lang, key), "policies.queue", key);
             Knob::categorical(lang.translate(Text::QueueDiscipline), current, presets, choice)
         }
         (None, _) => {
             let presets = ["first_fit", "next_fit", "best_fit", "worst_fit"];
-            Knob::categorical(lang.translate(Text::PlacementRule), policies.place.key(), &presets, |key| {
-                let name = name_of_key::<Place>(lang, key);
-                Choice::new(name, "policies.place", key)
-            })
+            Knob::categorical(
+                lang.translate(Text::PlacementRule),
+                policies.place.key(),
+                &presets,
+                |key| {
+                    let name = name_of_key::<Place>(lang, key);
+                    Choice::new(name, "policies.place", key)
+                },
+            )
         }
     })
 }
@@ -48,15 +60,27 @@ pub fn for_scenario(scenario: &Scenario, lang: Lang) -> Option<Knob> {
 fn batch_knob(batch: &Batch, lang: Lang) -> Knob {
     if !batch.queues.is_empty() {
         let current = if batch.reclaim { "true" } else { "false" };
-        return Knob::categorical(lang.translate(Text::PackingKnobReclaim), current, &["false", "true"], |key| {
-            Choice::new(
-                lang.translate(if key == "true" { Text::PackingReclaimed } else { Text::PackingKept }),
-                "batch.reclaim",
-                key,
-            )
-        });
+        return Knob::categorical(
+            lang.translate(Text::PackingKnobReclaim),
+            current,
+            &["false", "true"],
+            |key| {
+                Choice::new(
+                    lang.translate(if key == "true" {
+                        Text::PackingReclaimed
+                    } else {
+                        Text::PackingKept
+                    }),
+                    "batch.reclaim",
+                    key,
+                )
+            },
+        );
     }
-    let current = GANG_ADMISSION_CHOICES.iter().find(|(_, rule, _)| *rule == batch.gangs).map_or("", |(key, ..)| key);
+    let current = GANG_ADMISSION_CHOICES
+        .iter()
+        .find(|(_, rule, _)| *rule == batch.gangs)
+        .map_or("", |(key, ..)| key);
     Knob::categorical(
         lang.translate(Text::PackingKnobGangs),
         current,
@@ -73,7 +97,8 @@ fn batch_knob(batch: &Batch, lang: Lang) -> Knob {
 
 /// Returns the knob for fair sharing among tenants. A key that ends in `+` denotes the discipline with `reclaim` enabled.
 fn tenant_knob(queue: &QueuePolicy, lang: Lang) -> Knob {
-    let current = format!("{}{}", queue.key(), if queue.keyed_values().flag("reclaim") { "+" } else { "" });
+    let current =
+        format!("{}{}", queue.key(), if queue.keyed_values().flag("reclaim") { "+" } else { "" });
     let weighted = queue.keyed_values().flag("weighted");
     Knob::categorical(
         lang.translate(Text::QueueDiscipline),
@@ -83,8 +108,16 @@ fn tenant_knob(queue: &QueuePolicy, lang: Lang) -> Knob {
             let key = choice_key.trim_end_matches('+');
             let reclaim = choice_key.ends_with('+');
             let name = name_of_key::<Queue>(lang, key);
-            let name = if reclaim { lang.fill(Text::PackingWithReclaim, &[name]) } else { name.to_owned() };
-            Choice::new(name, "policies.queue", format!("{{{key}: {{weighted: {weighted}, reclaim: {reclaim}}}}}"))
+            let name = if reclaim {
+                lang.fill(Text::PackingWithReclaim, &[name])
+            } else {
+                name.to_owned()
+            };
+            Choice::new(
+                name,
+                "policies.queue",
+                format!("{{{key}: {{weighted: {weighted}, reclaim: {reclaim}}}}}"),
+            )
         },
     )
 }

@@ -58,13 +58,19 @@ pub struct Reservation<'a> {
 
 impl<'a> Model<'a> {
     pub fn new(frame: &'a Frame, session: &'a Session, lang: Lang) -> Self {
-        let world = session.compared_world().filter(|_| frame.side == StageSide::Compared).unwrap_or(session.world());
+        let world = session
+            .compared_world()
+            .filter(|_| frame.side == StageSide::Compared)
+            .unwrap_or(session.world());
         let workers = &frame.view.workers;
         let gangs = world.waiting_gangs();
-        let mut free: Vec<_> = workers.iter().map(|node| subtract(node.capacity, node.used)).collect();
+        let mut free: Vec<_> =
+            workers.iter().map(|node| subtract(node.capacity, node.used)).collect();
         for gang in &gangs {
             for node in gang.holds() {
-                free.get_mut(node.index()).into_iter().for_each(|free| *free = subtract(*free, gang.demand()));
+                free.get_mut(node.index())
+                    .into_iter()
+                    .for_each(|free| *free = subtract(*free, gang.demand()));
             }
         }
         let nodes = workers.iter().filter(|node| node.health != Health::Removed).collect();
@@ -134,8 +140,9 @@ impl<'a> Model<'a> {
         };
         let gang_reservation = |gang: &GangView| {
             let start = gang.reservation().filter(|_| self.prefers_schedule())?;
-            let task = waiting()
-                .find(|task| self.world.job_task(task.id).map(|task| task.indices()[0]) == Some(gang.job()))?;
+            let task = waiting().find(|task| {
+                self.world.job_task(task.id).map(|task| task.indices()[0]) == Some(gang.job())
+            })?;
             let processors = gang.members() as f64 * gang.demand()[CPU];
             Some(Reservation { name: self.job_name(gang.job()), task, processors, start })
         };
@@ -181,12 +188,19 @@ fn topic(frame: &Frame, scenario: &Scenario) -> Topic {
 
 /// Returns whether any task requests memory. This reads the scenario, not the current tasks, so that bins keep their shape during a run.
 fn asks_for_memory(scenario: &Scenario) -> bool {
-    let listed = scenario.workload.iter().flat_map(|source| source.tasks.iter().take(SHOWN)).map(|task| task.memory);
+    let listed = scenario
+        .workload
+        .iter()
+        .flat_map(|source| source.tasks.iter().take(SHOWN))
+        .map(|task| task.memory);
     let stages = scenario.batch.iter().flat_map(|batch| &batch.jobs).flat_map(|job| &job.stages);
     let requested = scenario.workload.iter().map(|source| source.memory).chain(listed).flatten();
     requested.chain(stages.map(|stage| stage.memory)).any(|memory| memory > 0.0)
 }
 
 pub fn format_processors(lang: Lang, amount: f64) -> String {
-    lang.fill(if amount == 1.0 { Text::PackingAmountOne } else { Text::PackingAmount }, &[&format_trimmed(amount, 2)])
+    lang.fill(
+        if amount == 1.0 { Text::PackingAmountOne } else { Text::PackingAmount },
+        &[&format_trimmed(amount, 2)],
+    )
 }

@@ -43,10 +43,17 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
     let bars = bars(model);
     let workers = &model.frame.view.workers;
     let total_processors: f64 = workers.iter().map(|node| node.capacity[CPU]).sum();
-    let widest =
-        workers.iter().map(|node| text_width(small_style(), &node.name)).fold(0.0, f64::max).min(0.15 * inner.width);
-    let left_margin =
-        6.0 + if workers.len() == 1 { text_width(small_style(), &format_trimmed(total_processors, 1)) } else { widest };
+    let widest = workers
+        .iter()
+        .map(|node| text_width(small_style(), &node.name))
+        .fold(0.0, f64::max)
+        .min(0.15 * inner.width);
+    let left_margin = 6.0
+        + if workers.len() == 1 {
+            text_width(small_style(), &format_trimmed(total_processors, 1))
+        } else {
+            widest
+        };
     let top_margin = if model.prefers_schedule() { 36.0 } else { 22.0 };
     let plot = Area::new(
         inner.x + left_margin,
@@ -54,13 +61,21 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
         inner.width - left_margin,
         inner.height - top_margin - 19.0,
     );
-    let scale =
-        Scale { area: plot, span: time_window(model, &bars, plot.width), range: (0.0, total_processors.max(EPSILON)) };
+    let scale = Scale {
+        area: plot,
+        span: time_window(model, &bars, plot.width),
+        range: (0.0, total_processors.max(EPSILON)),
+    };
     draw_axes(svg, model, scale, left_margin);
     scale.draw_round_axis(svg);
-    let visible: Vec<_> = bars.iter().filter(|bar| bar.end > scale.span.0 && bar.start < scale.span.1).collect();
-    let pieces = visible.iter().flat_map(|bar| (0..bar.pieces.len()).map(move |piece| (bar, piece)));
-    pieces.rev().take(PIECES_MAX).for_each(|(bar, piece)| draw_piece(svg, model, scale, bar, piece));
+    let visible: Vec<_> =
+        bars.iter().filter(|bar| bar.end > scale.span.0 && bar.start < scale.span.1).collect();
+    let pieces =
+        visible.iter().flat_map(|bar| (0..bar.pieces.len()).map(move |piece| (bar, piece)));
+    pieces
+        .rev()
+        .take(PIECES_MAX)
+        .for_each(|(bar, piece)| draw_piece(svg, model, scale, bar, piece));
     let x = scale.x(now);
     let now_label = model.lang.translate(Text::PackingNow);
     svg.line([x, plot.y - 4.0, x, plot.bottom()], Style::line(Colour::Text, 1.5));
@@ -90,22 +105,39 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
 pub fn bars(model: &Model) -> Vec<Bar> {
     let view = &model.frame.view;
     let mut offsets = vec![0.0];
-    view.workers.iter().for_each(|node| offsets.push(offsets[offsets.len() - 1] + node.capacity[CPU]));
+    view.workers
+        .iter()
+        .for_each(|node| offsets.push(offsets[offsets.len() - 1] + node.capacity[CPU]));
     let bar = |task, class, node: usize, (start, end), processors| {
         let colour = model.colour(task, class);
         let pieces = vec![(*offsets.get(node)?, *offsets.get(node + 1)?)];
-        Some(Bar { task, start, end, pieces, processors, colour, reserved_for: None, was_preempted: false })
+        Some(Bar {
+            task,
+            start,
+            end,
+            pieces,
+            processors,
+            colour,
+            reserved_for: None,
+            was_preempted: false,
+        })
     };
     let all_spans = spans(model);
     let mut bars = Vec::new();
     let is_running = |span: &Span| {
-        model.frame.worker(span.node).is_some_and(|node| node.running.iter().any(|task| task.id == span.task))
+        model
+            .frame
+            .worker(span.node)
+            .is_some_and(|node| node.running.iter().any(|task| task.id == span.task))
     };
-    for span in all_spans[all_spans.len().saturating_sub(SPAN_WINDOW_STEP) / SPAN_WINDOW_STEP * SPAN_WINDOW_STEP..]
+    for span in all_spans
+        [all_spans.len().saturating_sub(SPAN_WINDOW_STEP) / SPAN_WINDOW_STEP * SPAN_WINDOW_STEP..]
         .iter()
         .filter(|span| span.stretch == TaskPhase::Run)
     {
-        let Some(end) = span.end.filter(|end| *end < view.now || *end == view.now && !is_running(span)) else {
+        let Some(end) =
+            span.end.filter(|end| *end < view.now || *end == view.now && !is_running(span))
+        else {
             continue;
         };
         let Some((processors, _)) = model.world.width_and_tenant(span.task) else { continue };
@@ -114,8 +146,18 @@ pub fn bars(model: &Model) -> Vec<Bar> {
         bars.extend(past.map(|past| Bar { was_preempted, ..past }));
     }
     for (node, task) in model.running() {
-        let end = if model.prefers_schedule() { predicted_end(task, view.now, node.speed) } else { view.now };
-        bars.extend(bar(task.id, task.class, node.id.index(), (task.since.min(view.now), end), task.demand[CPU]));
+        let end = if model.prefers_schedule() {
+            predicted_end(task, view.now, node.speed)
+        } else {
+            view.now
+        };
+        bars.extend(bar(
+            task.id,
+            task.class,
+            node.id.index(),
+            (task.since.min(view.now), end),
+            task.demand[CPU],
+        ));
     }
     bars.order_by_key(|bar| (bar.start, bar.task));
     for reserved in model.reservations() {
@@ -152,7 +194,9 @@ fn lay_out(bars: &mut [Bar]) {
         taken.retain(|(.., end)| *end > bar.start);
         let (mut low, high) = bar.pieces[0];
         let mut gaps = Vec::new();
-        for (from, to) in taken.iter().map(|(from, to, _)| (from.min(high), *to)).chain([(high, high)]) {
+        for (from, to) in
+            taken.iter().map(|(from, to, _)| (from.min(high), *to)).chain([(high, high)])
+        {
             gaps.extend((from - low > EPSILON).then_some((low, from)));
             low = low.max(to);
         }
@@ -164,7 +208,10 @@ fn lay_out(bars: &mut [Bar]) {
                 let to = to.min(from + remaining);
                 remaining -= to - from;
                 bar.pieces.push((from, to));
-                taken.insert(taken.partition_point(|(other, ..)| *other < from), (from, to, bar.end));
+                taken.insert(
+                    taken.partition_point(|(other, ..)| *other < from),
+                    (from, to, bar.end),
+                );
             }
         }
     }
@@ -176,11 +223,20 @@ fn time_window(model: &Model, bars: &[Bar], width: f64) -> (Time, Time) {
     let count = spans(model).len() as u64;
     let max_spans = ((width / if model.prefers_schedule() { 30.0 } else { 14.0 }) as u64).max(40);
     if count <= max_spans {
-        let last = bars.iter().map(|bar| bar.end).fold(if view.over { Time::ZERO } else { view.now }, Time::max);
-        return (Time::ZERO, ticks::timeline_end(last.min(view.now + Duration::LONGEST)).min(view.until.max(Time(1))));
+        let last = bars
+            .iter()
+            .map(|bar| bar.end)
+            .fold(if view.over { Time::ZERO } else { view.now }, Time::max);
+        return (
+            Time::ZERO,
+            ticks::timeline_end(last.min(view.now + Duration::LONGEST))
+                .min(view.until.max(Time(1))),
+        );
     }
-    let history_micros =
-        ticks::time_step(Duration((view.now.0 / count * max_spans).max(1)), 1).0.min(view.now.0).max(1);
+    let history_micros = ticks::time_step(Duration((view.now.0 / count * max_spans).max(1)), 1)
+        .0
+        .min(view.now.0)
+        .max(1);
     (
         Time(view.now.0.saturating_sub(history_micros)),
         view.now + Duration(if model.prefers_schedule() { history_micros / 2 } else { 0 }),
@@ -191,7 +247,10 @@ fn draw_axes(svg: &mut SvgBuilder, model: &Model, scale: Scale, left_margin: f64
     let plot = scale.area;
     let workers = &model.frame.view.workers;
     let mut below = 0.0;
-    svg.line([plot.x, plot.bottom(), plot.right(), plot.bottom()], Style::line(Colour::Strong, 1.0));
+    svg.line(
+        [plot.x, plot.bottom(), plot.right(), plot.bottom()],
+        Style::line(Colour::Strong, 1.0),
+    );
     for node in workers {
         let bottom = scale.y(below);
         let top = scale.y(below + node.capacity[CPU]);
@@ -201,7 +260,13 @@ fn draw_axes(svg: &mut SvgBuilder, model: &Model, scale: Scale, left_margin: f64
             svg.text(plot.x - 6.0, top + 8.0, small_style().end(), &format_trimmed(below, 1));
             svg.text(plot.x - 6.0, bottom, small_style().end(), "0");
         } else if bottom - top >= 11.0 {
-            label(svg, (plot.x - 6.0, (top + bottom) / 2.0 + 4.0), small_style().end(), left_margin - 5.0, &node.name);
+            label(
+                svg,
+                (plot.x - 6.0, (top + bottom) / 2.0 + 4.0),
+                small_style().end(),
+                left_margin - 5.0,
+                &node.name,
+            );
         }
     }
 }
@@ -210,13 +275,22 @@ fn draw_piece(svg: &mut SvgBuilder, model: &Model, scale: Scale, bar: &Bar, piec
     let (from, to) = bar.pieces[piece];
     let now = model.frame.view.now;
     let between = |start, end| {
-        let area = Area::new(scale.x(start), scale.y(to), scale.x(end) - scale.x(start), scale.y(from) - scale.y(to));
+        let area = Area::new(
+            scale.x(start),
+            scale.y(to),
+            scale.x(end) - scale.x(start),
+            scale.y(from) - scale.y(to),
+        );
         area.inset((area.width / 6.0).min(0.75), (area.height / 8.0).min(1.0))
     };
     let past = between(bar.start, bar.end.min(now).max(bar.start));
     let future = between(bar.start.max(now), bar.end.max(now));
     if let Some(name) = &bar.reserved_for {
-        svg.rect(future, 3.0, Style::fill(bar.colour).fill_opacity(0.06).edge(bar.colour, 1.5).dash("5 3"));
+        svg.rect(
+            future,
+            3.0,
+            Style::fill(bar.colour).fill_opacity(0.06).edge(bar.colour, 1.5).dash("5 3"),
+        );
         return super::bins::draw_name_and_note(
             svg,
             future,
@@ -235,9 +309,14 @@ fn draw_piece(svg: &mut SvgBuilder, model: &Model, scale: Scale, bar: &Bar, piec
             Style::fill(Colour::Bad).edge(Colour::Panel, 1.0),
         );
     }
-    let (area, colour) = if past.width >= future.width { (past, Colour::OnClass) } else { (future, Colour::Text) };
+    let (area, colour) =
+        if past.width >= future.width { (past, Colour::OnClass) } else { (future, Colour::Text) };
     if area.width >= 24.0 && area.height >= 11.0 {
-        let kind = TextStyle::new(if area.height < 30.0 || area.width < 70.0 { 11.0 } else { 14.0 }, colour).bold();
+        let kind = TextStyle::new(
+            if area.height < 30.0 || area.width < 70.0 { 11.0 } else { 14.0 },
+            colour,
+        )
+        .bold();
         centred_label(svg, area, kind, &[&model.world.task_name(bar.task)]);
     }
 }

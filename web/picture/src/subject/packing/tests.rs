@@ -41,15 +41,25 @@ fn blocks_are_the_running_tasks_in_the_bins_of_their_nodes() {
         let drawn = Drawn::render(frame, Lang::En, DESKTOP_SIZE);
         let session = frame.session();
         let now = frame.view.now;
-        let is_running = |span: &&Span| span.started < frame.view.next && span.end.is_none_or(|end| end > now);
+        let is_running =
+            |span: &&Span| span.started < frame.view.next && span.end.is_none_or(|end| end > now);
         let running: Vec<_> = session.spans().iter().filter(is_running).collect();
         let blocks = drawn.items_with_prefix("task-");
         assert_eq!(blocks.len(), running.len());
-        let x = |span: &Span| blocks.iter().find(|(key, _)| *key == span.task.0.to_string()).unwrap().1.0;
-        for (left, right) in running.iter().flat_map(|left| running.iter().map(move |right| (left, right))) {
+        let x = |span: &Span| {
+            blocks.iter().find(|(key, _)| *key == span.task.0.to_string()).unwrap().1.0
+        };
+        for (left, right) in
+            running.iter().flat_map(|left| running.iter().map(move |right| (left, right)))
+        {
             assert_eq!(x(left).total_cmp(&x(right)), left.node.cmp(&right.node));
         }
-        assert!(drawn.texts.iter().any(|(text, ..)| *text == format!("Waiting: {}", frame.view.tally.waiting)));
+        assert!(
+            drawn
+                .texts
+                .iter()
+                .any(|(text, ..)| *text == format!("Waiting: {}", frame.view.tally.waiting))
+        );
         assert!(
             drawn.items_with_prefix("misfit-").is_empty()
                 || caption_text(frame).ends_with("fits on no node.")
@@ -62,9 +72,11 @@ fn blocks_are_the_running_tasks_in_the_bins_of_their_nodes() {
 
 #[test]
 fn reservations_match_the_later_start_and_end_times() {
-    for (key, seconds, count) in
-        [("easy-backfilling", 5.0, 1), ("conservative-backfilling", 5.0, 3), ("gang-backfill", 12.0, 1)]
-    {
+    for (key, seconds, count) in [
+        ("easy-backfilling", 5.0, 1),
+        ("conservative-backfilling", 5.0, 3),
+        ("gang-backfill", 12.0, 1),
+    ] {
         let frame = frame_at(key, seconds);
         let session = frame.session();
         let bars = schedule::bars(&Model::new(&frame, &session, Lang::En));
@@ -83,7 +95,10 @@ fn reservations_match_the_later_start_and_end_times() {
 fn deadlocked_gangs_are_reported_as_stuck() {
     let frame = frame_at("gang-deadlock", 120.0);
     let drawn = Drawn::render(&frame, Lang::En, DESKTOP_SIZE);
-    assert_eq!([drawn.items_with_prefix("held-0-").len(), drawn.items_with_prefix("held-1-").len()], [4, 4]);
+    assert_eq!(
+        [drawn.items_with_prefix("held-0-").len(), drawn.items_with_prefix("held-1-").len()],
+        [4, 4]
+    );
     assert_eq!(drawn.texts_of("waits-0-1"), ["A waits for room that B holds"]);
     assert_eq!(drawn.texts_of("waits-1-0"), ["B waits for room that A holds"]);
     assert!(
@@ -97,10 +112,22 @@ fn deadlocked_gangs_are_reported_as_stuck() {
 #[test]
 fn captions_match_the_scenario_summaries() {
     for (key, seconds, caption) in [
-        ("easy-backfilling", 2.5, "first needs 2 processors at once, and has a reservation at 10 s."),
-        ("easy-backfilling", 5.0, "long is backfilled: it runs ahead of first, whose reservation begins at 10 s."),
+        (
+            "easy-backfilling",
+            2.5,
+            "first needs 2 processors at once, and has a reservation at 10 s.",
+        ),
+        (
+            "easy-backfilling",
+            5.0,
+            "long is backfilled: it runs ahead of first, whose reservation begins at 10 s.",
+        ),
         ("dominant-resource", 25.0, "Dominant shares: memory 67 %, processors 67 %."),
-        ("team-queues", 20.0, "vision holds 100 % of the cluster and is guaranteed 25 %: it borrows the rest."),
+        (
+            "team-queues",
+            20.0,
+            "vision holds 100 % of the cluster and is guaranteed 25 %: it borrows the rest.",
+        ),
     ] {
         assert_eq!(caption_text(&frame_at(key, seconds)), caption);
     }
@@ -108,8 +135,14 @@ fn captions_match_the_scenario_summaries() {
 
 #[test]
 fn the_knob_changes_the_result() {
-    for key in ["gang-deadlock", "team-queues", "easy-backfilling", "share-taken-back", "packing-vector", "nine-in-ten"]
-    {
+    for key in [
+        "gang-deadlock",
+        "team-queues",
+        "easy-backfilling",
+        "share-taken-back",
+        "packing-vector",
+        "nine-in-ten",
+    ] {
         let scenario = builtin::scenario(key).unwrap();
         let knob = (PICTURE.knob)(&scenario, Lang::En).unwrap();
         let result = |choice: &crate::subject::Choice| {

@@ -3,7 +3,9 @@
 use super::captions;
 use super::decree::{Attempt, Decree};
 use super::nodes::{FIELDS, colour};
-use crate::parts::{GAP, card, centred_label, heading_style, label, pending_style, small_style, text_width};
+use crate::parts::{
+    GAP, card, centred_label, heading_style, label, pending_style, small_style, text_width,
+};
 use crate::subject::canvas::{button, keyed_group};
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
@@ -40,7 +42,8 @@ pub fn draw_verdict(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area
         let (top, below) = local_area
             .inset(0.0, 0.1 * local_area.height)
             .split_top(if has_note { 0.48 } else { 0.8 } * local_area.height, 0.0);
-        let max_font_size = 12.0 * (local_area.width - 16.0) / text_width(small_style().bold(), &text);
+        let max_font_size =
+            12.0 * (local_area.width - 16.0) / text_width(small_style().bold(), &text);
         centred_label(
             svg,
             top,
@@ -54,13 +57,25 @@ pub fn draw_verdict(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area
 fn draw_ballot_rows(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: Area) {
     let nodes = &canvas.frame.view.control;
     let marks = area.split_left(BADGE_WIDTH, 0.0).1;
-    label(svg, (area.x, area.y + 12.0), heading_style(), BADGE_WIDTH, canvas.translate(Text::PaxosBallots));
+    label(
+        svg,
+        (area.x, area.y + 12.0),
+        heading_style(),
+        BADGE_WIDTH,
+        canvas.translate(Text::PaxosBallots),
+    );
     for (phase, text) in FIELDS.into_iter().enumerate() {
         let group = marks.cell(phase, [2, 1], GAP);
         svg.text(group.middle().0, area.y + 12.0, heading_style().middle(), canvas.translate(text));
         for (index, node) in nodes.iter().enumerate() {
-            let cell = Area { y: area.y + 16.0, height: 14.0, ..group.cell(index, [nodes.len(), 1], 0.0) };
-            centred_label(svg, cell, TextStyle::new(11.0, Colour::Soft), &[&node.name, &(index + 1).to_string()]);
+            let cell =
+                Area { y: area.y + 16.0, height: 14.0, ..group.cell(index, [nodes.len(), 1], 0.0) };
+            centred_label(
+                svg,
+                cell,
+                TextStyle::new(11.0, Colour::Soft),
+                &[&node.name, &(index + 1).to_string()],
+            );
         }
     }
     let mut rest = area.split_top(32.0, 0.0).1;
@@ -74,7 +89,8 @@ fn draw_ballot_rows(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area
         );
         rest.height -= 16.0;
     }
-    let count = ((rest.height / if rest.height > 200.0 { 56.0 } else { 42.0 }) as usize).clamp(1, ROWS_MAX);
+    let count =
+        ((rest.height / if rest.height > 200.0 { 56.0 } else { 42.0 }) as usize).clamp(1, ROWS_MAX);
     let mut ballots = decree.ballots().rev();
     for index in 0..count {
         let row = rest.cell(index, [1, count], 0.0);
@@ -82,21 +98,37 @@ fn draw_ballot_rows(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area
         let Some(attempt) = ballots.next() else { continue };
         let description = captions::describe_attempt(canvas.frame, canvas.lang, decree, attempt);
         button(svg, ClickAction::Seek(attempt.at), &description, |svg| {
-            let draw =
-                |svg: &mut SvgBuilder| draw_ballot_row(svg, canvas, decree, attempt, Area { x: 0.0, y: 0.0, ..row });
+            let draw = |svg: &mut SvgBuilder| {
+                draw_ballot_row(svg, canvas, decree, attempt, Area { x: 0.0, y: 0.0, ..row })
+            };
             keyed_group(svg, &format!("ballot-{}", attempt.seq.0), (row.x, row.y), draw);
         });
     }
 }
 
-fn draw_ballot_row(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, attempt: &Attempt, row: Area) {
+fn draw_ballot_row(
+    svg: &mut SvgBuilder,
+    canvas: &Canvas,
+    decree: &Decree,
+    attempt: &Attempt,
+    row: Area,
+) {
     let colour = colour(attempt.proposer);
     let nodes = &canvas.frame.view.control;
     let is_chosen = attempt.chosen_at.is_some();
-    svg.rect(row.inset(0.0, 2.0), 6.0, Style::fill(Colour::Good).fill_opacity(if is_chosen { 0.12 } else { 0.0 }));
+    svg.rect(
+        row.inset(0.0, 2.0),
+        6.0,
+        Style::fill(Colour::Good).fill_opacity(if is_chosen { 0.12 } else { 0.0 }),
+    );
     let badge = Area::new(2.0, row.height / 2.0 - 15.0, BADGE_WIDTH - 10.0, 30.0);
     svg.rect(badge, 15.0, Style::fill(colour));
-    centred_label(svg, badge, TextStyle::new(14.0, Colour::OnTerm).bold(), &[&attempt.ballot.to_string()]);
+    centred_label(
+        svg,
+        badge,
+        TextStyle::new(14.0, Colour::OnTerm).bold(),
+        &[&attempt.ballot.to_string()],
+    );
     let marks = Area::new(BADGE_WIDTH, row.height / 2.0 - 19.0, row.width - BADGE_WIDTH, 22.0);
     for phase in 0..2 {
         for (index, node) in nodes.iter().enumerate() {
@@ -111,7 +143,8 @@ fn draw_ballot_row(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, attem
                 let tick = scale_points(&[(-0.45, 0.0), (-0.1, 0.38), (0.45, -0.38)]);
                 svg.polyline(&tick, Style::line([colour, Colour::OnTerm][phase], 1.6));
             } else if attempt.refused[phase].contains(node.id) {
-                let cross = scale_points(&[(-0.6, -0.6), (0.6, 0.6), (0.0, 0.0), (0.6, -0.6), (-0.6, 0.6)]);
+                let cross =
+                    scale_points(&[(-0.6, -0.6), (0.6, 0.6), (0.0, 0.0), (0.6, -0.6), (-0.6, 0.6)]);
                 svg.polyline(&cross, Style::line(Colour::Bad, 2.0));
             } else {
                 svg.circle(x, y, radius, pending_style().dash("2 2"));

@@ -20,20 +20,30 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     }
     let count = decree.ballots().count().to_string() + if decree.is_truncated { "+" } else { "" };
     let since_start = |at: Time| format_duration(at.since(Time::ZERO));
-    let holder = lock_holder(frame)
-        .map(|(name, count)| lang.fill(Text::PaxosCaptionHolder, &[&value_label(frame, lang, name), &count]));
+    let holder = lock_holder(frame).map(|(name, count)| {
+        lang.fill(Text::PaxosCaptionHolder, &[&value_label(frame, lang, name), &count])
+    });
     let text = match (decree.chosen(), holder) {
-        (_, Some(text)) if decree.attempts.is_empty() || frame.view.over && frame.view.control_tally.entries > 1 => {
+        (_, Some(text))
+            if decree.attempts.is_empty()
+                || frame.view.over && frame.view.control_tally.entries > 1 =>
+        {
             text
         }
         (Some(chosen), _) if frame.view.over => {
             let ballot = chosen.ballot.to_string();
             let at = since_start(chosen.chosen_at.unwrap_or_default());
-            lang.fill(Text::PaxosEndChosen, &[&value_label(frame, lang, chosen.value), &ballot, &at, &count])
+            lang.fill(
+                Text::PaxosEndChosen,
+                &[&value_label(frame, lang, chosen.value), &ballot, &at, &count],
+            )
         }
         (_, Some(text)) if frame.view.over => text,
-        _ if frame.view.over => lang.fill(Text::PaxosEndNothing, &[&since_start(frame.view.now), &count]),
-        _ => event_caption(frame, lang, &decree).unwrap_or_else(|| lang.translate(Text::PaxosCaptionIdle).to_owned()),
+        _ if frame.view.over => {
+            lang.fill(Text::PaxosEndNothing, &[&since_start(frame.view.now), &count])
+        }
+        _ => event_caption(frame, lang, &decree)
+            .unwrap_or_else(|| lang.translate(Text::PaxosCaptionIdle).to_owned()),
     };
     let node_count = frame.view.control.len().to_string();
     let outbid = decree.ballots().filter(|attempt| attempt.outbid_by.is_some()).count();
@@ -42,10 +52,15 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
         .flatten();
     let detail = match (unfinished, decree.chosen()) {
         (Some(unfinished), _) => unfinished_sentence(lang, &unfinished),
-        (_, Some(chosen)) if vocabulary::mistake_question(&frame.view, lang).is_none() => lang.fill(
-            Text::PaxosSettled,
-            &[&learned_count(frame, &decree), &node_count, &value_label(frame, lang, chosen.value)],
-        ),
+        (_, Some(chosen)) if vocabulary::mistake_question(&frame.view, lang).is_none() => lang
+            .fill(
+                Text::PaxosSettled,
+                &[
+                    &learned_count(frame, &decree),
+                    &node_count,
+                    &value_label(frame, lang, chosen.value),
+                ],
+            ),
         (_, None) if outbid > 2 => lang.fill(Text::PaxosLivelock, &[&outbid.to_string()]),
         _ => lang.fill(Text::PaxosSoFar, &[&count, &decree.majority.to_string(), &node_count]),
     };
@@ -54,23 +69,34 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let decree = Decree::from_frame(frame);
-    let mut sentences = Vec::from(verdict(frame, lang, &decree).1.map(|text| text + lang.translate(Text::FullStop)));
+    let mut sentences = Vec::from(
+        verdict(frame, lang, &decree).1.map(|text| text + lang.translate(Text::FullStop)),
+    );
     for node in &frame.view.control {
         let [promised, accepted] = decree.acceptor_ballots(node);
         let nothing = || lang.translate(Text::PaxosNothing).to_owned();
-        let accepted = accepted.map_or_else(nothing, |ballot| proposal_label(frame, lang, &decree, ballot));
+        let accepted =
+            accepted.map_or_else(nothing, |ballot| proposal_label(frame, lang, &decree, ballot));
         let promised = promised.map_or_else(nothing, |ballot| ballot.to_string());
         sentences.push(lang.fill(Text::PaxosHolds, &[&node.name, &promised, &accepted]));
     }
-    sentences.extend(decree.ballots().rev().take(4).map(|attempt| describe_attempt(frame, lang, &decree, attempt)));
+    sentences.extend(
+        decree
+            .ballots()
+            .rev()
+            .take(4)
+            .map(|attempt| describe_attempt(frame, lang, &decree, attempt)),
+    );
     sentences
 }
 
 fn violation(frame: &Frame, lang: Lang, decree: &Decree) -> Option<String> {
     if let Some((first, second)) = decree.chosen().zip(decree.conflicting_choice()) {
-        let [first, second] =
-            [first, second].map(|attempt| [value_label(frame, lang, attempt.value), attempt.ballot.to_string()]);
-        return Some(lang.fill(Text::PaxosCaptionTwo, &[&first[0], &first[1], &second[0], &second[1]]));
+        let [first, second] = [first, second]
+            .map(|attempt| [value_label(frame, lang, attempt.value), attempt.ballot.to_string()]);
+        return Some(
+            lang.fill(Text::PaxosCaptionTwo, &[&first[0], &first[1], &second[0], &second[1]]),
+        );
     }
     let name = frame.replica_name(frame.view.broken?.replica);
     Some(lang.fill(Text::PaxosCaptionBroken, &[&name]))
@@ -87,13 +113,21 @@ fn event_caption(frame: &Frame, lang: Lang, decree: &Decree) -> Option<String> {
         )
     };
     Some(match decree.last_event? {
-        LastEvent::Prepared(index) => {
-            lang.fill(Text::PaxosCaptionPrepared, &[&attempt_details(index).1, &attempt_details(index).2])
-        }
+        LastEvent::Prepared(index) => lang.fill(
+            Text::PaxosCaptionPrepared,
+            &[&attempt_details(index).1, &attempt_details(index).2],
+        ),
         LastEvent::Proposed(index) => {
             let (attempt, proposer, ballot, value) = attempt_details(index);
-            let text = if attempt.adopted.is_some() { Text::PaxosCaptionAdopted } else { Text::PaxosCaptionProposed };
-            lang.fill(text, &[&proposer, &ballot, &value, &attempt.adopted.unwrap_or_default().to_string()])
+            let text = if attempt.adopted.is_some() {
+                Text::PaxosCaptionAdopted
+            } else {
+                Text::PaxosCaptionProposed
+            };
+            lang.fill(
+                text,
+                &[&proposer, &ballot, &value, &attempt.adopted.unwrap_or_default().to_string()],
+            )
         }
         LastEvent::Refused(index, node, promised) => lang.fill(
             Text::PaxosCaptionRefused,
@@ -101,12 +135,16 @@ fn event_caption(frame: &Frame, lang: Lang, decree: &Decree) -> Option<String> {
         ),
         LastEvent::Chosen(index) => {
             let (attempt, _, ballot, value) = attempt_details(index);
-            let acceptors = vocabulary::format_datum(frame, lang, &Datum::Replicas(attempt.agreed[1]));
+            let acceptors =
+                vocabulary::format_datum(frame, lang, &Datum::Replicas(attempt.agreed[1]));
             lang.fill(Text::PaxosCaptionChosen, &[&value, &acceptors, &ballot])
         }
         LastEvent::Learned(node) => {
             let chosen = decree.ballots().rfind(|attempt| attempt.chosen_at.is_some())?;
-            lang.fill(Text::PaxosCaptionLearned, &[&frame.replica_name(node), &value_label(frame, lang, chosen.value)])
+            lang.fill(
+                Text::PaxosCaptionLearned,
+                &[&frame.replica_name(node), &value_label(frame, lang, chosen.value)],
+            )
         }
         LastEvent::Fault(seq) => headline(frame, lang, frame.trace().get(seq)?),
     })
@@ -115,7 +153,8 @@ fn event_caption(frame: &Frame, lang: Lang, decree: &Decree) -> Option<String> {
 /// Returns the latest lock that any node knows of, and the formatted number of chosen entries.
 fn lock_holder(frame: &Frame) -> Option<(Value, String)> {
     let lock = Ballot(frame.view.control.iter().map(|node| node.replica.current_term).max()?);
-    (lock != Ballot::NONE).then(|| (Value::Lock(lock.owner()), frame.view.control_tally.entries.to_string()))
+    (lock != Ballot::NONE)
+        .then(|| (Value::Lock(lock.owner()), frame.view.control_tally.entries.to_string()))
 }
 
 fn learned_count(frame: &Frame, decree: &Decree) -> String {
@@ -128,12 +167,16 @@ pub fn verdict(frame: &Frame, lang: Lang, decree: &Decree) -> (Colour, [String; 
     let value_of = |attempt: &Attempt| value_label(frame, lang, attempt.value);
     let rule = lang.fill(Text::PaxosRule, &[&decree.majority.to_string(), &node_count]);
     match (decree.chosen(), decree.conflicting_choice(), lock_holder(frame)) {
-        (Some(first), Some(second), _) => {
-            (Colour::Bad, [lang.fill(Text::PaxosTwoChosen, &[&value_of(first), &value_of(second)]), rule])
+        (Some(first), Some(second), _) => (
+            Colour::Bad,
+            [lang.fill(Text::PaxosTwoChosen, &[&value_of(first), &value_of(second)]), rule],
+        ),
+        _ if frame.view.broken.is_some() => {
+            (Colour::Bad, [lang.translate(Text::PaxosViolated).to_owned(), rule])
         }
-        _ if frame.view.broken.is_some() => (Colour::Bad, [lang.translate(Text::PaxosViolated).to_owned(), rule]),
         (Some(chosen), ..) => {
-            let learned_note = lang.fill(Text::PaxosKnownTo, &[&learned_count(frame, decree), &node_count]);
+            let learned_note =
+                lang.fill(Text::PaxosKnownTo, &[&learned_count(frame, decree), &node_count]);
             (Colour::Good, [lang.fill(Text::PaxosChosen, &[&value_of(chosen)]), learned_note])
         }
         (.., Some((lock, _))) if decree.attempts.is_empty() => {
@@ -159,8 +202,11 @@ pub fn proposal_label(frame: &Frame, lang: Lang, decree: &Decree, ballot: Ballot
 
 /// Returns a short description of a ballot's outcome so far.
 pub fn outcome_text(frame: &Frame, lang: Lang, decree: &Decree, attempt: &Attempt) -> String {
-    let subject =
-        if attempt.phase == 0 { frame.replica_name(attempt.proposer) } else { value_label(frame, lang, attempt.value) };
+    let subject = if attempt.phase == 0 {
+        frame.replica_name(attempt.proposer)
+    } else {
+        value_label(frame, lang, attempt.value)
+    };
     let counts = [attempt.agreed[1].len(), decree.majority].map(|count| count.to_string());
     match attempt.outbid_by {
         _ if attempt.chosen_at.is_some() => lang.fill(Text::PaxosRungChosen, &[&subject]),
@@ -191,11 +237,20 @@ pub fn message_labels(
     let (long, note) = match (name, ballot_event.reported_ballot) {
         ("Accept", _) => (format!("{short} {value}"), String::new()),
         ("Chosen", _) => return [format!("{name} {value}"), name.to_owned(), String::new()],
-        ("Values", _) => return [name.to_owned(), name.to_owned(), lang.translate(Text::PaxosRungLate).to_owned()],
-        ("Nack", Some(promised)) => (format!("× {short}"), lang.fill(Text::PaxosHas, &[&promised.to_string()])),
+        ("Values", _) => {
+            return [
+                name.to_owned(),
+                name.to_owned(),
+                lang.translate(Text::PaxosRungLate).to_owned(),
+            ];
+        }
+        ("Nack", Some(promised)) => {
+            (format!("× {short}"), lang.fill(Text::PaxosHas, &[&promised.to_string()]))
+        }
         ("Promise", accepted) => {
             let nothing = || lang.translate(Text::PaxosNothing).to_owned();
-            let accepted = accepted.map_or_else(nothing, |ballot| proposal_label(frame, lang, decree, ballot));
+            let accepted =
+                accepted.map_or_else(nothing, |ballot| proposal_label(frame, lang, decree, ballot));
             (short.clone(), lang.fill(Text::PaxosHad, &[&accepted]))
         }
         _ => (short.clone(), String::new()),

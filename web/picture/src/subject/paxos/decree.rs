@@ -98,7 +98,8 @@ impl Decree {
             chosen_count += usize::from(matches!(paxos_reason(event), Some(Why::Chosen { .. })));
             chosen_count < CHOSEN_VALUES_MAX
         };
-        let count = trace.until(frame.view.next).rev().take(EVENT_WINDOW).take_while(is_in_window).count();
+        let count =
+            trace.until(frame.view.next).rev().take(EVENT_WINDOW).take_while(is_in_window).count();
         let mut decree = Self { majority: frame.view.control.len() / 2 + 1, ..Self::default() };
         let mut lock_index = None;
         for event in trace.since(Seq(frame.view.next.0 - count as u64)).take(count) {
@@ -124,7 +125,9 @@ impl Decree {
     /// Returns a ballot in which a second, different value was chosen, which violates safety.
     pub fn conflicting_choice(&self) -> Option<&Attempt> {
         let first = self.chosen()?.value;
-        self.ballots().find(|other| other.chosen_at.is_some() && ![first, Value::Unknown].contains(&other.value))
+        self.ballots().find(|other| {
+            other.chosen_at.is_some() && ![first, Value::Unknown].contains(&other.value)
+        })
     }
 
     pub fn is_learned_by(&self, node: ReplicaId) -> bool {
@@ -140,7 +143,8 @@ impl Decree {
     }
 
     pub fn value_of(&self, ballot: Ballot) -> Value {
-        let proposal = self.ballots().rfind(|attempt| attempt.ballot == ballot && attempt.phase == 1);
+        let proposal =
+            self.ballots().rfind(|attempt| attempt.ballot == ballot && attempt.phase == 1);
         proposal.map_or(Value::Unknown, |attempt| attempt.value)
     }
 
@@ -155,9 +159,15 @@ impl Decree {
     }
 
     /// Returns the highest ballot of `decree` that `node` has agreed to in `phase` or a later phase.
-    fn highest_agreed_ballot(&self, node: ReplicaId, phase: usize, decree: usize) -> Option<Ballot> {
+    fn highest_agreed_ballot(
+        &self,
+        node: ReplicaId,
+        phase: usize,
+        decree: usize,
+    ) -> Option<Ballot> {
         let agreed = |attempt: &&Attempt| {
-            attempt.decree == decree && attempt.agreed[phase].union(attempt.agreed[1]).contains(node)
+            attempt.decree == decree
+                && attempt.agreed[phase].union(attempt.agreed[1]).contains(node)
         };
         self.attempts.iter().rev().filter(agreed).take(8).map(|attempt| attempt.ballot).max()
     }
@@ -169,23 +179,38 @@ impl Decree {
             (EventKind::MessageSent { what: MessageKind::Protocol(name), .. }, Some(node)) => {
                 self.on_sent(event, node, name.name())
             }
-            (EventKind::MessageDelivered { message, what: MessageKind::Protocol(name) }, Some(node)) => {
+            (
+                EventKind::MessageDelivered { message, what: MessageKind::Protocol(name) },
+                Some(node),
+            ) => {
                 let ballot_event = self.ballot_event(*message);
                 if let Some(ballot_event) = ballot_event.filter(|_| name.name() == "Chosen") {
                     self.learn(node, self.attempts[ballot_event.attempt].decree + 1);
                 }
                 ballot_event
             }
-            (EventKind::ReplicaCrashed { .. } | EventKind::NetworkCut { .. } | EventKind::NetworkHealed, _) => {
+            (
+                EventKind::ReplicaCrashed { .. }
+                | EventKind::NetworkCut { .. }
+                | EventKind::NetworkHealed,
+                _,
+            ) => {
                 self.last_event = Some(LastEvent::Fault(event.seq));
                 None
             }
             _ => None,
         };
-        self.ballot_events.extend(ballot_event.map(|ballot_event| BallotEvent { seq: event.seq, ..ballot_event }));
+        self.ballot_events.extend(
+            ballot_event.map(|ballot_event| BallotEvent { seq: event.seq, ..ballot_event }),
+        );
     }
 
-    fn on_reason(&mut self, event: &Event, node: ReplicaId, lock_index: Option<Index>) -> Option<BallotEvent> {
+    fn on_reason(
+        &mut self,
+        event: &Event,
+        node: ReplicaId,
+        lock_index: Option<Index>,
+    ) -> Option<BallotEvent> {
         let cause = event.cause.and_then(|cause| self.ballot_event(cause));
         match paxos_reason(event)? {
             Why::Prepared { ballot } => return Some(self.start(event, node, ballot, lock_index)),
@@ -199,21 +224,25 @@ impl Decree {
             }
             Why::Refused { promised, .. } => {
                 let ballot_event = cause?;
-                let was_just_chosen = self.chosen().is_some_and(|attempt| attempt.chosen_at == Some(event.at));
+                let was_just_chosen =
+                    self.chosen().is_some_and(|attempt| attempt.chosen_at == Some(event.at));
                 let attempt = &mut self.attempts[ballot_event.attempt];
                 // A proposer refuses its own ballot only in phase 2, before it sends `Accept`.
                 let phase = if node == attempt.proposer { 1 } else { ballot_event.phase };
                 attempt.refused[phase] = attempt.refused[phase].with(node);
                 attempt.outbid_by.get_or_insert(promised);
                 if attempt.decree == self.latest && !was_just_chosen {
-                    self.last_event = Some(LastEvent::Refused(ballot_event.attempt, node, promised));
+                    self.last_event =
+                        Some(LastEvent::Refused(ballot_event.attempt, node, promised));
                 }
                 return Some(BallotEvent { reported_ballot: Some(promised), ..ballot_event });
             }
             Why::Chosen { acceptors, .. } => {
                 let attempt_index = cause?.attempt;
                 self.attempts[attempt_index].phase = 1;
-                acceptors.iter().for_each(|acceptor| self.agree(attempt_index, 1, acceptor, event.at));
+                acceptors
+                    .iter()
+                    .for_each(|acceptor| self.agree(attempt_index, 1, acceptor, event.at));
                 self.learn(node, self.attempts[attempt_index].decree + 1);
             }
             _ => {}
@@ -221,10 +250,18 @@ impl Decree {
         cause
     }
 
-    fn start(&mut self, event: &Event, proposer: ReplicaId, ballot: Ballot, index: Option<Index>) -> BallotEvent {
+    fn start(
+        &mut self,
+        event: &Event,
+        proposer: ReplicaId,
+        ballot: Ballot,
+        index: Option<Index>,
+    ) -> BallotEvent {
         // A restarted node may have forgotten values, so identify the decree by its log index if that is known.
-        let same_decree = index.and_then(|_| self.attempts.iter().rfind(|attempt| attempt.index == index));
-        let decree = same_decree.map_or(self.first_unlearned[proposer.index()], |attempt| attempt.decree);
+        let same_decree =
+            index.and_then(|_| self.attempts.iter().rfind(|attempt| attempt.index == index));
+        let decree =
+            same_decree.map_or(self.first_unlearned[proposer.index()], |attempt| attempt.decree);
         self.first_unlearned[proposer.index()] = decree;
         let empty = [ReplicaSet::EMPTY; 2];
         let attempt_index = self.attempts.len();
@@ -285,7 +322,10 @@ impl Decree {
 
     /// Records the start of phase 2. The proposer's own acceptor replies without a message.
     fn propose(&mut self, attempt_index: usize, at: Time) {
-        let Attempt { proposer, phase: 0, refused, decree, .. } = self.attempts[attempt_index] else { return };
+        let Attempt { proposer, phase: 0, refused, decree, .. } = self.attempts[attempt_index]
+        else {
+            return;
+        };
         self.attempts[attempt_index].phase = 1;
         if decree == self.latest {
             self.last_event = Some(LastEvent::Proposed(attempt_index));
@@ -310,7 +350,8 @@ impl Decree {
         if !self.is_learned_by(node) && first_unlearned > self.latest {
             self.last_event = Some(LastEvent::Learned(node));
         }
-        self.first_unlearned[node.index()] = self.first_unlearned[node.index()].max(first_unlearned);
+        self.first_unlearned[node.index()] =
+            self.first_unlearned[node.index()].max(first_unlearned);
     }
 }
 

@@ -3,7 +3,9 @@
 use super::captions;
 use super::decree::{Attempt, Decree};
 use crate::numbers::format_duration;
-use crate::parts::{centred_label, heading_style, label, name_style, pending_style, small_style, text_width};
+use crate::parts::{
+    centred_label, heading_style, label, name_style, pending_style, small_style, text_width,
+};
 use crate::subject::canvas::{button, keyed_group};
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
@@ -28,8 +30,11 @@ pub fn is_flat(card: Area) -> bool {
 /// Returns the areas of the "promised" and "accepted" fields of `card`.
 pub fn fields(card: Area) -> [Area; 2] {
     if is_flat(card) {
-        let (promised, accepted) =
-            card.inset(5.0, (0.12 * card.height).floor()).split_left(26.0, 0.0).1.split_left(56.0, 6.0);
+        let (promised, accepted) = card
+            .inset(5.0, (0.12 * card.height).floor())
+            .split_left(26.0, 0.0)
+            .1
+            .split_left(56.0, 6.0);
         return [promised, accepted];
     }
     let margin = if card.width > 150.0 && card.height > 100.0 { 10.0 } else { 3.0 };
@@ -38,20 +43,31 @@ pub fn fields(card: Area) -> [Area; 2] {
     [0, 1].map(|index| right.cell(index, [1, 2], 3.0 + 0.3 * margin))
 }
 
-pub fn draw_acceptor(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, node: &ControlView, card: Area) {
+pub fn draw_acceptor(
+    svg: &mut SvgBuilder,
+    canvas: &Canvas,
+    decree: &Decree,
+    node: &ControlView,
+    card: Area,
+) {
     let local_area = Area { x: 0.0, y: 0.0, ..card };
     let is_down = node.health == Health::Crashed;
     let draw = |svg: &mut SvgBuilder| {
         let style = Style::fill(if is_down { Colour::BadWash } else { Colour::Panel });
-        let edge =
-            if decree.is_learned_by(node.id) { style.edge(Colour::Good, 1.5) } else { style.edge(Colour::Line, 1.0) };
+        let edge = if decree.is_learned_by(node.id) {
+            style.edge(Colour::Good, 1.5)
+        } else {
+            style.edge(Colour::Line, 1.0)
+        };
         svg.rect(
             local_area.inset(0.5, 0.5),
             8.0,
             if is_down { style.edge(Colour::Bad, 1.5).dash("5 4") } else { edge },
         );
         draw_title(svg, canvas, decree, node, local_area);
-        for (phase, (field, ballot)) in fields(local_area).into_iter().zip(decree.acceptor_ballots(node)).enumerate() {
+        for (phase, (field, ballot)) in
+            fields(local_area).into_iter().zip(decree.acceptor_ballots(node)).enumerate()
+        {
             if field.x > 78.0 && !is_flat(local_area) {
                 label(
                     svg,
@@ -63,10 +79,19 @@ pub fn draw_acceptor(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, nod
             }
             let Some(ballot) = ballot else {
                 svg.rect(field, 5.0, pending_style());
-                centred_label(svg, field, small_style(), &[canvas.translate(Text::PaxosNothing), "–"]);
+                centred_label(
+                    svg,
+                    field,
+                    small_style(),
+                    &[canvas.translate(Text::PaxosNothing), "–"],
+                );
                 continue;
             };
-            svg.rect(field, 5.0, Style::fill(colour(ballot.owner())).opacity(if is_down { 0.6 } else { 1.0 }));
+            svg.rect(
+                field,
+                5.0,
+                Style::fill(colour(ballot.owner())).opacity(if is_down { 0.6 } else { 1.0 }),
+            );
             let short = ballot.to_string();
             let long = if phase == 0 {
                 short.clone()
@@ -75,16 +100,32 @@ pub fn draw_acceptor(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, nod
             };
             let unquoted = long.replace(['“', '”'], "");
             let size = (0.5 * field.height).min(field.width / 5.8).clamp(11.0, 20.0).floor();
-            centred_label(svg, field, TextStyle::new(size, Colour::OnTerm).bold(), &[&long, &unquoted, &short]);
+            centred_label(
+                svg,
+                field,
+                TextStyle::new(size, Colour::OnTerm).bold(),
+                &[&long, &unquoted, &short],
+            );
         }
     };
-    button(svg, ClickAction::Replica(node.id), &canvas.fill(Text::PaxosAcceptor, &[&node.name]), |svg| {
-        keyed_group(svg, &format!("acceptor-{}", node.id.0), (card.x, card.y), draw);
-    });
+    button(
+        svg,
+        ClickAction::Replica(node.id),
+        &canvas.fill(Text::PaxosAcceptor, &[&node.name]),
+        |svg| {
+            keyed_group(svg, &format!("acceptor-{}", node.id.0), (card.x, card.y), draw);
+        },
+    );
 }
 
 /// Draws an acceptor's name and, if there is space, whether it is down or has learned the value.
-fn draw_title(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, node: &ControlView, card: Area) {
+fn draw_title(
+    svg: &mut SvgBuilder,
+    canvas: &Canvas,
+    decree: &Decree,
+    node: &ControlView,
+    card: Area,
+) {
     let style = TextStyle::new(13.0, Colour::Text).bold();
     if is_flat(card) {
         return centred_label(svg, Area { width: 32.0, ..card }, style, &[&node.name]);
@@ -98,13 +139,26 @@ fn draw_title(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, node: &Con
     let (colour, text) = match (node.health, decree.chosen()) {
         (Health::Crashed, _) => (Colour::Bad, canvas.translate(Text::Crashed).to_owned()),
         (Health::Paused, _) => (Colour::Bad, canvas.translate(Text::Paused).to_owned()),
-        (_, Some(chosen)) if decree.is_learned_by(node.id) && decree.conflicting_choice().is_none() => (
-            Colour::Good,
-            canvas.fill(Text::PaxosKnows, &[&captions::value_label(canvas.frame, canvas.lang, chosen.value)]),
-        ),
+        (_, Some(chosen))
+            if decree.is_learned_by(node.id) && decree.conflicting_choice().is_none() =>
+        {
+            (
+                Colour::Good,
+                canvas.fill(
+                    Text::PaxosKnows,
+                    &[&captions::value_label(canvas.frame, canvas.lang, chosen.value)],
+                ),
+            )
+        }
         _ => return,
     };
-    label(svg, (card.width - 10.0, y), TextStyle::new(12.0, colour).bold().end(), card.width - 66.0, &text);
+    label(
+        svg,
+        (card.width - 10.0, y),
+        TextStyle::new(12.0, colour).bold().end(),
+        card.width - 66.0,
+        &text,
+    );
 }
 
 /// Returns the centre and radius of the disc that shows a proposer's ballot.
@@ -116,9 +170,16 @@ pub fn disc(area: Area) -> ((f64, f64), f64) {
 }
 
 /// Draws a proposer with its latest ballot, or a placeholder if `attempt` is `None`.
-pub fn draw_proposer(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, attempt: Option<&Attempt>, area: Area) {
+pub fn draw_proposer(
+    svg: &mut SvgBuilder,
+    canvas: &Canvas,
+    decree: &Decree,
+    attempt: Option<&Attempt>,
+    area: Area,
+) {
     let ((x, y), radius) = disc(area);
-    let Some((attempt, node)) = attempt.and_then(|attempt| Some((attempt, canvas.frame.replica(attempt.proposer)?)))
+    let Some((attempt, node)) =
+        attempt.and_then(|attempt| Some((attempt, canvas.frame.replica(attempt.proposer)?)))
     else {
         svg.circle(x, y, radius, pending_style());
         let lines = [
@@ -137,7 +198,10 @@ pub fn draw_proposer(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, att
         Style::fill(Colour::Panel).edge(colour, 1.0 + radius / 20.0).opacity(opacity),
     );
     svg.circle(x, y, radius - 1.0, Style::fill(colour).opacity(opacity));
-    let size = (0.62 * radius).min(radius * 1.7 * 12.0 / text_width(small_style().bold(), &ballot)).max(11.0).floor();
+    let size = (0.62 * radius)
+        .min(radius * 1.7 * 12.0 / text_width(small_style().bold(), &ballot))
+        .max(11.0)
+        .floor();
     let y_offset = if radius > 36.0 { 0.2 * radius } else { 0.0 };
     centred_label(
         svg,
@@ -154,40 +218,62 @@ pub fn draw_proposer(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, att
         );
     }
     let proposal = if attempt.adopted.is_some() { Text::PaxosMust } else { Text::PaxosWants };
-    let proposal = canvas.fill(proposal, &[&captions::value_label(canvas.frame, canvas.lang, attempt.value)]);
+    let proposal =
+        canvas.fill(proposal, &[&captions::value_label(canvas.frame, canvas.lang, attempt.value)]);
     let title = format!("{} {}", canvas.translate(Text::PaxosProposer), node.name);
     let [phase, quorum_status, retry] = progress(canvas, decree, attempt, node);
     let is_large = area.width > 135.0 && radius > 30.0;
     let size = if is_large { 15.0 } else { 12.0 };
-    let title = if text_width(TextStyle::new(size, colour).bold(), &title) + 48.0 > area.width && radius < 20.0 {
+    let title = if text_width(TextStyle::new(size, colour).bold(), &title) + 48.0 > area.width
+        && radius < 20.0
+    {
         &node.name
     } else {
         &title
     };
-    let above =
-        [(TextStyle::new(size, Colour::Text).bold(), title.as_str()), (TextStyle::new(size, colour).bold(), &proposal)];
-    let phase = if radius < 20.0 { phase.split([':', '：']).next().unwrap_or_default() } else { &phase };
+    let above = [
+        (TextStyle::new(size, Colour::Text).bold(), title.as_str()),
+        (TextStyle::new(size, colour).bold(), &proposal),
+    ];
+    let phase =
+        if radius < 20.0 { phase.split([':', '：']).next().unwrap_or_default() } else { &phase };
     draw_disc_labels(
         svg,
         area,
         &above,
-        &[(TextStyle::new(size - 1.0, Colour::Text), phase), (small_style(), &quorum_status), (small_style(), &retry)],
+        &[
+            (TextStyle::new(size - 1.0, Colour::Text), phase),
+            (small_style(), &quorum_status),
+            (small_style(), &retry),
+        ],
     );
 }
 
 /// Returns labels for a proposer's phase, its progress towards a majority, and the time until its next ballot.
-fn progress(canvas: &Canvas, decree: &Decree, attempt: &Attempt, node: &ControlView) -> [String; 3] {
+fn progress(
+    canvas: &Canvas,
+    decree: &Decree,
+    attempt: &Attempt,
+    node: &ControlView,
+) -> [String; 3] {
     if node.health == Health::Crashed || decree.is_learned_by(node.id) {
         let text = if node.health == Health::Crashed { Text::Crashed } else { Text::PaxosDone };
         return [canvas.translate(text).to_owned(), String::new(), String::new()];
     }
     // Only a candidate for the lock exposes which replies it has received.
-    let agreed =
-        if node.replica.role == Role::Candidate { node.replica.votes.granted } else { attempt.agreed[attempt.phase] };
-    let counts = [agreed.len().min(decree.majority), decree.majority].map(|count| count.to_string());
+    let agreed = if node.replica.role == Role::Candidate {
+        node.replica.votes.granted
+    } else {
+        attempt.agreed[attempt.phase]
+    };
+    let counts =
+        [agreed.len().min(decree.majority), decree.majority].map(|count| count.to_string());
     let quorum_status = match attempt.outbid_by {
         Some(higher) => canvas.fill(Text::PaxosOutbid, &[&higher.to_string()]),
-        None => canvas.fill([Text::PaxosPromises, Text::PaxosAcceptances][attempt.phase], &[&counts[0], &counts[1]]),
+        None => canvas.fill(
+            [Text::PaxosPromises, Text::PaxosAcceptances][attempt.phase],
+            &[&counts[0], &counts[1]],
+        ),
     };
     let retry = node.election.map(|timer| {
         let mut remaining = timer.due.since(canvas.frame.view.now);
@@ -202,11 +288,22 @@ fn progress(canvas: &Canvas, decree: &Decree, attempt: &Attempt, node: &ControlV
 }
 
 /// Draws as many of the lines `above` and `below` the disc as fit. If `area` is short, draws the first three next to the disc.
-fn draw_disc_labels(svg: &mut SvgBuilder, area: Area, above: &[(TextStyle, &str)], below: &[(TextStyle, &str)]) {
+fn draw_disc_labels(
+    svg: &mut SvgBuilder,
+    area: Area,
+    above: &[(TextStyle, &str)],
+    below: &[(TextStyle, &str)],
+) {
     let ((x, y), radius) = disc(area);
     if area.height <= 60.0 {
         for (row, (style, text)) in above.iter().chain(below).take(3).enumerate() {
-            label(svg, (area.x + 47.0, area.y + 14.0 + 15.0 * row as f64), *style, area.width - 47.0, text);
+            label(
+                svg,
+                (area.x + 47.0, area.y + 14.0 + 15.0 * row as f64),
+                *style,
+                area.width - 47.0,
+                text,
+            );
         }
         return;
     }
@@ -214,9 +311,21 @@ fn draw_disc_labels(svg: &mut SvgBuilder, area: Area, above: &[(TextStyle, &str)
     let outer_radius = 1.1 * radius + 3.0;
     let max_lines = ((area.height / 2.0 - outer_radius) / step) as usize;
     for (row, (style, text)) in above.iter().take(max_lines).rev().enumerate() {
-        label(svg, (x, y - outer_radius - 5.0 - step * row as f64), style.middle(), area.width, text);
+        label(
+            svg,
+            (x, y - outer_radius - 5.0 - step * row as f64),
+            style.middle(),
+            area.width,
+            text,
+        );
     }
     for (row, (style, text)) in below.iter().take(max_lines).enumerate() {
-        label(svg, (x, y + outer_radius + step * (row + 1) as f64 - 2.0), style.middle(), area.width, text);
+        label(
+            svg,
+            (x, y + outer_radius + step * (row + 1) as f64 - 2.0),
+            style.middle(),
+            area.width,
+            text,
+        );
     }
 }

@@ -43,8 +43,13 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: Area) 
     }
     let mut occupied = Vec::new();
     let mut labels = Vec::new();
-    for message in
-        canvas.frame.view.messages.iter().filter(|message| decree.ballot_event(message.id).is_some()).take(MESSAGES_MAX)
+    for message in canvas
+        .frame
+        .view
+        .messages
+        .iter()
+        .filter(|message| decree.ballot_event(message.id).is_some())
+        .take(MESSAGES_MAX)
     {
         labels.extend(draw_arrow(svg, canvas, decree, message, (&proposers, &layouts)));
     }
@@ -59,9 +64,11 @@ fn proposers(decree: &Decree, limit: usize) -> Vec<&Attempt> {
     let mut latest: Vec<&Attempt> = Vec::new();
     for attempt in decree.ballots() {
         let existing = latest.iter().position(|other| other.proposer == attempt.proposer);
-        match existing
-            .or_else(|| (0..latest.len()).min_by_key(|index| latest[*index].seq).filter(|_| latest.len() == limit))
-        {
+        match existing.or_else(|| {
+            (0..latest.len())
+                .min_by_key(|index| latest[*index].seq)
+                .filter(|_| latest.len() == limit)
+        }) {
             Some(index) => latest[index] = attempt,
             None => latest.push(attempt),
         }
@@ -81,23 +88,35 @@ fn lay_out_in_columns(
     let column = Area::new(area.middle().0 - width / 2.0, area.y + 20.0, width, area.height - 20.0);
     let gap = if column.height / count as f64 > 100.0 { 14.0 } else { 3.0 };
     let card = |index| column.cell(index, [1, count], gap);
-    let cards: Vec<_> =
-        (0..count).map(|index| Area::around(card(index).middle(), width, card(index).height.min(150.0))).collect();
+    let cards: Vec<_> = (0..count)
+        .map(|index| Area::around(card(index).middle(), width, card(index).height.min(150.0)))
+        .collect();
     match cards.first().filter(|card| nodes::is_flat(**card)) {
         Some(card) => {
             for (field, text) in nodes::fields(*card).into_iter().zip(nodes::FIELDS) {
-                svg.text(field.middle().0, area.y + 13.0, small_style().middle(), canvas.translate(text));
+                svg.text(
+                    field.middle().0,
+                    area.y + 13.0,
+                    small_style().middle(),
+                    canvas.translate(text),
+                );
             }
         }
-        None => {
-            svg.text(area.middle().0, area.y + 12.0, heading_style().middle(), canvas.translate(Text::PaxosAcceptors))
-        }
+        None => svg.text(
+            area.middle().0,
+            area.y + 12.0,
+            heading_style().middle(),
+            canvas.translate(Text::PaxosAcceptors),
+        ),
     }
     let proposer_width = (0.15 * area.width).clamp(112.0, 150.0);
     let layout = |index: usize| {
         let is_left = index.is_multiple_of(2);
-        let (x, edge) =
-            if is_left { (area.x, column.x - 3.0) } else { (area.right() - proposer_width, column.right() + 3.0) };
+        let (x, edge) = if is_left {
+            (area.x, column.x - 3.0)
+        } else {
+            (area.right() - proposer_width, column.right() + 3.0)
+        };
         let side = Area::new(x, column.y, proposer_width, column.height);
         let proposer_area = side.cell(index / 2, [1, (proposers + usize::from(is_left)) / 2], 0.0);
         let (middle, radius) = nodes::disc(proposer_area);
@@ -128,7 +147,8 @@ fn lay_out_in_rows(
 ) -> (Vec<Area>, Vec<ProposerLayout>) {
     let count = canvas.frame.view.control.len();
     let (above, rest) = area.split_top(50.0, 2.0);
-    let (lane, below) = rest.split_top(rest.height - if canvas.is_short() { 72.0 } else { 90.0 }, 2.0);
+    let (lane, below) =
+        rest.split_top(rest.height - if canvas.is_short() { 72.0 } else { 90.0 }, 2.0);
     let (names, row) = below.split_left(if count <= 5 { 60.0 } else { 0.0 }, 0.0);
     let cards: Vec<_> = (0..count).map(|index| row.cell(index, [count, 1], 3.0)).collect();
     label(
@@ -138,14 +158,27 @@ fn lay_out_in_rows(
         names.width,
         canvas.translate(Text::PaxosAcceptors),
     );
-    for (field, text) in cards.first().into_iter().flat_map(|card| nodes::fields(*card)).zip(nodes::FIELDS) {
-        label(svg, (names.x, field.middle().1 + 4.0), small_style(), names.width, canvas.translate(text));
+    for (field, text) in
+        cards.first().into_iter().flat_map(|card| nodes::fields(*card)).zip(nodes::FIELDS)
+    {
+        label(
+            svg,
+            (names.x, field.middle().1 + 4.0),
+            small_style(),
+            names.width,
+            canvas.translate(text),
+        );
     }
     let layout = |index| {
         let proposer_area = above.cell(index, [proposers, 1], 4.0);
         let shift = 8.0 * index as f64 - 4.0;
         let ends = cards.iter().map(|card| (card.middle().0 + shift, lane.bottom())).collect();
-        ProposerLayout { area: proposer_area, port: (proposer_area.middle().0, lane.y), acceptor_ports: ends, lane }
+        ProposerLayout {
+            area: proposer_area,
+            port: (proposer_area.middle().0, lane.y),
+            acceptor_ports: ends,
+            lane,
+        }
     };
     let layouts = (0..proposers).map(layout).collect();
     (cards, layouts)
@@ -203,10 +236,23 @@ fn draw_arrow(
         Style::line(colour, 1.8).dash(if message.lost { "3 5" } else { "" }),
     );
     svg.arrowhead(segment[0], segment[1], colour);
-    let progress = canvas.frame.view.now.since(message.sent).0 as f64 / message.due.since(message.sent).0.max(1) as f64;
-    let texts =
-        captions::message_labels(canvas.frame, canvas.lang, decree, decree.ballot_event(message.id)?, name.name());
-    Some(Label { segment, progress: progress.min(1.0), lane: layout.lane, colour, is_request, texts })
+    let progress = canvas.frame.view.now.since(message.sent).0 as f64
+        / message.due.since(message.sent).0.max(1) as f64;
+    let texts = captions::message_labels(
+        canvas.frame,
+        canvas.lang,
+        decree,
+        decree.ballot_event(message.id)?,
+        name.name(),
+    );
+    Some(Label {
+        segment,
+        progress: progress.min(1.0),
+        lane: layout.lane,
+        colour,
+        is_request,
+        texts,
+    })
 }
 
 impl Label {
@@ -220,25 +266,41 @@ impl Label {
             if self.is_request { Colour::OnTerm } else { self.colour },
         )
         .bold();
-        let max_width = if lane.width > lane.height && !is_large { lane.width / 3.0 } else { lane.width };
-        let text =
-            self.texts[..2].iter().find(|text| text_width(style, text) + 12.0 <= max_width).unwrap_or(&self.texts[1]);
-        let note = Some(&self.texts[2])
-            .filter(|note| is_large && !note.is_empty() && text_width(small_style(), note) < lane.width);
+        let max_width =
+            if lane.width > lane.height && !is_large { lane.width / 3.0 } else { lane.width };
+        let text = self.texts[..2]
+            .iter()
+            .find(|text| text_width(style, text) + 12.0 <= max_width)
+            .unwrap_or(&self.texts[1]);
+        let note = Some(&self.texts[2]).filter(|note| {
+            is_large && !note.is_empty() && text_width(small_style(), note) < lane.width
+        });
         let width = text_width(style, text) + 12.0;
         let height = style.size + if is_large { 12.0 } else { 7.0 };
         let total_size = (
             note.map_or(width, |note| width.max(text_width(small_style(), note))),
             height + note.map_or(0.0, |_| 17.0),
         );
-        let point_at = |fraction: f64| (from.0 + (to.0 - from.0) * fraction, from.1 + (to.1 - from.1) * fraction);
+        let point_at = |fraction: f64| {
+            (from.0 + (to.0 - from.0) * fraction, from.1 + (to.1 - from.1) * fraction)
+        };
         let candidate_area = |shift: f64| {
             let (x, y) = point_at(0.25 + 0.5 * self.progress + shift);
             let x = (x - total_size.0 / 2.0).min(lane.right() - total_size.0).max(lane.x);
-            Area::new(x, (y - height / 2.0).min(lane.bottom() - total_size.1).max(lane.y), total_size.0, total_size.1)
+            Area::new(
+                x,
+                (y - height / 2.0).min(lane.bottom() - total_size.1).max(lane.y),
+                total_size.0,
+                total_size.1,
+            )
         };
-        let is_free = |area: &Area| total_size.0 <= lane.width && !occupied.iter().any(|other| other.overlaps(*area));
-        let Some(area) = [0.0, 0.12, -0.12, 0.25, -0.25, 0.4, -0.4].map(candidate_area).into_iter().find(is_free)
+        let is_free = |area: &Area| {
+            total_size.0 <= lane.width && !occupied.iter().any(|other| other.overlaps(*area))
+        };
+        let Some(area) = [0.0, 0.12, -0.12, 0.25, -0.25, 0.4, -0.4]
+            .map(candidate_area)
+            .into_iter()
+            .find(is_free)
         else {
             let (x, y) = point_at(self.progress);
             return svg.circle(x, y, 4.0, Style::fill(self.colour));
@@ -248,14 +310,23 @@ impl Label {
         svg.rect(
             pill,
             height / 2.0,
-            Style::fill(if self.is_request { self.colour } else { Colour::Panel }).edge(self.colour, 1.5),
+            Style::fill(if self.is_request { self.colour } else { Colour::Panel })
+                .edge(self.colour, 1.5),
         );
         centred_label(svg, pill, style, &[text]);
         if let Some(note) = note {
-            let note_area =
-                Area::around((area.middle().0, area.bottom() - 7.0), 0.9 * text_width(small_style(), note), 14.0);
+            let note_area = Area::around(
+                (area.middle().0, area.bottom() - 7.0),
+                0.9 * text_width(small_style(), note),
+                14.0,
+            );
             svg.rect(note_area, 4.0, Style::fill(Colour::Stage));
-            svg.text(area.middle().0, area.bottom() - 3.0, TextStyle::new(12.0, self.colour).middle(), note);
+            svg.text(
+                area.middle().0,
+                area.bottom() - 3.0,
+                TextStyle::new(12.0, self.colour).middle(),
+                note,
+            );
         }
     }
 }

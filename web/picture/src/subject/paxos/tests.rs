@@ -54,22 +54,35 @@ fn ballots_match_the_durable_state_of_the_acceptors() {
         let drawn = Drawn::render(frame, Lang::En, DESKTOP_SIZE);
         for node in &frame.view.control {
             for (phase, (_, stored)) in node.details.as_ref().unwrap().durable.iter().enumerate() {
-                let agreed = decree.ballots().filter(|attempt| attempt.agreed[phase].contains(node.id));
-                let highest = agreed.map(|attempt| attempt.ballot).max().unwrap_or_default().to_string();
+                let agreed =
+                    decree.ballots().filter(|attempt| attempt.agreed[phase].contains(node.id));
+                let highest =
+                    agreed.map(|attempt| attempt.ballot).max().unwrap_or_default().to_string();
                 let texts = drawn.texts_of(&format!("acceptor-{}", node.id.0));
                 assert!(
-                    texts[2 + 2 * phase].starts_with(if highest == "0" { "nothing" } else { &highest }),
+                    texts[2 + 2 * phase].starts_with(if highest == "0" {
+                        "nothing"
+                    } else {
+                        &highest
+                    }),
                     "{texts:?}"
                 );
                 assert_eq!(*stored, Datum::Text(highest));
             }
         }
         let is_label = |text: &str| {
-            ["Prepare ", "Promise ", "Accept ", "Accepted ", "× Nack "].iter().any(|prefix| text.starts_with(prefix))
+            ["Prepare ", "Promise ", "Accept ", "Accepted ", "× Nack "]
+                .iter()
+                .any(|prefix| text.starts_with(prefix))
         };
-        assert_eq!(drawn.texts.iter().filter(|(text, ..)| is_label(text)).count(), frame.view.messages.len());
+        assert_eq!(
+            drawn.texts.iter().filter(|(text, ..)| is_label(text)).count(),
+            frame.view.messages.len()
+        );
         assert_eq!(drawn.texts_of("verdict")[0], "Nothing chosen yet");
-        assert!(drawn.items_with_prefix("ballot-").windows(2).all(|pair| pair[0].1.1 < pair[1].1.1));
+        assert!(
+            drawn.items_with_prefix("ballot-").windows(2).all(|pair| pair[0].1.1 < pair[1].1.1)
+        );
     });
 }
 
@@ -84,25 +97,39 @@ fn a_value_is_chosen_before_anybody_knows_and_binds_the_next_proposer() {
         (31, "n1 has a majority of promises in ballot 1.1 and proposes “n1”."),
         (1, "No node has started a ballot yet."),
     ] {
-        assert_eq!(caption_at(&mut player, if millis < 1_000 { Time(millis * 1_000) } else { Time::NEVER }), caption);
+        assert_eq!(
+            caption_at(
+                &mut player,
+                if millis < 1_000 { Time(millis * 1_000) } else { Time::NEVER }
+            ),
+            caption
+        );
     }
     let lock = builtin::scenario("paxos-lock").unwrap();
     let early = knob(&lock, Lang::En).unwrap().choices[0].apply_to(&lock).unwrap();
-    assert!(caption_at(&mut Player::new(early).unwrap(), Time::NEVER).starts_with("“n3” was chosen in ballot 1.3"));
+    assert!(
+        caption_at(&mut Player::new(early).unwrap(), Time::NEVER)
+            .starts_with("“n3” was chosen in ballot 1.3")
+    );
 }
 
 #[test]
 fn the_duel_is_a_livelock_that_a_random_wait_ends() {
     for seed in 1..=6 {
-        let duel = builtin::scenario("paxos-duel").unwrap().with(&[("seed", &seed.to_string())]).unwrap();
+        let duel =
+            builtin::scenario("paxos-duel").unwrap().with(&[("seed", &seed.to_string())]).unwrap();
         assert_eq!(outcome(duel.clone()), (26, false), "seed {seed}");
         for crash_step in ["{at: 1ms, crash: n1}", "{at: 1ms, crash: n2}"] {
             let path = if crash_step.contains("n1") { "script.0" } else { "script.1" };
-            assert!(outcome(duel.with(&[(path, crash_step)]).unwrap()).1, "either proposer succeeds alone");
+            assert!(
+                outcome(duel.with(&[(path, crash_step)]).unwrap()).1,
+                "either proposer succeeds alone"
+            );
         }
         let labels = ["up to 5 ms", "up to 20 ms", "up to 100 ms"];
         let choices = knob(&duel, Lang::En).unwrap().choices;
-        for wait in labels.map(|label| choices.iter().find(|choice| choice.label == label).unwrap()) {
+        for wait in labels.map(|label| choices.iter().find(|choice| choice.label == label).unwrap())
+        {
             let (ballots, is_chosen) = outcome(wait.apply_to(&duel).unwrap());
             assert!(is_chosen, "seed {seed}, {}: {ballots} ballots", wait.label);
             assert!(ballots < 13, "seed {seed}, {}: {ballots} ballots", wait.label);

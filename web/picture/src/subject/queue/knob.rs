@@ -17,10 +17,10 @@ pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let queue = &scenario.policies.queue;
     let predict = &scenario.policies.predict;
     let tasks = || scenario.workload.iter().flat_map(|source| source.tasks.first());
-    let has_estimates =
-        scenario.workload.iter().any(|spec| spec.estimate.is_some()) || tasks().any(|spec| spec.estimate.is_some());
-    let has_deadlines =
-        scenario.workload.iter().any(|spec| spec.deadline.is_some()) || tasks().any(|spec| spec.deadline.is_some());
+    let has_estimates = scenario.workload.iter().any(|spec| spec.estimate.is_some())
+        || tasks().any(|spec| spec.estimate.is_some());
+    let has_deadlines = scenario.workload.iter().any(|spec| spec.deadline.is_some())
+        || tasks().any(|spec| spec.deadline.is_some());
     if predict.key() != "exact" || has_estimates {
         let presets = ["exact", "estimate", "exponential_average", "least_squares"];
         return Some(policy_knob::<Predict>(lang, Text::Predictor, predict.key(), &presets));
@@ -30,14 +30,20 @@ pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         "wspt" => &["fcfs", "sjf", "wspt"],
         _ => &["fcfs", "sjf", "srtf", "hrrn", "round_robin", "processor_sharing"],
     };
-    let specific_knob =
-        if has_deadlines { None } else { parameter_knob(scenario, lang).or_else(|| load_knob(scenario, lang)) };
-    specific_knob.or_else(|| Some(policy_knob::<Queue>(lang, Text::QueueDiscipline, queue.key(), presets)))
+    let specific_knob = if has_deadlines {
+        None
+    } else {
+        parameter_knob(scenario, lang).or_else(|| load_knob(scenario, lang))
+    };
+    specific_knob
+        .or_else(|| Some(policy_knob::<Queue>(lang, Text::QueueDiscipline, queue.key(), presets)))
 }
 
 fn parameter_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let queue = &scenario.policies.queue;
-    let value = |name| queue.values().0.get(queue.entry().params.iter().position(|param| param.key == name)?);
+    let value = |name| {
+        queue.values().0.get(queue.entry().params.iter().position(|param| param.key == name)?)
+    };
     let path = |name| format!("policies.queue.{}.{name}", queue.key());
     let (label, name, presets): (_, _, &[f64]) = match queue.key() {
         "mlfq" if value("boost") != Some(&Value::Duration(Duration::ZERO)) => {
@@ -45,28 +51,50 @@ fn parameter_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         }
         "mlfq" if scenario.workload.iter().any(|source| source.io.is_some()) => {
             let current = if value("stay") == Some(&Value::Flag(true)) { "true" } else { "false" };
-            let label_for =
-                |key: &str| lang.translate(if key == "true" { Text::QueueKnobFresh } else { Text::QueueKnobCharged });
+            let label_for = |key: &str| {
+                lang.translate(if key == "true" {
+                    Text::QueueKnobFresh
+                } else {
+                    Text::QueueKnobCharged
+                })
+            };
             let choice = |key: &str| Choice::new(label_for(key), &path("stay"), key);
-            return Some(Knob::categorical(lang.translate(Text::QueueKnobStay), current, &["false", "true"], choice));
+            return Some(Knob::categorical(
+                lang.translate(Text::QueueKnobStay),
+                current,
+                &["false", "true"],
+                choice,
+            ));
         }
         "mlfq" | "feedback" => (Text::QueueKnobFirstSlice, "quantum", QUANTUM_PRESETS_SECONDS),
-        "round_robin" | "lottery" | "stride" => (Text::QueueKnobSlice, "quantum", QUANTUM_PRESETS_SECONDS),
+        "round_robin" | "lottery" | "stride" => {
+            (Text::QueueKnobSlice, "quantum", QUANTUM_PRESETS_SECONDS)
+        }
         "priority" => (Text::QueueKnobAging, "aging_interval", &[0.0, 1.0, 3.0, 10.0, 30.0]),
         "cfs" => (Text::QueueKnobLatency, "sched_latency", &[0.048, 0.2, 0.5, 1.0, 2.0]),
         _ => return None,
     };
     let (current, lower_levels) = match value(name)? {
         Value::Duration(current) => (*current, &[][..]),
-        Value::Durations(per_level) => per_level.split_first().map(|(first, lower_levels)| (*first, lower_levels))?,
+        Value::Durations(per_level) => {
+            per_level.split_first().map(|(first, lower_levels)| (*first, lower_levels))?
+        }
         _ => return None,
     };
     let choice = |seconds: f64| {
         let span = Duration::from_secs_f64(seconds).unwrap_or_default();
-        let durations: Vec<_> = [&span].into_iter().chain(lower_levels).map(Duration::to_string).collect();
-        let value = if lower_levels.is_empty() { durations.concat() } else { format!("[{}]", durations.join(", ")) };
-        let label =
-            if span.is_zero() { lang.translate(Text::QueueKnobNever).to_owned() } else { format_duration(span) };
+        let durations: Vec<_> =
+            [&span].into_iter().chain(lower_levels).map(Duration::to_string).collect();
+        let value = if lower_levels.is_empty() {
+            durations.concat()
+        } else {
+            format!("[{}]", durations.join(", "))
+        };
+        let label = if span.is_zero() {
+            lang.translate(Text::QueueKnobNever).to_owned()
+        } else {
+            format_duration(span)
+        };
         Choice::new(label, &path(name), value)
     };
     Some(Knob::numeric(lang.translate(label), current.as_secs_f64(), presets, choice))
@@ -74,7 +102,9 @@ fn parameter_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
 
 /// Returns a knob for the arrival rate if the workload is a single Poisson stream served in FCFS order.
 fn load_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
-    let [Source { arrivals: Some(Arrivals::Poisson { rate }), .. }] = scenario.workload[..] else { return None };
+    let [Source { arrivals: Some(Arrivals::Poisson { rate }), .. }] = scenario.workload[..] else {
+        return None;
+    };
     let choice = |rate: f64| {
         Choice::new(
             format!("{} /s", format_trimmed(rate, 3)),

@@ -56,7 +56,8 @@ impl<'a> Model<'a> {
     pub fn from_frame(frame: &'a Frame, lang: Lang) -> Self {
         let session = frame.session();
         let view = &frame.view;
-        let queues = || [&view.central].into_iter().chain(frame.worker(NODE).map(|worker| &worker.queue));
+        let queues =
+            || [&view.central].into_iter().chain(frame.worker(NODE).map(|worker| &worker.queue));
         let order = QueueOrder::from_view(view);
         let listed = ListedTasks::from_frame(frame);
         let mut waiting = keyed_entries(frame, queues().flat_map(|queue| &queue.tasks).collect());
@@ -64,23 +65,29 @@ impl<'a> Model<'a> {
         if !order.is_positional() {
             sort_by_key(&mut waiting, |entry| (unsigned_key(entry.key), entry.task.id.0));
         }
-        let running = keyed_entries(frame, frame.worker(NODE).iter().flat_map(|worker| &worker.running).collect());
+        let running = keyed_entries(
+            frame,
+            frame.worker(NODE).iter().flat_map(|worker| &worker.running).collect(),
+        );
         let blocked = queues().flat_map(|queue: &QueueView| &queue.blocked);
-        let blocked: Vec<_> =
-            blocked.map(|blocked| Entry { task: &blocked.task, key: blocked.until.0 as i64 }).collect();
+        let blocked: Vec<_> = blocked
+            .map(|blocked| Entry { task: &blocked.task, key: blocked.until.0 as i64 })
+            .collect();
         let first = view.tally.arrived.saturating_sub(RECENT_TASKS_MAX) as u32;
-        let older = waiting.iter().chain(&running).map(|entry| entry.task.id).filter(|id| id.0 < first);
+        let older =
+            waiting.iter().chain(&running).map(|entry| entry.task.id).filter(|id| id.0 < first);
         let ids = older.chain((first..view.tally.arrived as u32).map(TaskId));
         let mut tasks: Vec<_> = ids.filter_map(|id| session.task(id)).collect();
         sort_by_key(&mut tasks, |detail| (detail.task.id.0.into(), 0));
         let sources = &session.scenario().workload;
         let added = &session.config().additions.workload;
         let has_io = !blocked.is_empty()
-            || added
-                .iter()
-                .any(|source| source.tasks.iter().take(FEW_TASKS_MAX).any(|task| !task.io_bursts.is_empty()))
+            || added.iter().any(|source| {
+                source.tasks.iter().take(FEW_TASKS_MAX).any(|task| !task.io_bursts.is_empty())
+            })
             || sources.iter().any(|source| {
-                source.io.is_some() || source.tasks.iter().take(FEW_TASKS_MAX).any(|task| task.io.is_some())
+                source.io.is_some()
+                    || source.tasks.iter().take(FEW_TASKS_MAX).any(|task| task.io.is_some())
             });
         let recent_bars = RecentBars::collect(frame, 1, if listed.is_some() { 1_500 } else { 250 });
         let waiting_count = queues().map(|queue| queue.length).sum();
@@ -110,7 +117,11 @@ impl<'a> Model<'a> {
 
     /// Returns the number of levels that get a row on a canvas of this `height`. The last row also represents all lower levels.
     pub fn level_rows(&self, height: f64) -> usize {
-        self.levels.min(if height < 440.0 || self.levels > 5 { 3 } else { 5 - usize::from(self.has_io) })
+        self.levels.min(if height < 440.0 || self.levels > 5 {
+            3
+        } else {
+            5 - usize::from(self.has_io)
+        })
     }
 
     /// Returns the one-based label of `level`, with a `+` if it is the last of `rows` rows and includes lower levels.
@@ -129,9 +140,13 @@ impl<'a> Model<'a> {
         let session = self.frame.session();
         let task = entry.task;
         let config = session.config();
-        let mut sources = config.scenario.workload.iter().enumerate().filter(|_| self.listed.is_some());
+        let mut sources =
+            config.scenario.workload.iter().enumerate().filter(|_| self.listed.is_some());
         let (source, index) = sources.find_map(|(source, source_spec)| {
-            Some((source, source_spec.tasks.iter().position(|spec| spec.name.as_ref() == Some(&task.name))?))
+            Some((
+                source,
+                source_spec.tasks.iter().position(|spec| spec.name.as_ref() == Some(&task.name))?,
+            ))
         })?;
         let done = task.work.saturating_sub(task.remaining);
         let burst = config
@@ -151,14 +166,22 @@ impl<'a> Model<'a> {
     }
 
     pub fn detail(&self, task: TaskId) -> Option<&TaskDetail> {
-        self.tasks.binary_search_by_key(&task, |detail| detail.task.id).ok().map(|index| &self.tasks[index])
+        self.tasks
+            .binary_search_by_key(&task, |detail| detail.task.id)
+            .ok()
+            .map(|index| &self.tasks[index])
     }
 
     /// Returns the work that a task has received so far. `TaskDetail` is current only for completed tasks, so other tasks are looked up in the view.
     pub fn work_received(&self, detail: &TaskDetail) -> Duration {
-        let mut active = self.running.iter().chain(&self.waiting).chain(&self.blocked).map(|entry| entry.task);
+        let mut active =
+            self.running.iter().chain(&self.waiting).chain(&self.blocked).map(|entry| entry.task);
         let task = active.find(|task| task.id == detail.task.id).unwrap_or(&detail.task);
-        if detail.completed.is_some() { task.work } else { task.work.saturating_sub(task.remaining) }
+        if detail.completed.is_some() {
+            task.work
+        } else {
+            task.work.saturating_sub(task.remaining)
+        }
     }
 }
 
@@ -168,8 +191,9 @@ impl ListedTasks {
         let mut tasks = listed_tasks(session.scenario(), FEW_TASKS_MAX)
             .filter(|_| frame.view.tally.arrived <= FEW_TASKS_MAX as u64)?;
         sort_by_key(&mut tasks, |task| (task.arrival.0, 0));
-        let (speed, processors) =
-            frame.worker(NODE).map_or((1.0, 1.0), |worker| (worker.nominal_speed, worker.capacity[0]));
+        let (speed, processors) = frame
+            .worker(NODE)
+            .map_or((1.0, 1.0), |worker| (worker.nominal_speed, worker.capacity[0]));
         let mut busy_until = 0.0_f64;
         let mut latest_end = 0.0_f64;
         for task in &tasks {
@@ -190,5 +214,9 @@ impl ListedTasks {
 fn keyed_entries<'a>(frame: &Frame, tasks: Vec<&'a TaskView>) -> Vec<Entry<'a>> {
     let ids: Vec<_> = tasks.iter().map(|task| task.id).collect();
     let keys = frame.session().world().queue_keys(NODE, &ids);
-    tasks.into_iter().zip(keys).map(|(task, key)| Entry { task, key: key.unwrap_or(i64::MAX) }).collect()
+    tasks
+        .into_iter()
+        .zip(keys)
+        .map(|(task, key)| Entry { task, key: key.unwrap_or(i64::MAX) })
+        .collect()
 }

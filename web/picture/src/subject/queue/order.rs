@@ -70,10 +70,14 @@ impl QueueOrder {
             _ if magnitude.0 >= LONGEST => "∞".to_owned(),
             Measure::Laxity if key < 0 => format!("−{}", duration_label(magnitude)),
             Measure::PerWeight => duration_label(Duration(magnitude.0 / 1_000)),
-            Measure::VirtualTime if magnitude.0 < 10_000_000 => format!("{} ms", magnitude.0 / 1_000),
+            Measure::VirtualTime if magnitude.0 < 10_000_000 => {
+                format!("{} ms", magnitude.0 / 1_000)
+            }
             Measure::Share => magnitude.0.to_string(),
             Measure::Priority | Measure::Pass => key.to_string(),
-            Measure::ResponseRatio | Measure::Ratio => format_trimmed(magnitude.0 as f64 / 1_000.0, 2),
+            Measure::ResponseRatio | Measure::Ratio => {
+                format_trimmed(magnitude.0 as f64 / 1_000.0, 2)
+            }
             _ => duration_label(magnitude),
         }
     }
@@ -97,9 +101,9 @@ pub fn param<'a>(policy: &'a PolicyView, name: &str) -> Option<&'a Value> {
 pub fn slice_of_level(policy: &PolicyView, level: usize) -> Option<Duration> {
     match (param(policy, "quantum")?, param(policy, "growth")) {
         (Value::Durations(per_level), _) => per_level.get(level).or(per_level.last()).copied(),
-        (Value::Duration(first), Some(Value::Integer(growth))) => {
-            Some(Duration(first.0.saturating_mul((*growth as u64).saturating_pow(level as u32)).min(LONGEST)))
-        }
+        (Value::Duration(first), Some(Value::Integer(growth))) => Some(Duration(
+            first.0.saturating_mul((*growth as u64).saturating_pow(level as u32)).min(LONGEST),
+        )),
         _ => None,
     }
 }

@@ -4,7 +4,8 @@ use super::model::{Entry, Model, NODE};
 use super::order::slice_of_level;
 use crate::chart::bars::caption_bar;
 use crate::parts::{
-    arrow, centred_label, heading_style, label, name_style, pending_style, pill, small_style, text_width,
+    arrow, centred_label, heading_style, label, name_style, pending_style, pill, small_style,
+    text_width,
 };
 use crate::subject::canvas::{Canvas, ClickAction, button, keyed_group};
 use crate::subject::lanes::{duration_label, truncate_name};
@@ -41,7 +42,12 @@ pub fn height(canvas: &Canvas, model: &Model) -> f64 {
     let (preferred, share) = match (canvas.is_short(), canvas.is_narrow()) {
         (true, _) => (HEADING_HEIGHT + (lanes * 40.0).max(66.0), 0.57),
         (_, true) => (HEADING_HEIGHT + (lanes * 54.0).max(72.0) + CPU_BELOW_HEIGHT, 0.6),
-        _ => (HEADING_HEIGHT + (lanes * 76.0).max(0.25 * canvas.area.height).max(100.0) + RETURN_PATH_SPACE, 0.56),
+        _ => (
+            HEADING_HEIGHT
+                + (lanes * 76.0).max(0.25 * canvas.area.height).max(100.0)
+                + RETURN_PATH_SPACE,
+            0.56,
+        ),
     };
     preferred.min(share * canvas.area.height)
 }
@@ -53,20 +59,33 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let (queue, cpu) = if is_cpu_below {
         body.split_top(body.height - CPU_BELOW_HEIGHT, 18.0)
     } else {
-        let (gap, return_space) = if is_large { (0.055 * area.width, RETURN_PATH_SPACE) } else { (18.0, 0.0) };
+        let (gap, return_space) =
+            if is_large { (0.055 * area.width, RETURN_PATH_SPACE) } else { (18.0, 0.0) };
         Area { height: body.height - return_space, ..body }.split_left(0.7 * area.width - gap, gap)
     };
-    let cpu = cpu.inset(1.0, ((cpu.height - 160.0) / 2.0).max(if is_cpu_below { 0.0 } else { 5.0 }));
-    draw_heading(svg, canvas, model, if canvas.is_narrow() { area } else { Area { y: area.y, ..queue } });
+    let cpu =
+        cpu.inset(1.0, ((cpu.height - 160.0) / 2.0).max(if is_cpu_below { 0.0 } else { 5.0 }));
+    draw_heading(
+        svg,
+        canvas,
+        model,
+        if canvas.is_narrow() { area } else { Area { y: area.y, ..queue } },
+    );
     let lanes = lanes(canvas, model);
     let lane_area = |lane: usize| {
         let cell = queue.cell(lane, [1, lanes.len()], if is_large { 6.0 } else { 3.0 });
-        Area { width: cell.width - if is_cpu_below && lanes[lane].is_io { 28.0 } else { 0.0 }, ..cell }
+        Area {
+            width: cell.width - if is_cpu_below && lanes[lane].is_io { 28.0 } else { 0.0 },
+            ..cell
+        }
     };
     let next = lanes.iter().position(|lane| !lane.is_io && !lane.entries.is_empty());
     for (number, lane) in lanes.iter().enumerate() {
-        let (fill, edge) =
-            if next == Some(number) { (Colour::AccentWash, Colour::Accent) } else { (Colour::Panel, Colour::Line) };
+        let (fill, edge) = if next == Some(number) {
+            (Colour::AccentWash, Colour::Accent)
+        } else {
+            (Colour::Panel, Colour::Line)
+        };
         let style = if lane.is_io { pending_style() } else { Style::fill(fill).edge(edge, 1.0) };
         svg.rect(lane_area(number).inset(0.5, 0.5), 8.0, style);
         let blocks_area = draw_title(svg, canvas, lane, lane_area(number));
@@ -79,7 +98,12 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
         arrow(svg, (queue.right() - 14.0, from), (queue.right() - 14.0, cpu.y - 2.0), colour);
     } else {
         let y = next.map_or(cpu.middle().1, |next| lane_area(next).middle().1);
-        arrow(svg, (queue.right(), y), (cpu.x - 3.0, y.min(cpu.bottom() - 12.0).max(cpu.y + 12.0)), colour);
+        arrow(
+            svg,
+            (queue.right(), y),
+            (cpu.x - 3.0, y.min(cpu.bottom() - 12.0).max(cpu.y + 12.0)),
+            colour,
+        );
     }
     draw_cpu(svg, canvas, model, cpu);
     if is_large {
@@ -97,15 +121,20 @@ fn lanes<'a>(canvas: &Canvas, model: &'a Model) -> Vec<Lane<'a>> {
             number if canvas.is_narrow() => number,
             number => canvas.fill(Text::QueueLevel, &[&number]),
         };
-        let slice = slice_of_level(policy, level).map(|slice| canvas.fill(Text::QueueSlice, &[&duration_label(slice)]));
-        let entries =
-            model.waiting.iter().filter(|entry| model.order.level(entry.key).min(count - 1) == level).collect();
+        let slice = slice_of_level(policy, level)
+            .map(|slice| canvas.fill(Text::QueueSlice, &[&duration_label(slice)]));
+        let entries = model
+            .waiting
+            .iter()
+            .filter(|entry| model.order.level(entry.key).min(count - 1) == level)
+            .collect();
         let hidden = if is_last { model.waiting_count - model.waiting.len() } else { 0 };
-        let note = match LevelDiscipline::for_level(level, policy.params.iter().map(|(_, value)| value)) {
-            LevelDiscipline::RoundRobin => slice.unwrap_or_default(),
-            LevelDiscipline::Fcfs => "FCFS".to_owned(),
-            LevelDiscipline::Sjf => "SJF".to_owned(),
-        };
+        let note =
+            match LevelDiscipline::for_level(level, policy.params.iter().map(|(_, value)| value)) {
+                LevelDiscipline::RoundRobin => slice.unwrap_or_default(),
+                LevelDiscipline::Fcfs => "FCFS".to_owned(),
+                LevelDiscipline::Sjf => "SJF".to_owned(),
+            };
         Lane { title, note, entries, hidden, is_io: false }
     };
     let io = || {
@@ -121,7 +150,13 @@ fn draw_heading(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area
     let heading = canvas.fill(Text::QueueReady, &[rule]);
     let front = canvas.translate(Text::QueueFront);
     let spare = area.width - text_width(heading_style(), &heading);
-    label(svg, (area.x, area.y + 13.0), heading_style(), area.width, if spare < 0.0 { rule } else { &heading });
+    label(
+        svg,
+        (area.x, area.y + 13.0),
+        heading_style(),
+        area.width,
+        if spare < 0.0 { rule } else { &heading },
+    );
     if spare > 50.0 && !canvas.is_narrow() && model.order.measure != Measure::Share {
         svg.text(area.right() - 10.0, area.y + 13.0, heading_style().end(), front);
     }
@@ -150,7 +185,8 @@ fn draw_blocks(
     lane: &Lane,
     (blocks_area, max_full): (Area, usize),
 ) {
-    let height = if blocks_area.height >= 36.0 { blocks_area.height - 16.0 } else { blocks_area.height };
+    let height =
+        if blocks_area.height >= 36.0 { blocks_area.height - 16.0 } else { blocks_area.height };
     if lane.entries.is_empty() && lane.hidden == 0 {
         let slot = Area::new(blocks_area.right() - 64.0, blocks_area.y, 64.0, blocks_area.height)
             .inset(0.0, 0.12 * blocks_area.height);
@@ -169,10 +205,13 @@ fn draw_blocks(
         let [long_label, value] = match lane.is_io.then(|| model.device(entry)) {
             None => [model.order.key_label(canvas.lang, &value), value],
             Some(None) => [canvas.fill(Text::QueueUntil, &[&value]), value],
-            Some(Some((device, true))) => {
-                [canvas.fill(Text::QueueForDevice, &[&device]), canvas.translate(Text::QueueWaits).to_owned()]
+            Some(Some((device, true))) => [
+                canvas.fill(Text::QueueForDevice, &[&device]),
+                canvas.translate(Text::QueueWaits).to_owned(),
+            ],
+            Some(Some((device, false))) => {
+                [format!("{device} {}", canvas.fill(Text::QueueUntil, &[&value])), device]
             }
-            Some(Some((device, false))) => [format!("{device} {}", canvas.fill(Text::QueueUntil, &[&value])), device],
         };
         keyed_group(svg, &format!("task-{}", entry.task.id.0), (x + 3.0, blocks_area.y), |svg| {
             draw_block(svg, model, entry.task, [width - 3.0, height]);
@@ -186,14 +225,24 @@ fn draw_blocks(
     }
     let rest = lane.entries.len() - widths.len() + lane.hidden;
     if rest > 0 {
-        keyed_group(svg, &format!("more-{}", lane.title), (blocks_area.x, blocks_area.y + height / 2.0 + 4.0), |svg| {
-            label(svg, (0.0, 0.0), heading_style(), x - blocks_area.x, &format!("+{rest}"));
-        });
+        keyed_group(
+            svg,
+            &format!("more-{}", lane.title),
+            (blocks_area.x, blocks_area.y + height / 2.0 + 4.0),
+            |svg| {
+                label(svg, (0.0, 0.0), heading_style(), x - blocks_area.x, &format!("+{rest}"));
+            },
+        );
     }
 }
 
 /// Returns the widths, including gaps, of the blocks of `lane` that fit into `max_width`.
-fn block_widths(canvas: &Canvas, model: &Model, lane: &Lane, (max_width, max_full): (f64, usize)) -> Vec<f64> {
+fn block_widths(
+    canvas: &Canvas,
+    model: &Model,
+    lane: &Lane,
+    (max_width, max_full): (f64, usize),
+) -> Vec<f64> {
     let sample = if matches!(model.order.measure, Measure::Priority) { "0" } else { "000.0 s" };
     let min_width = if max_width < 400.0 {
         50.0
@@ -203,10 +252,18 @@ fn block_widths(canvas: &Canvas, model: &Model, lane: &Lane, (max_width, max_ful
     let done = &canvas.frame.view.metrics.all;
     let per_second = match model.listed {
         Some(listed) => 1.4 * max_width / listed.work.as_secs_f64().max(1e-6),
-        None => min_width / (done.turnaround.mean - done.wait.mean).max(if done.tasks == 0 { 1.0 } else { 1e-6 }),
+        None => {
+            min_width
+                / (done.turnaround.mean - done.wait.mean).max(if done.tasks == 0 {
+                    1.0
+                } else {
+                    1e-6
+                })
+        }
     };
     let widest = if model.listed.is_some() { max_width } else { 3.0 * min_width };
-    let full = |entry: &&Entry| (per_second * entry.task.work.as_secs_f64()).min(widest).max(min_width);
+    let full =
+        |entry: &&Entry| (per_second * entry.task.work.as_secs_f64()).min(widest).max(min_width);
     let mut widths: Vec<f64> = lane.entries.iter().take(max_full).map(full).collect();
     let sum: f64 = widths.iter().sum();
     let spare = max_width - min_width * widths.len() as f64;
@@ -221,13 +278,17 @@ fn block_widths(canvas: &Canvas, model: &Model, lane: &Lane, (max_width, max_ful
     } else {
         COMPACT_WIDTH
     };
-    let total_width =
-        |widths: &[f64]| widths.iter().sum::<f64>() + compact_width * (lane.entries.len() - widths.len()) as f64;
+    let total_width = |widths: &[f64]| {
+        widths.iter().sum::<f64>() + compact_width * (lane.entries.len() - widths.len()) as f64
+    };
     while widths.len() > 1 && total_width(&widths) > max_width {
         widths.pop();
     }
-    let mut remaining =
-        if total_width(&widths) > max_width || lane.hidden > 0 { max_width - 62.0 } else { max_width + 0.5 };
+    let mut remaining = if total_width(&widths) > max_width || lane.hidden > 0 {
+        max_width - 62.0
+    } else {
+        max_width + 0.5
+    };
     widths.resize(lane.entries.len(), compact_width);
     widths.retain(|width| {
         remaining -= width;
@@ -254,7 +315,12 @@ fn draw_block(svg: &mut SvgBuilder, model: &Model, task: &TaskView, [width, heig
         let short_label = format!("{} · {remaining}", task.name);
         if solid.width >= text_width(name_style(), &task.name) + 4.0 || solid.width > pale.width {
             caption_bar(svg, solid, Colour::OnClass, &[&description, &short_label, &task.name]);
-            centred_label(svg, pale, style, &[&model.lang.fill(Text::QueueDone, &[&duration_label(done)])]);
+            centred_label(
+                svg,
+                pale,
+                style,
+                &[&model.lang.fill(Text::QueueDone, &[&duration_label(done)])],
+            );
         } else {
             caption_bar(svg, pale, Colour::Text, &[&description, &short_label, &task.name]);
         }
@@ -265,7 +331,11 @@ fn draw_cpu(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let worker = canvas.frame.worker(NODE);
     for pin in 0..(area.width / 36.0) as usize {
         let x = area.inset(6.0, 0.0).cell(pin, [(area.width / 36.0) as usize, 1], 0.0).middle().0;
-        svg.rect([x - 6.0, area.y - 5.0, 12.0, area.height + 10.0], 1.0, Style::fill(Colour::Strong));
+        svg.rect(
+            [x - 6.0, area.y - 5.0, 12.0, area.height + 10.0],
+            1.0,
+            Style::fill(Colour::Strong),
+        );
     }
     let fault = match worker.map(|worker| worker.health) {
         Some(Health::Up | Health::Slow) => None,
@@ -275,28 +345,38 @@ fn draw_cpu(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     svg.rect(
         area,
         10.0,
-        Style::fill(Colour::Panel).edge(if fault.is_some() { Colour::Bad } else { Colour::Text }, 2.0),
+        Style::fill(Colour::Panel)
+            .edge(if fault.is_some() { Colour::Bad } else { Colour::Text }, 2.0),
     );
     let pad = (0.1 * area.height).min(14.0);
     let (top, mut body) = area.inset(pad.max(8.0), pad).split_top(14.0, 0.6 * pad);
     svg.text(top.x, top.y + 12.0, name_style(), "CPU");
-    let note = fault.map_or_else(|| cpu_note(canvas, model), |fault| canvas.translate(fault).to_owned());
+    let note =
+        fault.map_or_else(|| cpu_note(canvas, model), |fault| canvas.translate(fault).to_owned());
     if text_width(small_style(), &note) <= top.width - 40.0 {
         svg.text(top.right(), top.y + 12.0, small_style().end(), &note);
     }
     if model.running.is_empty() {
         svg.rect(body, 5.0, pending_style());
-        return centred_label(svg, body, small_style(), &[canvas.translate(fault.unwrap_or(Text::Idle))]);
+        return centred_label(
+            svg,
+            body,
+            small_style(),
+            &[canvas.translate(fault.unwrap_or(Text::Idle))],
+        );
     }
     if let [only] = &model.running[..] {
         body.height -= draw_time_slice(svg, canvas, only.task, body);
     }
-    let count = model.running.len().max(worker.map_or(1, |worker| worker.capacity[0] as usize)).min(6);
+    let count =
+        model.running.len().max(worker.map_or(1, |worker| worker.capacity[0] as usize)).min(6);
     let rows = count.min((body.height / 17.0) as usize).max(1);
     for (index, entry) in model.running.iter().take(count).enumerate() {
         let cell = body.cell(index, [count.div_ceil(rows), rows], 3.0);
         let key = format!("task-{}", entry.task.id.0);
-        keyed_group(svg, &key, (cell.x, cell.y), |svg| draw_block(svg, model, entry.task, [cell.width, cell.height]));
+        keyed_group(svg, &key, (cell.x, cell.y), |svg| {
+            draw_block(svg, model, entry.task, [cell.width, cell.height])
+        });
     }
 }
 
@@ -305,13 +385,16 @@ fn cpu_note(canvas: &Canvas, model: &Model) -> String {
     let order = model.order;
     let cpu_share = canvas.frame.worker(NODE).map_or(1.0, |worker| worker.part);
     match &model.running[..] {
-        running @ [_, _, ..] if cpu_share < 1.0 => {
-            canvas.fill(Text::QueueEachAt, &[&running.len().to_string(), &crate::numbers::format_percent(cpu_share)])
-        }
+        running @ [_, _, ..] if cpu_share < 1.0 => canvas.fill(
+            Text::QueueEachAt,
+            &[&running.len().to_string(), &crate::numbers::format_percent(cpu_share)],
+        ),
         [only] if order.measure == Measure::Level => {
             canvas.fill(Text::QueueFromLevel, &[&(order.level(only.key) + 1).to_string()])
         }
-        [only] if !order.is_positional() => order.key_label(canvas.lang, &order.format_key(only.task, only.key)),
+        [only] if !order.is_positional() => {
+            order.key_label(canvas.lang, &order.format_key(only.task, only.key))
+        }
         [] | [_] => String::new(),
         running => canvas.fill(Text::StageRunning, &[&running.len().to_string()]),
     }
@@ -319,7 +402,10 @@ fn cpu_note(canvas: &Canvas, model: &Model) -> String {
 
 /// Draws a meter of the used part of a task's time slice at the bottom of `area`, and returns the height used.
 fn draw_time_slice(svg: &mut SvgBuilder, canvas: &Canvas, task: &TaskView, area: Area) -> f64 {
-    let Some([quantum, remaining]) = canvas.frame.session().world().time_slice(NODE, task.id) else { return 0.0 };
+    let Some([quantum, remaining]) = canvas.frame.session().world().time_slice(NODE, task.id)
+    else {
+        return 0.0;
+    };
     let used = quantum.saturating_sub(remaining);
     let used_height = if area.height >= 50.0 { 28.0 } else { 7.0 };
     let meter = Area::new(area.x, area.bottom() - used_height + 3.0, area.width, 4.0);
@@ -330,7 +416,10 @@ fn draw_time_slice(svg: &mut SvgBuilder, canvas: &Canvas, task: &TaskView, area:
         Style::fill(Colour::Text),
     );
     let [used, quantum] = [used, quantum].map(duration_label);
-    let texts = [canvas.fill(Text::QueueSliceUsed, &[&used, &quantum]), canvas.fill(Text::QueueSlice, &[&quantum])];
+    let texts = [
+        canvas.fill(Text::QueueSliceUsed, &[&used, &quantum]),
+        canvas.fill(Text::QueueSlice, &[&quantum]),
+    ];
     let below = Area::new(area.x, meter.bottom() + 4.0, area.width, used_height - 11.0);
     centred_label(svg, below, TextStyle::new(12.0, Colour::Text), &[&texts[0], &texts[1]]);
     used_height
@@ -338,9 +427,14 @@ fn draw_time_slice(svg: &mut SvgBuilder, canvas: &Canvas, task: &TaskView, area:
 
 /// Draws an arrow from the CPU back to the queue if the last task to leave the CPU was preempted and is still waiting.
 fn draw_return_path(svg: &mut SvgBuilder, model: &Model, cpu: Area, queue: Area) {
-    let last = model.recent_bars.bars.iter().rfind(|bar| bar.stretch == TaskPhase::Run && bar.end.is_some());
-    let Some(entry) =
-        last.filter(|bar| bar.outcome == Outcome::Preempted).and_then(|bar| model.waiting_entry(bar.task))
+    let last = model
+        .recent_bars
+        .bars
+        .iter()
+        .rfind(|bar| bar.stretch == TaskPhase::Run && bar.end.is_some());
+    let Some(entry) = last
+        .filter(|bar| bar.outcome == Outcome::Preempted)
+        .and_then(|bar| model.waiting_entry(bar.task))
     else {
         return;
     };
@@ -351,7 +445,16 @@ fn draw_return_path(svg: &mut SvgBuilder, model: &Model, cpu: Area, queue: Area)
     let points = [(from, cpu.bottom() + 6.0), (from, y), (to, y), (to, queue.bottom() + 6.0)];
     svg.polyline(&points, Style::line(colour, 1.5).dash("5 4"));
     svg.arrowhead((to, y), (to, queue.bottom() + 1.0), colour);
-    let text = if model.order.measure == Measure::Level { Text::QueueBackOnLevel } else { Text::QueueBack };
+    let text = if model.order.measure == Measure::Level {
+        Text::QueueBackOnLevel
+    } else {
+        Text::QueueBack
+    };
     let level = (model.order.level(entry.key) + 1).to_string();
-    pill(svg, ((from + to) / 2.0, y), colour, &model.lang.fill(text, &[&truncate_name(&entry.task.name), &level]));
+    pill(
+        svg,
+        ((from + to) / 2.0, y),
+        colour,
+        &model.lang.fill(text, &[&truncate_name(&entry.task.name), &level]),
+    );
 }

@@ -59,7 +59,8 @@ pub fn metric(model: &Model) -> Metric {
     let lang = model.lang;
     let metrics = &view.metrics;
     let overall = &view.metrics.all;
-    let format_mean = |mean: f64| if overall.tasks == 0 { "–".to_owned() } else { seconds_label(mean) };
+    let format_mean =
+        |mean: f64| if overall.tasks == 0 { "–".to_owned() } else { seconds_label(mean) };
     let mut note = lang.fill(Text::QueueOfDone, &[&overall.tasks.to_string()]);
     let (name, value) = match focus(model) {
         Focus::Deadlines => {
@@ -73,10 +74,9 @@ pub fn metric(model: &Model) -> Metric {
             (Text::SweepMean, format_mean(overall.turnaround.mean))
         }
         Focus::Shares if view.queue_policy.key != "processor_sharing" => {
-            let lags = model
-                .tasks
-                .iter()
-                .map(|detail| (received_micros(model, detail) - entitled_micros(model, detail)).abs());
+            let lags = model.tasks.iter().map(|detail| {
+                (received_micros(model, detail) - entitled_micros(model, detail)).abs()
+            });
             note = lang.translate(Text::QueueGapNote).to_owned();
             (Text::QueueGap, duration_label(Duration(lags.fold(0.0, f64::max) as u64)))
         }
@@ -91,17 +91,30 @@ pub fn metric(model: &Model) -> Metric {
             (name, duration_label(Duration(sum.0 / count.max(1) as u64)))
         }
         _ if model.order.measure == Measure::Priority => {
-            let unfinished_waits =
-                model.tasks.iter().filter(|detail| detail.completed.is_none()).map(|detail| wait_time(model, detail));
+            let unfinished_waits = model
+                .tasks
+                .iter()
+                .filter(|detail| detail.completed.is_none())
+                .map(|detail| wait_time(model, detail));
             note = lang.fill(Text::QueueMeanIs, &[&format_mean(overall.wait.mean)]);
             (
                 Text::QueueLongestWait,
-                seconds_label(unfinished_waits.max().unwrap_or_default().as_secs_f64().max(overall.wait.max)),
+                seconds_label(
+                    unfinished_waits.max().unwrap_or_default().as_secs_f64().max(overall.wait.max),
+                ),
             )
         }
-        _ => (if view.over { Text::QueueMeanWait } else { Text::QueueMeanWaitSoFar }, format_mean(overall.wait.mean)),
+        _ => (
+            if view.over { Text::QueueMeanWait } else { Text::QueueMeanWaitSoFar },
+            format_mean(overall.wait.mean),
+        ),
     };
-    Metric { name: lang.translate(name), value, note, is_bad: name == Text::QueueMissed && metrics.missed > 0 }
+    Metric {
+        name: lang.translate(name),
+        value,
+        note,
+        is_bad: name == Text::QueueMissed && metrics.missed > 0,
+    }
 }
 
 /// Returns the title of the rows' metric and the rows of the chart.
@@ -118,24 +131,36 @@ pub fn rows<'a>(model: &'a Model) -> (Text, Vec<Row<'a>>) {
     if model.listed.is_some() {
         return (name, model.tasks.iter().map(|detail| task_row(model, focus, detail)).collect());
     }
-    (name, classes.iter().take(CLASSES_MAX).map(|class| class_row(model, focus, class.id)).collect())
+    (
+        name,
+        classes.iter().take(CLASSES_MAX).map(|class| class_row(model, focus, class.id)).collect(),
+    )
 }
 
 fn task_row<'a>(model: &Model, focus: Focus, detail: &'a TaskDetail) -> Row<'a> {
     let task = &detail.task;
     let (text, value, mark) = match focus {
         Focus::Estimates => {
-            let text = format!("{} → {}", duration_label(task.predicted), duration_label(task.work));
+            let text =
+                format!("{} → {}", duration_label(task.predicted), duration_label(task.work));
             (text, task.work.as_secs_f64(), Some(task.predicted.as_secs_f64()))
         }
         Focus::Shares => {
-            let lifetime = detail.completed.unwrap_or(model.recent_bars.now).since(task.arrival).0.max(1) as f64;
+            let lifetime =
+                detail.completed.unwrap_or(model.recent_bars.now).since(task.arrival).0.max(1)
+                    as f64;
 
             let share = received_micros(model, detail) / lifetime;
             let fair_share = entitled_micros(model, detail) / lifetime;
-            (format!("{} % / {} %", format_percent(share), format_percent(fair_share)), share, Some(fair_share))
+            (
+                format!("{} % / {} %", format_percent(share), format_percent(fair_share)),
+                share,
+                Some(fair_share),
+            )
         }
-        _ => (duration_label(wait_time(model, detail)), wait_time(model, detail).as_secs_f64(), None),
+        _ => {
+            (duration_label(wait_time(model, detail)), wait_time(model, detail).as_secs_f64(), None)
+        }
     };
     Row { name: task.name.clone(), class: task.class, task: Some(detail), text, value, mark }
 }
@@ -143,9 +168,12 @@ fn task_row<'a>(model: &Model, focus: Focus, detail: &'a TaskDetail) -> Row<'a> 
 fn class_row<'a>(model: &'a Model, focus: Focus, class: ClassId) -> Row<'a> {
     let name = model.frame.class_name(model.lang, class);
     let done = &model.frame.view.classes[class.index()].metrics;
-    let last = model.tasks.iter().rfind(|detail| detail.task.class == class && detail.first_run.is_some());
+    let last =
+        model.tasks.iter().rfind(|detail| detail.task.class == class && detail.first_run.is_some());
     let (text, value) = match (focus, last) {
-        (Focus::Estimates, Some(last)) => return Row { name, task: None, ..task_row(model, focus, last) },
+        (Focus::Estimates, Some(last)) => {
+            return Row { name, task: None, ..task_row(model, focus, last) };
+        }
         (Focus::Deadlines, _) => (format!("{} / {}", done.late, done.due), done.late as f64),
         _ if done.tasks == 0 || focus == Focus::Estimates => ("–".to_owned(), 0.0),
         _ => (seconds_label(done.wait.mean), done.wait.mean),
@@ -160,7 +188,12 @@ fn wait_time(model: &Model, detail: &TaskDetail) -> Duration {
 /// Returns the processor time that a task has received, in microseconds.
 fn received_micros(model: &Model, detail: &TaskDetail) -> f64 {
     model.work_received(detail).0 as f64
-        / model.frame.view.workers.first().map_or(1.0, |worker| worker.nominal_speed * worker.capacity[0])
+        / model
+            .frame
+            .view
+            .workers
+            .first()
+            .map_or(1.0, |worker| worker.nominal_speed * worker.capacity[0])
 }
 
 /// Returns the processor time, in microseconds, to which the weight of `target` entitles it relative to the tasks present at the same time.
@@ -169,15 +202,21 @@ fn entitled_micros(model: &Model, target: &TaskDetail) -> f64 {
     let now = model.recent_bars.now;
     let ignores_weights = model.frame.view.queue_policy.key == "processor_sharing";
     let weight = |detail: &TaskDetail| {
-        session.world().task_weight(detail.task.id).filter(|_| !ignores_weights).map_or(1.0, f64::from)
+        session
+            .world()
+            .task_weight(detail.task.id)
+            .filter(|_| !ignores_weights)
+            .map_or(1.0, f64::from)
     };
     let lifetime = |detail: &TaskDetail| detail.task.arrival..detail.completed.unwrap_or(now);
     let mut at = target.task.arrival;
     let mut sum = 0.0;
     while at < lifetime(target).end {
-        let changes = model.tasks.iter().flat_map(|detail| [lifetime(detail).start, lifetime(detail).end]);
+        let changes =
+            model.tasks.iter().flat_map(|detail| [lifetime(detail).start, lifetime(detail).end]);
         let next = changes.filter(|change| *change > at).min().unwrap_or(now);
-        let total_weight: f64 = model.tasks.iter().filter(|detail| lifetime(detail).contains(&at)).map(weight).sum();
+        let total_weight: f64 =
+            model.tasks.iter().filter(|detail| lifetime(detail).contains(&at)).map(weight).sum();
         sum += next.since(at).0 as f64 * weight(target) / total_weight.max(1.0);
         at = next;
     }

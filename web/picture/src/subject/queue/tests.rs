@@ -38,15 +38,22 @@ fn the_blocks_are_the_tasks_that_have_not_ended() {
         for_each_frame(&mut player(key), 7, |frame| {
             let drawn = Drawn::render(frame, Lang::En, DESKTOP_SIZE);
             let tally = frame.view.tally;
-            let hidden: u64 = drawn.texts_of("more-").iter().map(|text| text.parse::<u64>().unwrap()).sum();
-            assert_eq!(drawn.items_with_prefix("task-").len() as u64 + hidden, tally.waiting + tally.running, "{key}");
+            let hidden: u64 =
+                drawn.texts_of("more-").iter().map(|text| text.parse::<u64>().unwrap()).sum();
+            assert_eq!(
+                drawn.items_with_prefix("task-").len() as u64 + hidden,
+                tally.waiting + tally.running,
+                "{key}"
+            );
         });
     }
 }
 
 #[test]
 fn the_task_at_the_front_runs_next() {
-    for key in ["round-robin-quantum", "weighted-jobs", "stride", "completely-fair", "starvation", "aging"] {
+    for key in
+        ["round-robin-quantum", "weighted-jobs", "stride", "completely-fair", "starvation", "aging"]
+    {
         let mut player = player(key);
         let mut compared = 0;
         player.seek(Time::NEVER);
@@ -58,7 +65,9 @@ fn the_task_at_the_front_runs_next() {
         for (at, task) in starts.take(30) {
             player.seek(Time(at.0 - 1));
             let frame = player.frame();
-            let waits = |id: &str| frame.view.workers[0].queue.tasks.iter().any(|queued| queued.id.0.to_string() == id);
+            let waits = |id: &str| {
+                frame.view.workers[0].queue.tasks.iter().any(|queued| queued.id.0.to_string() == id)
+            };
             let drawn = Drawn::render(&frame, Lang::En, DESKTOP_SIZE);
             let front = drawn
                 .items_with_prefix("task-")
@@ -79,7 +88,9 @@ fn the_task_at_the_front_runs_next() {
 fn levels_and_waits_are_those_of_the_textbook() {
     let frame = frame_at("feedback", 11.5);
     let drawn = Drawn::render(&frame, Lang::En, DESKTOP_SIZE);
-    let position = |id: &str| drawn.items_with_prefix("task-").into_iter().find(|(key, _)| *key == id).unwrap().1;
+    let position = |id: &str| {
+        drawn.items_with_prefix("task-").into_iter().find(|(key, _)| *key == id).unwrap().1
+    };
     let [b, c, e] = ["1", "2", "4"].map(position);
     assert!(e.1 < b.1);
     assert!(b.1 == c.1);
@@ -92,10 +103,17 @@ fn levels_and_waits_are_those_of_the_textbook() {
 
 #[test]
 fn waits_leave_out_io_and_end_at_the_mean_of_the_run() {
-    assert_eq!(Drawn::render(&frame_at("interactive", 0.45), Lang::En, DESKTOP_SIZE).texts_of("row-0"), ["0 s"]);
+    assert_eq!(
+        Drawn::render(&frame_at("interactive", 0.45), Lang::En, DESKTOP_SIZE).texts_of("row-0"),
+        ["0 s"]
+    );
     let frame = frame_at("interactive", 120.0);
     let mean = crate::subject::lanes::seconds_label(frame.view.metrics.all.wait.mean);
-    assert!(caption_text(&frame).ends_with(&format!("Mean wait: {mean}.")), "{}", caption_text(&frame));
+    assert!(
+        caption_text(&frame).ends_with(&format!("Mean wait: {mean}.")),
+        "{}",
+        caption_text(&frame)
+    );
 }
 
 #[test]
@@ -118,21 +136,38 @@ fn listed_io_bursts_get_a_lane_before_they_start() {
 
 #[test]
 fn captions_describe_the_last_event_and_the_result() {
-    assert_eq!(caption_text(&frame_at("shortest-remaining-time", 1.5)), "P2 preempted P1, which had 7 s left.");
-    assert_eq!(caption_text(&frame_at("wrong-estimates", 21.0)), "optimist took 20 s; the estimate was 2 s.");
-    assert_eq!(caption_text(&frame_at("convoy-fcfs", 40.0)), "3 of 3 tasks are done after 30 s. Mean wait: 17 s.");
+    assert_eq!(
+        caption_text(&frame_at("shortest-remaining-time", 1.5)),
+        "P2 preempted P1, which had 7 s left."
+    );
+    assert_eq!(
+        caption_text(&frame_at("wrong-estimates", 21.0)),
+        "optimist took 20 s; the estimate was 2 s."
+    );
+    assert_eq!(
+        caption_text(&frame_at("convoy-fcfs", 40.0)),
+        "3 of 3 tasks are done after 30 s. Mean wait: 17 s."
+    );
 }
 
 #[test]
 fn the_knob_changes_the_result() {
-    for key in ["convoy-fcfs", "round-robin-quantum", "gaming", "interactive", "rate-monotonic", "true-lengths"] {
+    for key in [
+        "convoy-fcfs",
+        "round-robin-quantum",
+        "gaming",
+        "interactive",
+        "rate-monotonic",
+        "true-lengths",
+    ] {
         let scenario = builtin::scenario(key).unwrap();
         let result = |choice: &crate::subject::Choice| {
             let mut player = Player::new(choice.apply_to(&scenario).unwrap()).unwrap();
             player.seek(Time::NEVER);
             caption_text(&player.frame())
         };
-        let results: Vec<_> = (PICTURE.knob)(&scenario, Lang::En).unwrap().choices.iter().map(result).collect();
+        let results: Vec<_> =
+            (PICTURE.knob)(&scenario, Lang::En).unwrap().choices.iter().map(result).collect();
         assert!(results.iter().any(|result| *result != results[0]), "{key}: {results:?}");
     }
 }

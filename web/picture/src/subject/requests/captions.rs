@@ -2,7 +2,8 @@
 
 use super::charts::alarm_state;
 use super::model::{
-    ADMISSION_GAUGE, GUARD_GAUGE, LOST_AT_ADMISSION, LOST_AT_GUARD, LOST_AT_SERVER, Layer, Model, format_per_second,
+    ADMISSION_GAUGE, GUARD_GAUGE, LOST_AT_ADMISSION, LOST_AT_GUARD, LOST_AT_SERVER, Layer, Model,
+    format_per_second,
 };
 use super::station::fault_label;
 use crate::frame::Frame;
@@ -34,7 +35,10 @@ struct CaptionContext<'a> {
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let model = Model::from_frame(frame, lang);
     let (Some(layer), Some(metrics)) = (model.layers.first(), frame.view.metrics.clients()) else {
-        return StageCaption { text: lang.translate(Text::RequestsNoneYet).to_owned(), detail: String::new() };
+        return StageCaption {
+            text: lang.translate(Text::RequestsNoneYet).to_owned(),
+            detail: String::new(),
+        };
     };
     let context = CaptionContext { frame, lang, model: &model, layer, metrics };
     if frame.view.over {
@@ -67,9 +71,12 @@ impl CaptionContext<'_> {
 
     fn result(&self) -> StageCaption {
         let metrics = self.metrics;
-        let sentence = self.fill(Text::RequestsResult, &[&metrics.requests, &metrics.answered, &metrics.failed]);
-        let unfinished =
-            recent_events::world(self.frame).progress().unfinished.filter(|unfinished| unfinished.stuck > 0);
+        let sentence = self
+            .fill(Text::RequestsResult, &[&metrics.requests, &metrics.answered, &metrics.failed]);
+        let unfinished = recent_events::world(self.frame)
+            .progress()
+            .unfinished
+            .filter(|unfinished| unfinished.stuck > 0);
         let costs: [&dyn ToString; 3] = [
             &format_trimmed(metrics.amplification, 2),
             &format_percent(metrics.wasted),
@@ -79,54 +86,80 @@ impl CaptionContext<'_> {
         if let Some(most_frequent) = metrics.failures.iter().max_by_key(|count| count.requests) {
             explanation = self.fill(
                 Text::RequestsMostly,
-                &[&self.lang.translate(failure_texts(most_frequent.reason)[0]), &most_frequent.requests, &explanation],
+                &[
+                    &self.lang.translate(failure_texts(most_frequent.reason)[0]),
+                    &most_frequent.requests,
+                    &explanation,
+                ],
             );
         }
         StageCaption {
             text: sentence,
-            detail: unfinished.map_or(explanation, |unfinished| unfinished_sentence(self.lang, &unfinished)),
+            detail: unfinished
+                .map_or(explanation, |unfinished| unfinished_sentence(self.lang, &unfinished)),
         }
     }
 
     fn alarm(&self) -> Option<StageCaption> {
         let alarms = &self.frame.view.metrics.resilience.as_ref()?.alarms;
         let alarm = alarms.iter().rfind(|alarm| alarm.firing)?;
-        let sentence =
-            self.fill(Text::RequestsCaptionAlarm, &[&truncate_name(&alarm.name), &format_trimmed(alarm.value?, 1)]);
-        Some(StageCaption { text: sentence, detail: self.fault().map_or_else(|| self.goodput(), |fault| fault.text) })
+        let sentence = self.fill(
+            Text::RequestsCaptionAlarm,
+            &[&truncate_name(&alarm.name), &format_trimmed(alarm.value?, 1)],
+        );
+        Some(StageCaption {
+            text: sentence,
+            detail: self.fault().map_or_else(|| self.goodput(), |fault| fault.text),
+        })
     }
 
     fn breaker(&self) -> Option<StageCaption> {
         let layers = self.model.layers.iter();
-        let mut readings =
-            layers.flat_map(|layer| layer.gauges[GUARD_GAUGE].readings.iter().map(move |reading| (layer, reading)));
-        let (layer, reading) = readings.find(|(_, reading)| reading.circuit > Some(Circuit::Closed))?;
+        let mut readings = layers.flat_map(|layer| {
+            layer.gauges[GUARD_GAUGE].readings.iter().map(move |reading| (layer, reading))
+        });
+        let (layer, reading) =
+            readings.find(|(_, reading)| reading.circuit > Some(Circuit::Closed))?;
         let [value, max] = reading.level;
         let sentence = match reading.circuit? {
-            Circuit::Open => self.fill(Text::RequestsCaptionOpen, &[&format_trimmed(max - value, 1)]),
-            _ => self.fill(Text::RequestsCaptionHalfOpen, &[&format_trimmed(value, 0), &format_trimmed(max, 0)]),
+            Circuit::Open => {
+                self.fill(Text::RequestsCaptionOpen, &[&format_trimmed(max - value, 1)])
+            }
+            _ => self.fill(
+                Text::RequestsCaptionHalfOpen,
+                &[&format_trimmed(value, 0), &format_trimmed(max, 0)],
+            ),
         };
         let healthy = || self.fill(Text::RequestsCaptionRests, &[&layer.queue.len()]);
-        Some(StageCaption { text: sentence, detail: self.fault().map_or_else(healthy, |fault| fault.text) })
+        Some(StageCaption {
+            text: sentence,
+            detail: self.fault().map_or_else(healthy, |fault| fault.text),
+        })
     }
 
     fn amplification(&self) -> Option<StageCaption> {
         let last = self.model.layers.last().filter(|last| last.depth > 0 && last.retried > 0.0)?;
-        let values: [&dyn ToString; 3] =
-            [&format_per_second(self.layer.requested), &format_per_second(last.sent()), &truncate_name(&last.name)];
+        let values: [&dyn ToString; 3] = [
+            &format_per_second(self.layer.requested),
+            &format_per_second(last.sent()),
+            &truncate_name(&last.name),
+        ];
         let detail = self.fill(Text::RequestsCaptionEachLayer, &[&last.attempts_max]);
-        (last.sent() > 1.5 * self.layer.requested)
-            .then(|| StageCaption { text: self.fill(Text::RequestsCaptionMultiplied, &values), detail })
+        (last.sent() > 1.5 * self.layer.requested).then(|| StageCaption {
+            text: self.fill(Text::RequestsCaptionMultiplied, &values),
+            detail,
+        })
     }
 
     /// Returns a caption about attempts refused by guards or admission control, or dropped by an admission rule or a deadline.
     fn refusal(&self) -> Option<StageCaption> {
-        let loss_points =
-            self.model.layers.iter().flat_map(|layer| {
-                [LOST_AT_GUARD, LOST_AT_ADMISSION, LOST_AT_SERVER].map(|loss_point| (layer, loss_point))
-            });
+        let loss_points = self.model.layers.iter().flat_map(|layer| {
+            [LOST_AT_GUARD, LOST_AT_ADMISSION, LOST_AT_SERVER].map(|loss_point| (layer, loss_point))
+        });
         let (layer, loss_point, reason) = loss_points
-            .filter_map(|(layer, loss_point)| Some((layer, loss_point, layer.lost[loss_point].most_frequent()?)))
+            .filter_map(|(layer, loss_point)| {
+                Some((layer, loss_point, layer.lost[loss_point].most_frequent()?))
+            })
             .next()?;
         // A fault, or several requests backing off, is more important to report.
         if loss_point == LOST_AT_SERVER && self.fault().is_some()
@@ -134,23 +167,27 @@ impl CaptionContext<'_> {
         {
             return None;
         }
-        let offered = layer.sent() + if loss_point == LOST_AT_GUARD { layer.lost[LOST_AT_GUARD].sum() } else { 0.0 };
+        let offered = layer.sent()
+            + if loss_point == LOST_AT_GUARD { layer.lost[LOST_AT_GUARD].sum() } else { 0.0 };
         let [lost, offered] = [layer.lost[loss_point].sum(), offered].map(format_per_second);
         let sentence = match loss_point {
-            LOST_AT_GUARD if reason == Failure::BreakerOpen && layer.clients == 1 => {
-                self.fill(Text::RequestsCaptionClosed, &[&lost, &format_duration(self.model.window)])
-            }
-            LOST_AT_SERVER if reason == Failure::Shed => {
-                self.fill(Text::RequestsCaptionDropped, &[&truncate_name(&layer.gauges[ADMISSION_GAUGE].title), &lost])
-            }
-            LOST_AT_SERVER => self.fill(Text::RequestsCaptionDropped, &[&truncate_name(&self.server(layer)), &lost]),
+            LOST_AT_GUARD if reason == Failure::BreakerOpen && layer.clients == 1 => self
+                .fill(Text::RequestsCaptionClosed, &[&lost, &format_duration(self.model.window)]),
+            LOST_AT_SERVER if reason == Failure::Shed => self.fill(
+                Text::RequestsCaptionDropped,
+                &[&truncate_name(&layer.gauges[ADMISSION_GAUGE].title), &lost],
+            ),
+            LOST_AT_SERVER => self
+                .fill(Text::RequestsCaptionDropped, &[&truncate_name(&self.server(layer)), &lost]),
             _ => self.fill(
                 Text::RequestsCaptionRefused,
                 &[&truncate_name(&layer.gauges[loss_point + 1].title), &lost, &offered],
             ),
         };
-        let explanation =
-            self.fill(Text::RequestsCaptionWhy, &[&self.lang.translate(failure_texts(reason)[1]), &self.goodput()]);
+        let explanation = self.fill(
+            Text::RequestsCaptionWhy,
+            &[&self.lang.translate(failure_texts(reason)[1]), &self.goodput()],
+        );
         Some(StageCaption {
             text: sentence,
             detail: if reason == Failure::BreakerOpen { self.goodput() } else { explanation },
@@ -167,7 +204,12 @@ impl CaptionContext<'_> {
     }
 
     fn fault(&self) -> Option<StageCaption> {
-        let (worker, state) = self.frame.view.workers.iter().find_map(|worker| Some((worker, fault_label(worker)?)))?;
+        let (worker, state) = self
+            .frame
+            .view
+            .workers
+            .iter()
+            .find_map(|worker| Some((worker, fault_label(worker)?)))?;
         let layer = self.model.layers.iter().find(|layer| layer.nodes.contains(&worker.id))?;
         let name = truncate_name(&worker.name);
         let state = self.lang.translate(state);
@@ -175,30 +217,39 @@ impl CaptionContext<'_> {
             0 => self.fill(Text::RequestsCaptionFault, &[&name, &state, &layer.queue.len()]),
             count => self.fill(Text::RequestsCaptionFaultBackoff, &[&name, &state, &count]),
         };
-        (state != self.lang.translate(Text::Removed)).then(|| StageCaption { text: sentence, detail: self.goodput() })
+        (state != self.lang.translate(Text::Removed))
+            .then(|| StageCaption { text: sentence, detail: self.goodput() })
     }
 
     /// Returns a caption about work wasted on attempts that their clients have abandoned.
     fn wasted_work(&self) -> Option<StageCaption> {
-        let layer = self
-            .model
-            .layers
-            .iter()
-            .rfind(|layer| layer.abandoned() > 0 && layer.wasted > 0.0 && layer.hedge.is_none())?;
+        let layer =
+            self.model.layers.iter().rfind(|layer| {
+                layer.abandoned() > 0 && layer.wasted > 0.0 && layer.hedge.is_none()
+            })?;
         let faults = recent_events::faults(self.frame);
-        let [goodput, requested] = [self.layer.answered, self.layer.requested].map(format_per_second);
-        let sentence = match faults.last().and_then(|fault| fault.to).filter(|_| 2.0 * layer.answered < layer.requested)
+        let [goodput, requested] =
+            [self.layer.answered, self.layer.requested].map(format_per_second);
+        let sentence = match faults
+            .last()
+            .and_then(|fault| fault.to)
+            .filter(|_| 2.0 * layer.answered < layer.requested)
         {
             Some(end) => {
                 let ago = format_trimmed(self.frame.view.now.since(end).as_secs_f64().floor(), 0);
                 self.fill(Text::RequestsCaptionStill, &[&ago, &goodput, &requested])
             }
-            None => self.fill(Text::RequestsCaptionAbandoned, &[&layer.abandoned(), &layer.queue.len()]),
+            None => {
+                self.fill(Text::RequestsCaptionAbandoned, &[&layer.abandoned(), &layer.queue.len()])
+            }
         };
-        let rates = [layer.sent(), layer.retried, layer.served, layer.wasted].map(format_per_second);
+        let rates =
+            [layer.sent(), layer.retried, layer.served, layer.wasted].map(format_per_second);
         Some(StageCaption {
             text: sentence,
-            detail: self.lang.fill(Text::RequestsCaptionLoad, &rates.each_ref().map(String::as_str)),
+            detail: self
+                .lang
+                .fill(Text::RequestsCaptionLoad, &rates.each_ref().map(String::as_str)),
         })
     }
 
@@ -208,8 +259,12 @@ impl CaptionContext<'_> {
         let sentence = match (layer.hedge, layer.backing_off) {
             (None, count @ 1..) => self.fill(Text::RequestsCaptionBackoff, &[&count, &rate]),
             _ if layer.retried == 0.0 => return None,
-            (Some(delay), _) => self.fill(Text::RequestsCaptionHedged, &[&format_duration(delay), &rate]),
-            (None, _) => self.fill(Text::RequestsCaptionRetried, &[&rate, &format_per_second(layer.sent())]),
+            (Some(delay), _) => {
+                self.fill(Text::RequestsCaptionHedged, &[&format_duration(delay), &rate])
+            }
+            (None, _) => {
+                self.fill(Text::RequestsCaptionRetried, &[&rate, &format_per_second(layer.sent())])
+            }
         };
         Some(StageCaption { text: sentence, detail: self.goodput() })
     }
@@ -227,12 +282,21 @@ impl CaptionContext<'_> {
         let detail = match layer.failed.most_frequent() {
             Some(reason) => self.fill(
                 Text::RequestsCaptionFailing,
-                &[&format_per_second(layer.failed.sum()), &self.lang.translate(failure_texts(reason)[1])],
+                &[
+                    &format_per_second(layer.failed.sum()),
+                    &self.lang.translate(failure_texts(reason)[1]),
+                ],
             ),
-            None => match layer.gauges.iter().find_map(|gauge| Some((gauge, gauge.readings.first()?))) {
-                Some((gauge, reading)) => self.fill(Text::RequestsTellState, &[&gauge.title, &reading.text]),
-                None => self.fill(Text::RequestsCaptionSoFar, &[&metrics.answered, &metrics.failed]),
-            },
+            None => {
+                match layer.gauges.iter().find_map(|gauge| Some((gauge, gauge.readings.first()?))) {
+                    Some((gauge, reading)) => {
+                        self.fill(Text::RequestsTellState, &[&gauge.title, &reading.text])
+                    }
+                    None => {
+                        self.fill(Text::RequestsCaptionSoFar, &[&metrics.answered, &metrics.failed])
+                    }
+                }
+            }
         };
         StageCaption { text: sentence, detail }
     }
@@ -240,26 +304,35 @@ impl CaptionContext<'_> {
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let model = Model::from_frame(frame, lang);
-    let mut sentences = vec![lang.fill(Text::RequestsTellWindow, &[&format_duration(model.window)])];
-    let describe_state = |name: &str, state: &str| lang.fill(Text::RequestsTellState, &[name, state]);
+    let mut sentences =
+        vec![lang.fill(Text::RequestsTellWindow, &[&format_duration(model.window)])];
+    let describe_state =
+        |name: &str, state: &str| lang.fill(Text::RequestsTellState, &[name, state]);
     for layer in model.layers.iter().take(3) {
-        let rates = [layer.requested, layer.sent(), layer.served, layer.answered, layer.wasted].map(format_per_second);
+        let rates = [layer.requested, layer.sent(), layer.served, layer.answered, layer.wasted]
+            .map(format_per_second);
         let counts = [layer.queue.len(), layer.abandoned()].map(|count| count.to_string());
-        let values: Vec<_> = [&layer.name].into_iter().chain(&rates).chain(&counts).map(String::as_str).collect();
+        let values: Vec<_> =
+            [&layer.name].into_iter().chain(&rates).chain(&counts).map(String::as_str).collect();
         sentences.push(lang.fill(Text::RequestsTellLayer, &values));
         for gauge in &layer.gauges {
             let circuit = gauge.readings.first().and_then(|reading| reading.circuit);
-            sentences.extend(circuit.map(|state| describe_state(&gauge.title, lang.translate(circuit_text(state)))));
-            sentences.extend(gauge.readings.iter().map(|reading| describe_state(&gauge.title, &reading.text)));
+            sentences
+                .extend(circuit.map(|state| {
+                    describe_state(&gauge.title, lang.translate(circuit_text(state)))
+                }));
+            sentences.extend(
+                gauge.readings.iter().map(|reading| describe_state(&gauge.title, &reading.text)),
+            );
         }
     }
-    let faulty = frame
-        .view
-        .workers
-        .iter()
-        .filter_map(|worker| Some(describe_state(&worker.name, lang.translate(fault_label(worker)?))));
+    let faulty = frame.view.workers.iter().filter_map(|worker| {
+        Some(describe_state(&worker.name, lang.translate(fault_label(worker)?)))
+    });
     sentences.extend(faulty.take(6));
     let alarms = frame.view.metrics.resilience.iter().flat_map(|view| &view.alarms).take(6);
-    sentences.extend(alarms.map(|alarm| describe_state(&alarm.name, lang.translate(alarm_state(alarm).0))));
+    sentences.extend(
+        alarms.map(|alarm| describe_state(&alarm.name, lang.translate(alarm_state(alarm).0))),
+    );
     sentences
 }

@@ -3,7 +3,9 @@
 use super::gauge::{Gauge, Reading};
 use super::model::{Layer, RETRY_GAUGE};
 use crate::numbers::format_duration;
-use crate::parts::{arrow, centred_label, fit_label, label, pending_style, small_style, text_width};
+use crate::parts::{
+    arrow, centred_label, fit_label, label, pending_style, small_style, text_width,
+};
 use crate::subject::Canvas;
 use crate::subject::canvas::keyed_group;
 use crate::text::Text;
@@ -17,10 +19,19 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, index: usize, 
     let gauge = &layer.gauges[index];
     let inner = area.inset(10.0, if area.height < 80.0 { 4.0 } else { 9.0 });
     svg.rect(area.inset(0.5, 0.5), 10.0, Style::fill(Colour::Panel).edge(Colour::Strong, 1.0));
-    let title =
-        TextStyle::new(if area.height < 100.0 || area.width < 200.0 { 12.0 } else { 14.0 }, Colour::Text).bold();
+    let title = TextStyle::new(
+        if area.height < 100.0 || area.width < 200.0 { 12.0 } else { 14.0 },
+        Colour::Text,
+    )
+    .bold();
     let is_too_long = fit_label(title, inner.width, &gauge.title).is_none();
-    label(svg, (inner.x, inner.y + 12.0), title, inner.width, if is_too_long { gauge.family } else { &gauge.title });
+    label(
+        svg,
+        (inner.x, inner.y + 12.0),
+        title,
+        inner.width,
+        if is_too_long { gauge.family } else { &gauge.title },
+    );
     let body = inner.split_top(16.0, if area.height < 80.0 { 0.0 } else { 6.0 }).1;
     match index {
         RETRY_GAUGE => draw_attempts(svg, canvas, layer, body),
@@ -36,7 +47,9 @@ fn draw_wrapped(svg: &mut SvgBuilder, area: Area, style: TextStyle, text: &str) 
     if max_lines == 1 {
         return label(svg, (area.x, area.y + 12.0), style, area.width, text);
     }
-    for (index, line) in Font::plain(style.size).wrap(text, area.width, max_lines).iter().take(max_lines).enumerate() {
+    for (index, line) in
+        Font::plain(style.size).wrap(text, area.width, max_lines).iter().take(max_lines).enumerate()
+    {
         svg.text(area.x, area.y + 12.0 + 15.0 * index as f64, style, line);
     }
 }
@@ -54,7 +67,9 @@ fn draw_attempts(svg: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: Are
             canvas.translate(Text::ScriptGivesUp).to_owned()
         }
         (Some(delay), _) => canvas.fill(Text::RequestsCopyAfter, &[&format_duration(delay)]),
-        (None, Some(timeout)) => canvas.fill(Text::RequestsUpToEach, &[&max_attempts, &format_duration(timeout)]),
+        (None, Some(timeout)) => {
+            canvas.fill(Text::RequestsUpToEach, &[&max_attempts, &format_duration(timeout)])
+        }
         (None, None) => canvas.fill(Text::RequestsUpTo, &[&max_attempts]),
     };
     let draw_note = |svg: &mut SvgBuilder, area: Area| {
@@ -62,7 +77,11 @@ fn draw_attempts(svg: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: Are
             svg,
             area,
             small_style(),
-            &if fits(area, &note) { note.clone() } else { canvas.fill(Text::RequestsUpTo, &[&max_attempts]) },
+            &if fits(area, &note) {
+                note.clone()
+            } else {
+                canvas.fill(Text::RequestsUpTo, &[&max_attempts])
+            },
         );
     };
     if area.height < 40.0 {
@@ -81,7 +100,9 @@ fn draw_attempts(svg: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: Are
         }
         let is_used = number <= layer.highest_attempt;
         svg.circle(x, y, radius, if is_used { Style::fill(colour) } else { pending_style() });
-        let style = TextStyle::new(12.0, if is_used { Colour::OnClass } else { Colour::Soft }).bold().middle();
+        let style = TextStyle::new(12.0, if is_used { Colour::OnClass } else { Colour::Soft })
+            .bold()
+            .middle();
         svg.text(x, y + 4.0, style, &number.to_string());
     }
     draw_note(svg, below);
@@ -89,10 +110,14 @@ fn draw_attempts(svg: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: Are
 
 fn draw_readings(svg: &mut SvgBuilder, canvas: &Canvas, gauge: &Gauge, mut area: Area) {
     let count = gauge.readings.len().min((area.height / 22.0) as usize).max(1);
-    if let Some(circuit) =
-        gauge.readings.first().and_then(|reading| reading.circuit).filter(|_| count == 1 && area.height >= 42.0)
+    if let Some(circuit) = gauge
+        .readings
+        .first()
+        .and_then(|reading| reading.circuit)
+        .filter(|_| count == 1 && area.height >= 42.0)
     {
-        let (states, below) = area.split_top(if area.height >= 76.0 { area.height - 26.0 } else { 20.0 }, 2.0);
+        let (states, below) =
+            area.split_top(if area.height >= 76.0 { area.height - 26.0 } else { 20.0 }, 2.0);
         draw_breaker(svg, canvas, circuit, states);
         area = below;
     }
@@ -113,19 +138,28 @@ fn draw_readings(svg: &mut SvgBuilder, canvas: &Canvas, gauge: &Gauge, mut area:
 /// Draws a reading's level as individual tokens or slots, or as a bar if the maximum is large or not an integer.
 pub fn draw_level(svg: &mut SvgBuilder, reading: &Reading, area: Area) {
     let [value, max] = reading.level;
-    let is_continuous = reading.circuit == Some(Circuit::Open) || reading.mark.is_some() && !reading.is_tokens;
-    let is_discrete =
-        !is_continuous && max >= 1.0 && max.fract() == 0.0 && max <= area.width / 9.0 && area.height >= 8.0;
-    let colour =
-        if reading.circuit.is_some_and(|state| state != Circuit::HalfOpen) { Colour::Bad } else { reading.colour };
+    let is_continuous =
+        reading.circuit == Some(Circuit::Open) || reading.mark.is_some() && !reading.is_tokens;
+    let is_discrete = !is_continuous
+        && max >= 1.0
+        && max.fract() == 0.0
+        && max <= area.width / 9.0
+        && area.height >= 8.0;
+    let colour = if reading.circuit.is_some_and(|state| state != Circuit::HalfOpen) {
+        Colour::Bad
+    } else {
+        reading.colour
+    };
     let count = if is_discrete { max as usize } else { 1 };
     let step = if is_discrete { (area.width / max).min(area.height + 4.0) } else { area.width };
     for index in 0..count {
         let width = step - if is_discrete { (step / 6.0).max(2.0) } else { 0.0 };
         let is_round = is_discrete && reading.is_tokens;
         let height = if is_round { width.min(area.height) } else { area.height };
-        let cell = Area::new(area.x + step * index as f64, area.middle().1 - height / 2.0, width, height);
-        let share = if is_discrete { value - index as f64 } else { value / max.max(1e-9) }.clamp(0.0, 1.0);
+        let cell =
+            Area::new(area.x + step * index as f64, area.middle().1 - height / 2.0, width, height);
+        let share =
+            if is_discrete { value - index as f64 } else { value / max.max(1e-9) }.clamp(0.0, 1.0);
         svg.rect(cell, if is_round { height / 2.0 } else { 2.0 }, Style::line(Colour::Strong, 1.0));
         if share <= 0.0 {
             continue;
@@ -147,11 +181,16 @@ fn draw_breaker(svg: &mut SvgBuilder, canvas: &Canvas, circuit: Circuit, area: A
     let draw_state = |svg: &mut SvgBuilder, pill_state, (x_fraction, y): (f64, f64)| {
         let name = canvas.translate(circuit_text(pill_state));
         let is_current = pill_state == circuit;
-        let style = TextStyle::new(12.0, if is_current { Colour::OnClass } else { Colour::Soft }).bold();
+        let style =
+            TextStyle::new(12.0, if is_current { Colour::OnClass } else { Colour::Soft }).bold();
         let width = text_width(style, name) + 14.0;
         let pill = Area::new(area.x + x_fraction * (area.width - width), y, width, 20.0);
         let colour = [Colour::Good, Colour::Term3, Colour::Bad][pill_state as usize];
-        svg.rect(pill, 10.0, if is_current { Style::fill(colour) } else { Style::line(Colour::Strong, 1.0) });
+        svg.rect(
+            pill,
+            10.0,
+            if is_current { Style::fill(colour) } else { Style::line(Colour::Strong, 1.0) },
+        );
         centred_label(svg, pill, style, &[name]);
         pill
     };
@@ -159,13 +198,29 @@ fn draw_breaker(svg: &mut SvgBuilder, canvas: &Canvas, circuit: Circuit, area: A
         draw_state(svg, circuit, (0.0, area.y));
         return;
     }
-    let [closed, open] =
-        [(Circuit::Closed, 0.0), (Circuit::Open, 1.0)].map(|(pill_state, x)| draw_state(svg, pill_state, (x, area.y)));
-    let half_open = draw_state(svg, Circuit::HalfOpen, (0.5, area.y + area.height.min(64.0) - 22.0));
+    let [closed, open] = [(Circuit::Closed, 0.0), (Circuit::Open, 1.0)]
+        .map(|(pill_state, x)| draw_state(svg, pill_state, (x, area.y)));
+    let half_open =
+        draw_state(svg, Circuit::HalfOpen, (0.5, area.y + area.height.min(64.0) - 22.0));
     let y = closed.middle().1;
     let low = closed.bottom() + 2.0;
     arrow(svg, (closed.right() + 3.0, y), (open.x - 3.0, y), Colour::Strong);
-    arrow(svg, (open.right() - 12.0, low), (half_open.right() + 3.0, half_open.y + 12.0), Colour::Strong);
-    arrow(svg, (half_open.right() - 10.0, half_open.y - 2.0), (open.x + 4.0, low - 2.0), Colour::Strong);
-    arrow(svg, (half_open.x - 3.0, half_open.y + 10.0), (closed.middle().0 - 6.0, low), Colour::Strong);
+    arrow(
+        svg,
+        (open.right() - 12.0, low),
+        (half_open.right() + 3.0, half_open.y + 12.0),
+        Colour::Strong,
+    );
+    arrow(
+        svg,
+        (half_open.right() - 10.0, half_open.y - 2.0),
+        (open.x + 4.0, low - 2.0),
+        Colour::Strong,
+    );
+    arrow(
+        svg,
+        (half_open.x - 3.0, half_open.y + 10.0),
+        (closed.middle().0 - 6.0, low),
+        Colour::Strong,
+    );
 }

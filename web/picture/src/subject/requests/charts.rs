@@ -41,7 +41,8 @@ pub fn has_second_chart(canvas: &Canvas) -> bool {
 }
 
 pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
-    let (first, second) = area.split_left(area.width * if has_second_chart(canvas) { 0.64 } else { 1.0 }, GAP);
+    let (first, second) =
+        area.split_left(area.width * if has_second_chart(canvas) { 0.64 } else { 1.0 }, GAP);
     let chart_area = if area.height < 140.0 { first } else { card(svg, first) };
     let Some(layer) = model.layers.first() else { return };
     // Hedging targets tail latency, so show the latencies instead of the goodput.
@@ -69,21 +70,30 @@ fn steps(values: &[f32], bucket: Duration, min_step_micros: u64, factor: f64) ->
     let values: Vec<_> = values.iter().map(|value| f64::from(*value) * factor).collect();
     let means = downsample(&values, count as usize);
     let end = (means.len() as u64 * count).min(values.len() as u64);
-    let mut points: Vec<_> = (0..).zip(means).map(|(at, mean)| (Time(at * count * bucket.0), mean)).collect();
+    let mut points: Vec<_> =
+        (0..).zip(means).map(|(at, mean)| (Time(at * count * bucket.0), mean)).collect();
     points.extend(points.last().map(|last| (Time(end * bucket.0), last.1)));
     points
 }
 
 fn draw_goodput(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
-    let Some(trend) = canvas.frame.view.metrics.clients().map(|metrics| &metrics.trend) else { return };
+    let Some(trend) = canvas.frame.view.metrics.clients().map(|metrics| &metrics.trend) else {
+        return;
+    };
     let span = (Time::ZERO, canvas.axis_end());
     let min_step_micros = (span.1.0 / 128).max(if span.1.0 > 20 * SECOND { SECOND } else { 0 });
     let rate = |trend: &Trend, line: usize| {
         steps(&trend.lines[line], trend.width, min_step_micros, 1.0 / trend.width.as_secs_f64())
     };
-    let [requested, sent, answered] = [REQUESTED_LINE, SENT_LINE, ANSWERED_LINE].map(|line| rate(trend, line));
+    let [requested, sent, answered] =
+        [REQUESTED_LINE, SENT_LINE, ANSWERED_LINE].map(|line| rate(trend, line));
     let baseline = canvas.baseline_series(span.1, |frame| {
-        frame.view.metrics.clients().map(|metrics| rate(&metrics.trend, ANSWERED_LINE)).unwrap_or_default()
+        frame
+            .view
+            .metrics
+            .clients()
+            .map(|metrics| rate(&metrics.trend, ANSWERED_LINE))
+            .unwrap_or_default()
     });
     let line = |name, points, style| Series::stepped(canvas.translate(name), points, style);
     let fill = Some(Style::fill(Colour::Good).fill_opacity(0.14));
@@ -93,8 +103,11 @@ fn draw_goodput(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
         Series { fill, ..line(Text::RequestsInTime, answered, Style::line(Colour::Good, 2.5)) },
     ];
     let lines: Vec<_> = baseline.into_iter().chain(lines).collect();
-    let title = canvas.translate(if canvas.is_narrow() { Text::PerSecond } else { Text::RequestsChart });
-    let scale = LineChart::new(title, &lines, span, axis_max(&lines), |value| format_trimmed(value, 1)).draw(svg, area);
+    let title =
+        canvas.translate(if canvas.is_narrow() { Text::PerSecond } else { Text::RequestsChart });
+    let scale =
+        LineChart::new(title, &lines, span, axis_max(&lines), |value| format_trimmed(value, 1))
+            .draw(svg, area);
     draw_faults(svg, canvas, scale);
     draw_now_line(svg, canvas, scale);
 }
@@ -133,36 +146,57 @@ fn draw_faults(svg: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
 }
 
 /// Draws a scatter plot of latencies: a dot for each request answered at the first attempt, and a larger diamond for each that took more.
-fn draw_latencies(svg: &mut SvgBuilder, canvas: &Canvas, classes: &[ClassId], hedge: Option<Duration>, area: Area) {
+fn draw_latencies(
+    svg: &mut SvgBuilder,
+    canvas: &Canvas,
+    classes: &[ClassId],
+    hedge: Option<Duration>,
+    area: Area,
+) {
     let trace = canvas.frame.trace();
-    let events = recent_events::events_since(canvas.frame, &trace, Time::ZERO).rev().filter_map(|event| {
-        match (&event.kind, event.site) {
-            (EventKind::Resilience(incident), Site::Client(class)) if classes.contains(&class) => match **incident {
-                Incident::RequestAnswered { attempts, latency, .. } => {
-                    Some((event.at, latency.as_secs_f64(), attempts > 1))
+    let events =
+        recent_events::events_since(canvas.frame, &trace, Time::ZERO).rev().filter_map(|event| {
+            match (&event.kind, event.site) {
+                (EventKind::Resilience(incident), Site::Client(class))
+                    if classes.contains(&class) =>
+                {
+                    match **incident {
+                        Incident::RequestAnswered { attempts, latency, .. } => {
+                            Some((event.at, latency.as_secs_f64(), attempts > 1))
+                        }
+                        _ => None,
+                    }
                 }
                 _ => None,
-            },
-            _ => None,
-        }
-    });
+            }
+        });
     let answers: Vec<_> = events.take(ANSWERS_MAX).collect();
     let top = ticks::axis_max(answers.iter().map(|answer| answer.1).fold(0.01, f64::max));
-    let line = |name, colour| Series::new(canvas.translate(name), Vec::new(), Style::line(colour, 4.0));
+    let line =
+        |name, colour| Series::new(canvas.translate(name), Vec::new(), Style::line(colour, 4.0));
     let retry_label = if hedge.is_some() { Text::RequestsCopies } else { Text::RequestsRetries };
     let lines = [line(Text::RequestsFirst, Colour::Class0), line(retry_label, Colour::Class1)];
     let title = canvas.translate(Text::RequestsAnswerChart);
-    let scale = LineChart::new(title, &lines, (Time::ZERO, canvas.axis_end()), top, format_seconds).draw(svg, area);
+    let scale = LineChart::new(title, &lines, (Time::ZERO, canvas.axis_end()), top, format_seconds)
+        .draw(svg, area);
     let mut paths = [String::new(), String::new()];
     for (at, latency, is_retried) in answers {
         let shape = if is_retried { "m0 -4l4 4l-4 4l-4 -4z" } else { "m-1 -1h2v2h-2z" };
-        let _ = write!(paths[usize::from(is_retried)], "M{} {}{shape}", number(scale.x(at)), number(scale.y(latency)));
+        let _ = write!(
+            paths[usize::from(is_retried)],
+            "M{} {}{shape}",
+            number(scale.x(at)),
+            number(scale.y(latency))
+        );
     }
     svg.path(&paths[0], Style::fill(Colour::Class0));
     svg.path(&paths[1], Style::fill(Colour::Class1));
     if let Some(delay) = hedge {
         let y = scale.y(delay.as_secs_f64());
-        svg.line([scale.area.x, y, scale.area.right(), y], Style::line(Colour::Text, 1.0).dash("4 3"));
+        svg.line(
+            [scale.area.x, y, scale.area.right(), y],
+            Style::line(Colour::Text, 1.0).dash("4 3"),
+        );
         let text = canvas.fill(Text::RequestsCopyAfter, &[&format_duration(delay)]);
         svg.haloed_text(
             (scale.area.right(), y.max(scale.area.y + 16.0) - 4.0),
@@ -187,9 +221,16 @@ fn draw_alarm(svg: &mut SvgBuilder, canvas: &Canvas, index: usize, area: Area) {
     let alarm = &alarms(canvas)[index];
     let (state, colour) = alarm_state(alarm);
     let style = TextStyle::new(12.0, Colour::OnClass).bold();
-    let (name, pill) = area.split_left(area.width - text_width(style, canvas.translate(state)) - 14.0, 4.0);
+    let (name, pill) =
+        area.split_left(area.width - text_width(style, canvas.translate(state)) - 14.0, 4.0);
     keyed_group(svg, &format!("alarm-{index}"), (0.0, 0.0), |svg| {
-        label(svg, (name.x, name.y + 15.0), TextStyle::new(12.0, Colour::Text).bold(), name.width, &alarm.name);
+        label(
+            svg,
+            (name.x, name.y + 15.0),
+            TextStyle::new(12.0, Colour::Text).bold(),
+            name.width,
+            &alarm.name,
+        );
         svg.rect(pill, 10.0, Style::fill(colour));
         centred_label(svg, pill, style, &[canvas.translate(state)]);
     });
@@ -204,11 +245,19 @@ pub fn draw_alarms_in_line(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
 }
 
 fn draw_alarm_rows(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
-    label(svg, (area.x, area.y + 12.0), heading_style(), area.width, canvas.translate(Text::Alarms));
+    label(
+        svg,
+        (area.x, area.y + 12.0),
+        heading_style(),
+        area.width,
+        canvas.translate(Text::Alarms),
+    );
     let session = canvas.frame.session();
     let rows = area.split_top(22.0, 0.0).1;
     let count = alarms(canvas).len().min((rows.height / 54.0) as usize);
-    for (index, (view, rule)) in alarms(canvas).iter().zip(&session.scenario().alarms).take(count).enumerate() {
+    for (index, (view, rule)) in
+        alarms(canvas).iter().zip(&session.scenario().alarms).take(count).enumerate()
+    {
         let row = rows.cell(index, [1, count.max(2)], 0.0);
         draw_alarm(svg, canvas, index, Area { height: 21.0, ..row });
         let threshold = rule.above.or(rule.below).unwrap_or(0.0);
@@ -216,10 +265,15 @@ fn draw_alarm_rows(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
         let bar = Area::new(row.x, row.y + 26.0, row.width, 8.0);
         let max = (2.0 * threshold).max(value).max(1e-9);
         svg.rect(bar, 3.0, Style::fill(Colour::Line));
-        svg.rect(Area { width: bar.width * value / max, ..bar }, 3.0, Style::fill(alarm_state(view).1));
+        svg.rect(
+            Area { width: bar.width * value / max, ..bar },
+            3.0,
+            Style::fill(alarm_state(view).1),
+        );
         let x = bar.x + bar.width * threshold / max;
         svg.line([x, bar.y - 3.0, x, bar.bottom() + 3.0], Style::line(Colour::Text, 2.0));
-        let text = if rule.above.is_some() { Text::RequestsAlarmAbove } else { Text::RequestsAlarmBelow };
+        let text =
+            if rule.above.is_some() { Text::RequestsAlarmAbove } else { Text::RequestsAlarmBelow };
         let value = format_trimmed(view.value.unwrap_or(f64::NAN), 1);
         label(
             svg,

@@ -38,12 +38,13 @@ pub struct Reading {
 impl Reading {
     fn new(lang: Lang, text: Text, level: [f64; 2]) -> Self {
         let is_time = matches!(text, Text::RequestsOpenFor | Text::RequestsOldest);
-        let [current, max] =
-            level.map(
-                |value| {
-                    if is_time { format_seconds((value * 100.0).round() / 100.0) } else { format_trimmed(value, 1) }
-                },
-            );
+        let [current, max] = level.map(|value| {
+            if is_time {
+                format_seconds((value * 100.0).round() / 100.0)
+            } else {
+                format_trimmed(value, 1)
+            }
+        });
         let text_is = |other| text == other;
         let is_tokens = text_is(Text::RequestsTokens) || text_is(Text::RequestsRetriesLeft);
         Self {
@@ -59,7 +60,9 @@ impl Reading {
 
 /// Returns the gauges of the retry policy, the guards and admission control, in that order.
 pub fn all(frame: &Frame, lang: Lang, sources: &[Clients]) -> Vec<Gauge> {
-    let Some(policies) = frame.view.metrics.resilience.as_ref().map(|view| &view.policies) else { return Vec::new() };
+    let Some(policies) = frame.view.metrics.resilience.as_ref().map(|view| &view.policies) else {
+        return Vec::new();
+    };
     let gauge = |family, names: Vec<&str>, readings| Gauge {
         is_on: !names.is_empty(),
         family: lang.translate(family),
@@ -71,7 +74,8 @@ pub fn all(frame: &Frame, lang: Lang, sources: &[Clients]) -> Vec<Gauge> {
         let labelled_reading = |(index, source): (usize, Clients)| {
             let mut reading = read(index, source)?;
             if sources.len() > 1 {
-                reading.text = format!("{}: {}", frame.class_name(lang, source.class()), reading.text);
+                reading.text =
+                    format!("{}: {}", frame.class_name(lang, source.class()), reading.text);
                 reading.colour = Colour::class(source.class().0);
             }
             Some(reading)
@@ -83,14 +87,23 @@ pub fn all(frame: &Frame, lang: Lang, sources: &[Clients]) -> Vec<Gauge> {
     let retry = policies.retry.as_ref().filter(|policy| policy.key() != "none");
     let family = lang.translate(Text::RetryFamily);
     let retry = retry.map(|policy| policy_name::<Retry>(lang, policy.entry()));
-    let retry = retry.map_or_else(|| family.to_owned(), |name| lang.fill(Text::RequestsBecause, &[family, name]));
+    let retry = retry.map_or_else(
+        || family.to_owned(),
+        |name| lang.fill(Text::RequestsBecause, &[family, name]),
+    );
     let retries = sources.iter().any(|source| source.schedule().attempts > 1);
     vec![
-        gauge(Text::RetryFamily, retries.then_some(retry.as_str()).into_iter().collect(), Vec::new()),
+        gauge(
+            Text::RetryFamily,
+            retries.then_some(retry.as_str()).into_iter().collect(),
+            Vec::new(),
+        ),
         gauge(
             Text::RequestsGuard,
             guards.iter().map(|policy| policy_name::<Guard>(lang, policy.entry())).collect(),
-            collect_readings(guards.len(), &|index, source| guard_reading(lang, &guards[index], source, index)),
+            collect_readings(guards.len(), &|index, source| {
+                guard_reading(lang, &guards[index], source, index)
+            }),
         ),
         gauge(
             Text::AdmitFamily,
@@ -102,12 +115,19 @@ pub fn all(frame: &Frame, lang: Lang, sources: &[Clients]) -> Vec<Gauge> {
     ]
 }
 
-fn guard_reading(lang: Lang, policy: &Policy<Guard>, source: Clients, index: usize) -> Option<Reading> {
+fn guard_reading(
+    lang: Lang,
+    policy: &Policy<Guard>,
+    source: Clients,
+    index: usize,
+) -> Option<Reading> {
     let (circuit, level) = source.guard(index)?;
     let text = match (circuit, policy.key()) {
         (Some(Circuit::Open), _) => Text::RequestsOpenFor,
         (Some(Circuit::HalfOpen), _) => Text::RequestsTrials,
-        (Some(Circuit::Closed), "consecutive_breaker") if policy.keyed_values().real("ratio") == 0.0 => {
+        (Some(Circuit::Closed), "consecutive_breaker")
+            if policy.keyed_values().real("ratio") == 0.0 =>
+        {
             Text::RequestsInARow
         }
         (Some(Circuit::Closed), _) => Text::RequestsCallsFailed,
@@ -117,12 +137,17 @@ fn guard_reading(lang: Lang, policy: &Policy<Guard>, source: Clients, index: usi
     };
     let mut reading = Reading::new(lang, text, level);
     if source.held() > 0 {
-        reading.text = lang.fill(Text::RequestsAndHeld, &[&reading.text, &source.held().to_string()]);
+        reading.text =
+            lang.fill(Text::RequestsAndHeld, &[&reading.text, &source.held().to_string()]);
     }
     if source.count() > 1 {
         reading.text = lang.fill(Text::RequestsOfFirstClient, &[&reading.text]);
     }
-    Some(Reading { circuit, mark: (policy.key() == "grpc_budget").then_some(level[1] / 2.0), ..reading })
+    Some(Reading {
+        circuit,
+        mark: (policy.key() == "grpc_budget").then_some(level[1] / 2.0),
+        ..reading
+    })
 }
 
 fn admission_reading(
@@ -136,18 +161,24 @@ fn admission_reading(
     match policy.key() {
         "token_bucket" | "gcra" => reading(Text::RequestsTokens),
         "leaky_bucket" => reading(Text::RequestsHeldBack),
-        "red" => Some(Reading { mark: Some(policy.keyed_values().real("min")), ..reading(Text::RequestsAverage)? }),
+        "red" => Some(Reading {
+            mark: Some(policy.keyed_values().real("min")),
+            ..reading(Text::RequestsAverage)?
+        }),
         "codel" => {
-            let servers = frame
-                .view
-                .workers
-                .iter()
-                .filter(|worker| source.nodes().is_empty() || source.nodes().contains(&worker.id));
+            let servers =
+                frame.view.workers.iter().filter(|worker| {
+                    source.nodes().is_empty() || source.nodes().contains(&worker.id)
+                });
             let heads = servers
                 .map(|worker| &worker.queue)
                 .chain([&frame.view.central])
                 .filter_map(|queue| queue.tasks.first());
-            let wait = heads.map(|task| frame.view.now.since(task.since)).max().unwrap_or_default().as_secs_f64();
+            let wait = heads
+                .map(|task| frame.view.now.since(task.since))
+                .max()
+                .unwrap_or_default()
+                .as_secs_f64();
             let target = policy.keyed_values().duration("target").as_secs_f64();
             let reading = Reading::new(lang, Text::RequestsOldest, [wait, target]);
             Some(Reading { level: [wait, (5.0 * target).max(wait)], mark: Some(target), ..reading })

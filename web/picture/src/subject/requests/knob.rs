@@ -38,18 +38,23 @@ pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let is_chain = scenario.workload.iter().any(|source| source.calls.is_some());
     let client = policies.client.unwrap_or_default();
     // A single policy is written without a list, so its path has no index.
-    let first_path = |family: &str, count: usize| format!("{family}{}", if count > 1 { ".0" } else { "" });
+    let first_path =
+        |family: &str, count: usize| format!("{family}{}", if count > 1 { ".0" } else { "" });
     let guards = &policies.guard.0;
     let rules = &policies.admit.0;
-    let risks_retry_storm =
-        client.timeout.is_some() && !is_chain && retry.is_some_and(|policy| policy.key() == "fixed");
+    let risks_retry_storm = client.timeout.is_some()
+        && !is_chain
+        && retry.is_some_and(|policy| policy.key() == "fixed");
     (retry.and_then(|policy| jitter_knob(lang, policy)))
         .or_else(|| key_param_knob(lang, &first_path("guard", guards.len()), guards.first()?))
         .or_else(|| key_param_knob(lang, &first_path("admit", rules.len()), rules.first()?))
         .or_else(|| reaction_time_knob(scenario, lang))
         .or_else(|| risks_retry_storm.then(|| protection_knob(scenario, lang)))
         .or_else(|| key_param_knob(lang, "retry", retry?))
-        .or_else(|| (is_chain && policies.client.is_some()).then(|| deadline_propagation_knob(scenario, lang)))
+        .or_else(|| {
+            (is_chain && policies.client.is_some())
+                .then(|| deadline_propagation_knob(scenario, lang))
+        })
         .or_else(|| Some(attempts_knob(lang)))
 }
 
@@ -85,7 +90,11 @@ fn numeric(label: &str, path: &str, value: &Value, presets: &[f64]) -> Option<Kn
     };
     Some(Knob::numeric(label, current, presets, |value| {
         if is_time {
-            Choice::new(format_seconds(value), path, Duration::from_secs_f64(value).unwrap_or_default().to_string())
+            Choice::new(
+                format_seconds(value),
+                path,
+                Duration::from_secs_f64(value).unwrap_or_default().to_string(),
+            )
         } else {
             Choice::new(format_trimmed(value, 3), path, format_trimmed(value, 3))
         }
@@ -98,7 +107,8 @@ fn jitter_knob(lang: Lang, policy: &RetryPolicy) -> Option<Knob> {
         let base = policy.keyed_values().duration("base");
         let cap = policy.keyed_values().duration("cap");
         Knob::categorical(lang.translate(Text::RetryFamily), policy.key(), &JITTERS, |key| {
-            let name = RetryPolicy::new(key).map_or("", |other| policy_name::<Retry>(lang, other.entry()));
+            let name =
+                RetryPolicy::new(key).map_or("", |other| policy_name::<Retry>(lang, other.entry()));
             Choice::new(
                 name,
                 "policies.retry",
@@ -110,8 +120,11 @@ fn jitter_knob(lang: Lang, policy: &RetryPolicy) -> Option<Knob> {
 
 /// Returns a knob for the delay between an alarm and the first step taken in response.
 fn reaction_time_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
-    let (index, step) =
-        scenario.alarms.iter().enumerate().find_map(|(index, alarm)| Some((index, alarm.then.first()?)))?;
+    let (index, step) = scenario
+        .alarms
+        .iter()
+        .enumerate()
+        .find_map(|(index, alarm)| Some((index, alarm.then.first()?)))?;
     let current = Value::Duration(Duration(step.at.0));
     numeric(
         lang.translate(Text::RequestsReaction),
@@ -132,9 +145,9 @@ fn protection_knob(scenario: &Scenario, lang: Lang) -> Knob {
     .map(|(name, path, value)| Choice::new(lang.translate(name), path, value));
     let chosen = if scenario.policies.queue.key() == "lifo" { 4 } else { 0 };
     if chosen > 0 {
-        choices[1..4]
-            .iter_mut()
-            .for_each(|choice| choice.overrides.push(("policies.queue".to_owned(), "fcfs".to_owned())));
+        choices[1..4].iter_mut().for_each(|choice| {
+            choice.overrides.push(("policies.queue".to_owned(), "fcfs".to_owned()))
+        });
     }
     choices[chosen].overrides.clear();
     Knob {
@@ -147,10 +160,13 @@ fn protection_knob(scenario: &Scenario, lang: Lang) -> Knob {
 
 fn deadline_propagation_knob(scenario: &Scenario, lang: Lang) -> Knob {
     let client = scenario.policies.client.unwrap_or_default();
-    let label = lang
-        .fill(Text::RequestsDeadline, &[&client.deadline.or(client.timeout).map(format_duration).unwrap_or_default()]);
+    let label = lang.fill(
+        Text::RequestsDeadline,
+        &[&client.deadline.or(client.timeout).map(format_duration).unwrap_or_default()],
+    );
     Knob::categorical(label.trim(), &client.propagate.to_string(), &["false", "true"], |value| {
-        let name = lang.translate(if value == "true" { Text::Propagate } else { Text::NotPropagated });
+        let name =
+            lang.translate(if value == "true" { Text::Propagate } else { Text::NotPropagated });
         Choice::new(name, "policies.client.propagate", value)
     })
 }

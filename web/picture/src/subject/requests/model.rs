@@ -107,22 +107,32 @@ impl Model {
         let world = recent_events::world(frame);
         let trace = frame.trace();
         let sources: Vec<_> = world.clients().take(SOURCES_MAX).collect();
-        let at_depth = |depth| sources.iter().copied().filter(|source| source.depth() == depth).collect::<Vec<_>>();
+        let at_depth = |depth| {
+            sources.iter().copied().filter(|source| source.depth() == depth).collect::<Vec<_>>()
+        };
         let groups = (0..).map(at_depth).take_while(|group| !group.is_empty());
         let layers = groups.map(|group| Layer::new(frame, lang, &group)).collect();
         let requests = frame.view.metrics.clients().map_or(0, |metrics| metrics.requests);
         let mean_rate = requests as f64 / frame.view.now.as_secs_f64().max(1.0);
         let (from, to) = window(frame, &trace, mean_rate);
-        let mut model = Self { layers, window: to.since(from), full_rate: (1.2 * mean_rate).max(1e-9) };
-        let mut counter =
-            Counter { world: &world, trace: &trace, rate_per_event: 1.0 / model.window.as_secs_f64(), retries: vec![] };
-        for event in recent_events::events_since(frame, &trace, from).take_while(|event| event.at < to) {
+        let mut model =
+            Self { layers, window: to.since(from), full_rate: (1.2 * mean_rate).max(1e-9) };
+        let mut counter = Counter {
+            world: &world,
+            trace: &trace,
+            rate_per_event: 1.0 / model.window.as_secs_f64(),
+            retries: vec![],
+        };
+        for event in
+            recent_events::events_since(frame, &trace, from).take_while(|event| event.at < to)
+        {
             counter.count(&mut model, event);
         }
         model.fill_queues(frame, &world);
         for layer in &model.layers {
             let offered = layer.streams.iter().map(|stream| stream.sent + stream.refused_by_guards);
-            model.full_rate = offered.chain([layer.answered, layer.wasted]).fold(model.full_rate, f64::max);
+            model.full_rate =
+                offered.chain([layer.answered, layer.wasted]).fold(model.full_rate, f64::max);
         }
         model
     }
@@ -149,7 +159,9 @@ impl Model {
 fn window(frame: &Frame, trace: &Trace, mean_rate: f64) -> (Time, Time) {
     let now = frame.view.now;
     let horizon = recent_events::window_start(frame, trace);
-    let length = if mean_rate < 1.0 { ((8.0 / mean_rate.max(1e-6)) as u64).next_power_of_two() } else { 2 } * SECOND;
+    let length =
+        if mean_rate < 1.0 { ((8.0 / mean_rate.max(1e-6)) as u64).next_power_of_two() } else { 2 }
+            * SECOND;
     let to = Time(now.0 - now.0 % UPDATE_INTERVAL);
     if to == Time::ZERO && horizon == to {
         (to, Time(UPDATE_INTERVAL))
@@ -167,9 +179,11 @@ impl Layer {
             classes.extend(Some(source.class()).filter(|class| !classes.contains(class)));
         }
         let names: Vec<_> = classes.iter().map(|class| frame.class_name(lang, *class)).collect();
-        let serves =
-            |node: &NodeId| sources.iter().any(|source| source.nodes().is_empty() || source.nodes().contains(node));
-        let attempts_max = sources.iter().map(|source| source.schedule().attempts).max().unwrap_or(1);
+        let serves = |node: &NodeId| {
+            sources.iter().any(|source| source.nodes().is_empty() || source.nodes().contains(node))
+        };
+        let attempts_max =
+            sources.iter().map(|source| source.schedule().attempts).max().unwrap_or(1);
         let hedge = sources[0].schedule().hedge;
         let stream = |name: &str, colour| Stream {
             name: name.to_owned(),
@@ -183,7 +197,11 @@ impl Layer {
             1 => vec![
                 stream(lang.translate(Text::RequestsFirst), Colour::Class0),
                 stream(
-                    lang.translate(if hedge.is_some() { Text::RequestsCopies } else { Text::RequestsRetries }),
+                    lang.translate(if hedge.is_some() {
+                        Text::RequestsCopies
+                    } else {
+                        Text::RequestsRetries
+                    }),
                     Colour::Class1,
                 ),
             ],
@@ -205,7 +223,11 @@ impl Layer {
             clients: sources.iter().map(|source| source.count()).sum(),
             timeout: sources[0].timeout(),
             gauges: gauge::all(frame, lang, sources),
-            backing_off: sources.iter().filter(|_| attempts_max > 1).map(|source| source.backing_off()).sum(),
+            backing_off: sources
+                .iter()
+                .filter(|_| attempts_max > 1)
+                .map(|source| source.backing_off())
+                .sum(),
             classes,
             hedge,
             attempts_max,
@@ -271,14 +293,19 @@ impl Counter<'_> {
                 self.count_client_incident(model.layer(class)?, class, incident)
             }
             (EventKind::Resilience(incident), site) => {
-                let Incident::TaskDropped { task, reason, admit, .. } = **incident else { return None };
-                let class = self.class_of(model, task, site).filter(|_| reason != Failure::Cancelled)?;
+                let Incident::TaskDropped { task, reason, admit, .. } = **incident else {
+                    return None;
+                };
+                let class =
+                    self.class_of(model, task, site).filter(|_| reason != Failure::Cancelled)?;
                 let layer = model.layer(class)?;
                 let is_refused = admit.is_some() && site == Site::Gateway;
-                layer.lost[if is_refused { LOST_AT_ADMISSION } else { LOST_AT_SERVER }].0[reason as usize] +=
-                    self.rate_per_event;
-                let stream = layer.stream(class, 1 + u32::from(self.retries.binary_search(&task).is_ok()));
-                layer.streams[stream].refused_by_admission += if is_refused { self.rate_per_event } else { 0.0 };
+                layer.lost[if is_refused { LOST_AT_ADMISSION } else { LOST_AT_SERVER }].0
+                    [reason as usize] += self.rate_per_event;
+                let stream =
+                    layer.stream(class, 1 + u32::from(self.retries.binary_search(&task).is_ok()));
+                layer.streams[stream].refused_by_admission +=
+                    if is_refused { self.rate_per_event } else { 0.0 };
             }
             _ => {}
         }
@@ -287,8 +314,12 @@ impl Counter<'_> {
 
     /// Returns the class of `task`. The world discards tasks soon after they end, so this falls back to the first class served at `site`.
     fn class_of(&self, model: &Model, task: TaskId, site: Site) -> Option<ClassId> {
-        let serves = |layer: &&Layer| if let Site::Worker(node) = site { layer.nodes.contains(&node) } else { true };
-        self.world.class_of(task).or_else(|| model.layers.iter().find(serves)?.classes.first().copied())
+        let serves = |layer: &&Layer| {
+            if let Site::Worker(node) = site { layer.nodes.contains(&node) } else { true }
+        };
+        self.world
+            .class_of(task)
+            .or_else(|| model.layers.iter().find(serves)?.classes.first().copied())
     }
 
     fn count_client_incident(&self, layer: &mut Layer, class: ClassId, incident: &Incident) {
@@ -296,7 +327,9 @@ impl Counter<'_> {
             Incident::RequestStarted { .. } => layer.requested += self.rate_per_event,
             Incident::RequestAnswered { .. } => layer.answered += self.rate_per_event,
             Incident::WorkWasted { .. } => layer.wasted += self.rate_per_event,
-            Incident::AttemptFailed { reason, .. } => layer.failed_attempts.0[reason as usize] += self.rate_per_event,
+            Incident::AttemptFailed { reason, .. } => {
+                layer.failed_attempts.0[reason as usize] += self.rate_per_event
+            }
             Incident::RequestRetried { attempt, .. } => {
                 layer.retried += self.rate_per_event;
                 layer.highest_attempt = layer.highest_attempt.max(attempt);

@@ -1,6 +1,8 @@
 //! Draws the request pipeline of one layer from left to right. Policy cards are above the flows, and refusals and retries are below them. Guards and admission control appear as "gates", vertical bars across the flows.
 
-use super::model::{ADMISSION_GAUGE, FailureRates, GUARD_GAUGE, Layer, Model, RETRY_GAUGE, format_per_second};
+use super::model::{
+    ADMISSION_GAUGE, FailureRates, GUARD_GAUGE, Layer, Model, RETRY_GAUGE, format_per_second,
+};
 use super::{cards, station};
 use crate::numbers::format_duration;
 use crate::parts::{headline_metric, label, small_style, text_width};
@@ -52,7 +54,8 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, layer: &Layer,
     }
     station::draw_queue(svg, layer, pipe.queue);
     let right = if canvas.is_narrow() { area.right() } else { pipe.servers.right() };
-    let label_area = Area { x: pipe.queue.x + 4.0, width: right - pipe.queue.x - 4.0, ..pipe.header };
+    let label_area =
+        Area { x: pipe.queue.x + 4.0, width: right - pipe.queue.x - 4.0, ..pipe.header };
     station::draw_queue_labels(svg, canvas, layer, label_area);
     station::draw_servers(svg, canvas, layer, pipe.servers);
 }
@@ -66,19 +69,39 @@ impl<'a> Pipe<'a> {
             _ => 15.0,
         };
         // In a call chain, one line of text replaces the cards.
-        let body = if model.layers.len() > 1 { (area.height - foot) * 0.7 } else { (area.height - foot) * 0.48 };
+        let body = if model.layers.len() > 1 {
+            (area.height - foot) * 0.7
+        } else {
+            (area.height - foot) * 0.48
+        };
         let body = body.clamp(18.0 * layer.streams.len().max(2) as f64, 150.0);
         let (head, rest) = area.split_top((area.height - foot - body).max(15.0), 0.0);
         let (body, foot) = rest.split_top(rest.height - foot, 0.0);
-        let box_width = (area.width * 0.09).clamp(if canvas.is_narrow() { 58.0 } else { 78.0 }, 120.0);
-        let [clients_width, output_width] =
-            if canvas.is_narrow() { [0.0, 18.0] } else { [box_width, (area.width * 0.13).max(124.0)] };
+        let box_width =
+            (area.width * 0.09).clamp(if canvas.is_narrow() { 58.0 } else { 78.0 }, 120.0);
+        let [clients_width, output_width] = if canvas.is_narrow() {
+            [0.0, 18.0]
+        } else {
+            [box_width, (area.width * 0.13).max(124.0)]
+        };
         let (clients, rest) = body.split_left(clients_width, 0.0);
         let between = rest.width - box_width - output_width;
-        let (flows, rest) = rest.split_left(between * if canvas.is_narrow() { 0.66 } else { 0.64 }, 0.0);
+        let (flows, rest) =
+            rest.split_left(between * if canvas.is_narrow() { 0.66 } else { 0.64 }, 0.0);
         let (queue, rest) = rest.split_left(between - flows.width - 6.0, 6.0);
         let (servers, out) = rest.split_left(box_width, 0.0);
-        Self { canvas, model, layer, header: head, footer: foot, clients, flows, queue, servers, output: out }
+        Self {
+            canvas,
+            model,
+            layer,
+            header: head,
+            footer: foot,
+            clients,
+            flows,
+            queue,
+            servers,
+            output: out,
+        }
     }
 
     fn has_cards(&self) -> bool {
@@ -88,7 +111,11 @@ impl<'a> Pipe<'a> {
     /// Returns the thickness of a flow with this `rate`. All flows in the picture share one scale.
     fn thickness(&self, rate: f64) -> f64 {
         let lane = self.flows.height / self.layer.streams.len().max(2) as f64 - 3.0;
-        if rate > 1e-9 { (lane * rate / self.model.full_rate).clamp(2.0, lane.max(2.0)) } else { 0.0 }
+        if rate > 1e-9 {
+            (lane * rate / self.model.full_rate).clamp(2.0, lane.max(2.0))
+        } else {
+            0.0
+        }
     }
 
     /// Returns the x coordinates of the guard and admission gates when they have no cards.
@@ -105,8 +132,9 @@ impl<'a> Pipe<'a> {
         } else {
             self.header.x
         };
-        let mut area =
-            Area { x, width: self.flows.right() - x, ..self.header }.split_top(self.header.height - 6.0, 0.0).0;
+        let mut area = Area { x, width: self.flows.right() - x, ..self.header }
+            .split_top(self.header.height - 6.0, 0.0)
+            .0;
         let max_cards = ((area.width / CARD_WIDTH_MIN) as usize).max(1);
         let chosen: Vec<_> = [GUARD_GAUGE, ADMISSION_GAUGE, RETRY_GAUGE]
             .into_iter()
@@ -114,7 +142,8 @@ impl<'a> Pipe<'a> {
             .take(max_cards)
             .collect();
         let weight = |index: usize| [1.5, 1.8, 1.8][index];
-        let unit = (area.width / chosen.iter().copied().map(weight).sum::<f64>()).min(CARD_WIDTH_MIN);
+        let unit =
+            (area.width / chosen.iter().copied().map(weight).sum::<f64>()).min(CARD_WIDTH_MIN);
         for index in (0..3).filter(|index| chosen.contains(index)) {
             let (card, rest) = area.split_left(unit * weight(index) - 8.0, 8.0);
             cards::draw(svg, self.canvas, self.layer, index, card);
@@ -132,10 +161,14 @@ impl<'a> Pipe<'a> {
         let canvas = self.canvas;
         let y = self.header.bottom() - 4.0;
         let size = if self.header.height >= 24.0 && !canvas.is_narrow() { 15.0 } else { 12.0 };
-        let (bold, name) =
-            (TextStyle::new(size, Colour::Text).bold(), Font::bold(size).truncate(&layer.name, self.flows.width / 2.0));
+        let (bold, name) = (
+            TextStyle::new(size, Colour::Text).bold(),
+            Font::bold(size).truncate(&layer.name, self.flows.width / 2.0),
+        );
         svg.text(self.flows.x, y, bold, &name);
-        let mut area = Area { y: y - 11.0, height: 12.0, ..self.flows }.split_left(text_width(bold, &name), 4.0).1;
+        let mut area = Area { y: y - 11.0, height: 12.0, ..self.flows }
+            .split_left(text_width(bold, &name), 4.0)
+            .1;
         let reading = layer.gauges.iter().flat_map(|gauge| &gauge.readings).next();
         if let Some(reading) = reading.filter(|_| area.width > 360.0) {
             let bar;
@@ -143,9 +176,13 @@ impl<'a> Pipe<'a> {
             cards::draw_level(svg, reading, bar.inset(6.0, 0.0));
         }
         let text = match reading.map(|reading| (reading.circuit, &reading.text)) {
-            Some((Some(circuit), _)) => canvas.fill(Text::BreakerIs, &[canvas.translate(circuit_text(circuit))]),
+            Some((Some(circuit), _)) => {
+                canvas.fill(Text::BreakerIs, &[canvas.translate(circuit_text(circuit))])
+            }
             Some((None, text)) => text.clone(),
-            None if layer.attempts_max > 1 => canvas.fill(Text::RequestsUpTo, &[&layer.attempts_max.to_string()]),
+            None if layer.attempts_max > 1 => {
+                canvas.fill(Text::RequestsUpTo, &[&layer.attempts_max.to_string()])
+            }
             None => String::new(),
         };
         label(svg, (area.x, y), small_style(), area.width, &text);
@@ -158,8 +195,11 @@ impl<'a> Pipe<'a> {
         let edges = [self.flows.x, gates[0], gates[1].max(gates[0]), self.flows.right()];
         for (index, stream) in streams.iter().enumerate() {
             let y = self.flows.cell(index, [1, streams.len()], 0.0).middle().1;
-            let rates =
-                [stream.sent + stream.refused_by_guards, stream.sent, stream.sent - stream.refused_by_admission];
+            let rates = [
+                stream.sent + stream.refused_by_guards,
+                stream.sent,
+                stream.sent - stream.refused_by_admission,
+            ];
             for (ends, rate) in edges.windows(2).zip(rates) {
                 self.draw_band(svg, [ends[0], ends[1]], y, rate, stream.colour);
             }
@@ -174,14 +214,29 @@ impl<'a> Pipe<'a> {
                 );
             });
         }
-        for (x, _) in gates.into_iter().zip(&self.layer.gauges[GUARD_GAUGE..]).filter(|(_, gauge)| gauge.is_on) {
+        for (x, _) in gates
+            .into_iter()
+            .zip(&self.layer.gauges[GUARD_GAUGE..])
+            .filter(|(_, gauge)| gauge.is_on)
+        {
             let top = self.flows.y - if self.has_cards() { 6.0 } else { 0.0 };
-            svg.rect([x - 2.0, top, 4.0, self.flows.bottom() - top], 2.0, Style::fill(Colour::Text));
+            svg.rect(
+                [x - 2.0, top, 4.0, self.flows.bottom() - top],
+                2.0,
+                Style::fill(Colour::Text),
+            );
         }
     }
 
     /// Draws a segment of a flow with chevrons that move with simulated time, or a dashed line if `rate` is zero.
-    fn draw_band(&self, svg: &mut SvgBuilder, [from, to]: [f64; 2], y: f64, rate: f64, colour: Colour) {
+    fn draw_band(
+        &self,
+        svg: &mut SvgBuilder,
+        [from, to]: [f64; 2],
+        y: f64,
+        rate: f64,
+        colour: Colour,
+    ) {
         let thickness = self.thickness(rate);
         if thickness == 0.0 {
             return svg.line([from, y, to, y], Style::line(colour, 1.0).dash("4 4"));
@@ -192,7 +247,13 @@ impl<'a> Pipe<'a> {
         let phase = (self.canvas.frame.view.now.0 % 1_000_000) as f64 / 1e6;
         let chevron_xs = (0..).map(|step| ((from / 64.0).floor() + f64::from(step) + phase) * 64.0);
         for x in chevron_xs.take_while(|x| x + half < to).filter(|x| *x > from && half > 2.0) {
-            let _ = write!(path, "M{0} {1}l{2} {2}l-{2} {2}", number(x), number(y - half), number(half));
+            let _ = write!(
+                path,
+                "M{0} {1}l{2} {2}l-{2} {2}",
+                number(x),
+                number(y - half),
+                number(half)
+            );
         }
         svg.path(&path, Style::line(Colour::OnClass, 2.0).opacity(0.55));
     }
@@ -205,14 +266,24 @@ impl<'a> Pipe<'a> {
         for (index, x) in [gates[0], gates[1], self.queue.right() - 20.0].into_iter().enumerate() {
             let Some(text) = self.loss_label(&self.layer.lost[index]) else { continue };
             let half = (self.thickness(self.layer.lost[index].sum()) / 2.0).clamp(1.5, 14.0);
-            let side = [(half, 0.0), (half, depth - 11.0), (half + 5.0, depth - 11.0), (0.0, depth)];
+            let side =
+                [(half, 0.0), (half, depth - 11.0), (half + 5.0, depth - 11.0), (0.0, depth)];
             let outline = side.into_iter().chain(side.into_iter().rev().map(|(dx, dy)| (-dx, dy)));
-            svg.polyline(&outline.map(|(dx, dy)| (x + dx, y + dy)).collect::<Vec<_>>(), Style::fill(Colour::Bad));
+            svg.polyline(
+                &outline.map(|(dx, dy)| (x + dx, y + dy)).collect::<Vec<_>>(),
+                Style::fill(Colour::Bad),
+            );
             let end = x - half - 9.0;
             keyed_group(svg, &format!("lost-{}-{index}", self.layer.depth), (0.0, 0.0), |svg| {
-                let short_label =
-                    self.canvas.fill(Text::RequestsRefused, &[&format_per_second(self.layer.lost[index].sum())]);
-                let text = if Font::bold(12.0).width(&text) <= end - label_min_x { &text } else { &short_label };
+                let short_label = self.canvas.fill(
+                    Text::RequestsRefused,
+                    &[&format_per_second(self.layer.lost[index].sum())],
+                );
+                let text = if Font::bold(12.0).width(&text) <= end - label_min_x {
+                    &text
+                } else {
+                    &short_label
+                };
                 let text = Font::bold(12.0).truncate(text, end - label_min_x);
                 svg.haloed_text(
                     (end, y + depth - 7.0),
@@ -236,13 +307,16 @@ impl<'a> Pipe<'a> {
         let layer = self.layer;
         let canvas = self.canvas;
         let height = if self.footer.height >= 70.0 { 42.0 } else { 24.0 };
-        let [left, right] = [self.clients.middle().0.max(self.footer.x + 10.0), self.queue.x + 22.0];
+        let [left, right] =
+            [self.clients.middle().0.max(self.footer.x + 10.0), self.queue.x + 22.0];
         let y = self.footer.bottom() - height / 2.0;
         let failure_label = self.loss_label(&layer.failed);
-        let failure_label = failure_label.map(|text| canvas.fill(Text::RequestsFail, &[&text])).unwrap_or_default();
+        let failure_label =
+            failure_label.map(|text| canvas.fill(Text::RequestsFail, &[&text])).unwrap_or_default();
         let failure_style = TextStyle::new(12.0, Colour::Bad).bold();
         if layer.attempts_max == 1 {
-            let is_already_shown = layer.lost.iter().any(|lost| lost.most_frequent() == layer.failed.most_frequent());
+            let is_already_shown =
+                layer.lost.iter().any(|lost| lost.most_frequent() == layer.failed.most_frequent());
             return label(
                 svg,
                 (self.footer.x, y + 8.0),
@@ -251,10 +325,13 @@ impl<'a> Pipe<'a> {
                 if is_already_shown { "" } else { &failure_label },
             );
         }
-        let thickness = self.thickness(layer.retried).min(if canvas.is_narrow() { 18.0 } else { height });
+        let thickness =
+            self.thickness(layer.retried).min(if canvas.is_narrow() { 18.0 } else { height });
         let [left_x, right_x, top, low] = [left, right, self.footer.y, y - 14.0].map(number);
-        let path =
-            format!("M{right_x} {top}V{low}q0 14 -14 14H{}q-14 0 -14 -14M{left_x} {low}V{top}", number(left + 14.0));
+        let path = format!(
+            "M{right_x} {top}V{low}q0 14 -14 14H{}q-14 0 -14 -14M{left_x} {low}V{top}",
+            number(left + 14.0)
+        );
         let style = if thickness > 0.0 {
             Style::line(Colour::Class1, thickness).opacity(0.3)
         } else {
@@ -262,21 +339,43 @@ impl<'a> Pipe<'a> {
         };
         svg.path(&path, style);
         svg.arrowhead((left, y), (left, self.footer.y + 1.0), Colour::Class1);
-        self.draw_retry_labels(svg, Area::new(left, y - height / 2.0, right - left, height), thickness, &failure_label);
+        self.draw_retry_labels(
+            svg,
+            Area::new(left, y - height / 2.0, right - left, height),
+            thickness,
+            &failure_label,
+        );
     }
 
     /// Draws the labels and backoff dots on a retry path of the given `thickness`.
-    fn draw_retry_labels(&self, svg: &mut SvgBuilder, area: Area, thickness: f64, failure_label: &str) {
+    fn draw_retry_labels(
+        &self,
+        svg: &mut SvgBuilder,
+        area: Area,
+        thickness: f64,
+        failure_label: &str,
+    ) {
         let (middle, y) = area.middle();
         let failure_style = TextStyle::new(12.0, Colour::Bad).bold();
-        let style = TextStyle::new(if area.height > 30.0 { 13.0 } else { 12.0 }, Colour::Text).bold().middle();
+        let style = TextStyle::new(if area.height > 30.0 { 13.0 } else { 12.0 }, Colour::Text)
+            .bold()
+            .middle();
         let max_width = area.width - 16.0;
         let texts = self.retry_texts();
-        let text = texts.iter().find(|text| text_width(style, text) <= max_width).unwrap_or(&texts[1]);
+        let text =
+            texts.iter().find(|text| text_width(style, text) <= max_width).unwrap_or(&texts[1]);
         let has_two_lines = area.height > 30.0 && !failure_label.is_empty();
         let baseline = y + if has_two_lines { -4.0 } else { 4.0 };
-        let background = Area::around((middle, baseline - 4.0), text_width(style, text).min(max_width) + 10.0, 16.0);
-        svg.rect(background, 4.0, Style::fill(Colour::Stage).fill_opacity(if thickness < 8.0 { 1.0 } else { 0.0 }));
+        let background = Area::around(
+            (middle, baseline - 4.0),
+            text_width(style, text).min(max_width) + 10.0,
+            16.0,
+        );
+        svg.rect(
+            background,
+            4.0,
+            Style::fill(Colour::Stage).fill_opacity(if thickness < 8.0 { 1.0 } else { 0.0 }),
+        );
         label(svg, (middle, baseline), style, max_width, text);
         label(
             svg,
@@ -288,7 +387,12 @@ impl<'a> Pipe<'a> {
         let columns = ((background.x - area.x - 24.0) / 9.0) as usize;
         for index in 0..self.layer.backing_off.min(3 * columns).min(90) {
             let dy = [0.0, -8.0, 8.0][index % 3];
-            svg.circle(area.x + 22.0 + 9.0 * (index / 3) as f64, y + dy, 3.4, Style::fill(Colour::Class1));
+            svg.circle(
+                area.x + 22.0 + 9.0 * (index / 3) as f64,
+                y + dy,
+                3.4,
+                Style::fill(Colour::Class1),
+            );
         }
     }
 
@@ -298,12 +402,17 @@ impl<'a> Pipe<'a> {
         let canvas = self.canvas;
         let rate = format_per_second(self.layer.retried);
         let short = match (layer.backing_off, layer.retried > 0.0) {
-            (0, false) => return [0; 2].map(|_| canvas.translate(Text::RequestsNoneAgain).to_owned()),
+            (0, false) => {
+                return [0; 2].map(|_| canvas.translate(Text::RequestsNoneAgain).to_owned());
+            }
             (0, true) => canvas.fill(Text::RequestsAgain, &[&rate]),
             (count, _) => canvas.fill(Text::RequestsBackingOff, &[&count.to_string()]),
         };
         let reason = layer.failed_attempts.most_frequent();
-        let cause = match (layer.hedge.or(layer.timeout.filter(|_| reason == Some(Failure::Timeout))), reason) {
+        let cause = match (
+            layer.hedge.or(layer.timeout.filter(|_| reason == Some(Failure::Timeout))),
+            reason,
+        ) {
             (Some(wait), _) => canvas.fill(Text::RequestsNoAnswer, &[&format_duration(wait)]),
             (None, Some(reason)) => canvas.translate(failure_texts(reason)[0]).to_owned(),
             (None, None) => return [short.clone(), short],
@@ -313,8 +422,11 @@ impl<'a> Pipe<'a> {
 
     /// Draws the largest failure rate as text, for layouts with no space for arrows below the flows.
     fn draw_footnote(&self, svg: &mut SvgBuilder) {
-        let losses = self.layer.lost.iter().chain([&self.layer.failed_attempts, &self.layer.failed]);
-        let worst = losses.reduce(|largest, other| if other.sum() > largest.sum() + 1e-9 { other } else { largest });
+        let losses =
+            self.layer.lost.iter().chain([&self.layer.failed_attempts, &self.layer.failed]);
+        let worst = losses.reduce(
+            |largest, other| if other.sum() > largest.sum() + 1e-9 { other } else { largest },
+        );
         let text = worst.and_then(|reasons| self.loss_label(reasons)).unwrap_or_default();
         let failure_style = TextStyle::new(12.0, Colour::Bad).bold();
         label(svg, (self.flows.x, self.footer.y + 12.0), failure_style, self.flows.width, &text);
@@ -325,23 +437,44 @@ impl<'a> Pipe<'a> {
         let layer = self.layer;
         let canvas = self.canvas;
         let out = self.output;
-        let outputs =
-            [(Text::RequestsInTime, layer.answered, Colour::Good), (Text::RequestsWasted, layer.wasted, Colour::Soft)];
+        let outputs = [
+            (Text::RequestsInTime, layer.answered, Colour::Good),
+            (Text::RequestsWasted, layer.wasted, Colour::Soft),
+        ];
         for (index, (name, rate, colour)) in outputs.into_iter().enumerate() {
             let y = out.cell(index, [1, 2], 0.0).middle().1;
             let half = self.thickness(rate) / 2.0;
             let end = out.right() - 11.0;
             self.draw_band(svg, [out.x, end], y, rate, colour);
             if index == 1 && half > 0.0 {
-                svg.hatch([out.x, y - half, end - out.x, 2.0 * half], 9.0, Style::line(Colour::Stage, 1.0));
+                svg.hatch(
+                    [out.x, y - half, end - out.x, 2.0 * half],
+                    9.0,
+                    Style::line(Colour::Stage, 1.0),
+                );
             }
-            svg.polyline(&[(end, y - half.max(4.0)), (out.right(), y), (end, y + half.max(4.0))], Style::fill(colour));
+            svg.polyline(
+                &[(end, y - half.max(4.0)), (out.right(), y), (end, y + half.max(4.0))],
+                Style::fill(colour),
+            );
             if !canvas.is_narrow() {
-                draw_flow_label(svg, (out.x + 3.0, y), out.width - 12.0, colour, (canvas.translate(name), rate));
+                draw_flow_label(
+                    svg,
+                    (out.x + 3.0, y),
+                    out.width - 12.0,
+                    colour,
+                    (canvas.translate(name), rate),
+                );
             } else if index == 1 && rate > 0.0 {
                 let text = format!("{} {}", canvas.translate(name), format_per_second(rate));
                 let max_width = out.right() - self.queue.x - 34.0;
-                label(svg, (out.right(), self.footer.bottom() - 3.0), small_style().bold().end(), max_width, &text);
+                label(
+                    svg,
+                    (out.right(), self.footer.bottom() - 3.0),
+                    small_style().bold().end(),
+                    max_width,
+                    &text,
+                );
             }
         }
     }
@@ -370,9 +503,18 @@ impl<'a> Pipe<'a> {
                     [name, &value, ""],
                 ),
                 _ => {
-                    let style =
-                        TextStyle::new(if out.width > 150.0 { 15.0 } else { 12.0 }, layer.goodput_colour()).bold();
-                    label(svg, (area.x, area.bottom() - 3.0), style, area.width, &format!("{name} {value}"));
+                    let style = TextStyle::new(
+                        if out.width > 150.0 { 15.0 } else { 12.0 },
+                        layer.goodput_colour(),
+                    )
+                    .bold();
+                    label(
+                        svg,
+                        (area.x, area.bottom() - 3.0),
+                        style,
+                        area.width,
+                        &format!("{name} {value}"),
+                    );
                 }
             });
         }

@@ -18,39 +18,65 @@ pub fn draw_box(svg: &mut SvgBuilder, area: Area) {
 
 /// Draws as many of the leading `lines` as fit, centred in `area`.
 fn draw_centred_lines(svg: &mut SvgBuilder, area: Area, lines: &[(TextStyle, &str)]) {
-    let height = |lines: &[(TextStyle, &str)]| lines.iter().map(|(style, _)| style.size * 1.35).sum::<f64>();
-    let count = (1..=lines.len()).rfind(|count| height(&lines[..*count]) <= area.height).unwrap_or(0);
+    let height =
+        |lines: &[(TextStyle, &str)]| lines.iter().map(|(style, _)| style.size * 1.35).sum::<f64>();
+    let count =
+        (1..=lines.len()).rfind(|count| height(&lines[..*count]) <= area.height).unwrap_or(0);
     let mut y = area.middle().1 - height(&lines[..count]) / 2.0;
     for (style, text) in &lines[..count] {
-        let size = (style.size * (area.width - 8.0) / (text_width(*style, text) + 1.0)).clamp(11.0, style.size);
-        label(svg, (area.middle().0, y + style.size), TextStyle { size, ..*style }.middle(), area.width - 4.0, text);
+        let size = (style.size * (area.width - 8.0) / (text_width(*style, text) + 1.0))
+            .clamp(11.0, style.size);
+        label(
+            svg,
+            (area.middle().0, y + style.size),
+            TextStyle { size, ..*style }.middle(),
+            area.width - 4.0,
+            text,
+        );
         y += style.size * 1.35;
     }
 }
 
 /// Draws the box for the clients or, within a call chain, for the calling layer.
-pub fn draw_clients(svg: &mut SvgBuilder, canvas: &Canvas, (layer, caller): (&Layer, Option<&Layer>), area: Area) {
+pub fn draw_clients(
+    svg: &mut SvgBuilder,
+    canvas: &Canvas,
+    (layer, caller): (&Layer, Option<&Layer>),
+    area: Area,
+) {
     draw_box(svg, area);
     let count = canvas.lang.count(layer.clients as u64, Text::OneClient, Text::RequestsClients);
     let title = caller.map_or(&count, |caller| &caller.name);
-    let value_style = TextStyle::new(if area.height < 80.0 { 13.0 } else { 24.0 }, Colour::Text).bold();
-    let all_clients = canvas.frame.view.metrics.clients().into_iter().flat_map(|metrics| &metrics.each);
-    let layer_clients: Vec<_> = all_clients.filter(|client| layer.classes.contains(&client.class)).take(24).collect();
+    let value_style =
+        TextStyle::new(if area.height < 80.0 { 13.0 } else { 24.0 }, Colour::Text).bold();
+    let all_clients =
+        canvas.frame.view.metrics.clients().into_iter().flat_map(|metrics| &metrics.each);
+    let layer_clients: Vec<_> =
+        all_clients.filter(|client| layer.classes.contains(&client.class)).take(24).collect();
     let has_dots = layer_clients.len() > 2 && area.height >= 110.0;
     let (above, below) = area.split_top(area.height - if has_dots { 34.0 } else { 0.0 }, 0.0);
     let title = (TextStyle { size: value_style.size.min(15.0), ..name_style() }, title.as_str());
     draw_centred_lines(
         svg,
         above,
-        &[title, (value_style, &format_per_second(layer.requested)), (small_style(), canvas.translate(Text::Requests))],
+        &[
+            title,
+            (value_style, &format_per_second(layer.requested)),
+            (small_style(), canvas.translate(Text::Requests)),
+        ],
     );
     for (index, client) in layer_clients.iter().enumerate().filter(|_| has_dots) {
-        let (x, y) = below.inset(10.0, 4.0).cell(index, [layer_clients.len().div_ceil(2), 2], 0.0).middle();
+        let (x, y) =
+            below.inset(10.0, 4.0).cell(index, [layer_clients.len().div_ceil(2), 2], 0.0).middle();
         svg.circle(
             x,
             y,
             4.0,
-            if client.open > 0 { Style::fill(Colour::Class0) } else { Style::line(Colour::Strong, 1.0) },
+            if client.open > 0 {
+                Style::fill(Colour::Class0)
+            } else {
+                Style::line(Colour::Strong, 1.0)
+            },
         );
     }
 }
@@ -59,9 +85,11 @@ pub fn draw_clients(svg: &mut SvgBuilder, canvas: &Canvas, (layer, caller): (&La
 pub fn draw_queue(svg: &mut SvgBuilder, layer: &Layer, area: Area) {
     draw_box(svg, area);
     let inner = area.inset(5.0, 4.0);
-    let grid = |side: f64| [inner.width, inner.height].map(|length| ((length / side) as usize).max(1));
-    let fits_queue =
-        |side: &f64| *side <= inner.height && grid(*side).iter().product::<usize>() >= layer.queue.len().max(30);
+    let grid =
+        |side: f64| [inner.width, inner.height].map(|length| ((length / side) as usize).max(1));
+    let fits_queue = |side: &f64| {
+        *side <= inner.height && grid(*side).iter().product::<usize>() >= layer.queue.len().max(30)
+    };
     let side = CELL_SIZES.into_iter().find(fits_queue).unwrap_or(6.0);
     let [columns, rows] = grid(side);
     let width = side - (side / 6.0).max(1.5);
@@ -69,9 +97,14 @@ pub fn draw_queue(svg: &mut SvgBuilder, layer: &Layer, area: Area) {
     let mut paths = vec![String::new(); layer.streams.len() + 1];
     let mut slashes = String::new();
     let length = number(width);
-    for (index, stream) in layer.queue.iter().step_by(layer.queue.len().div_ceil(columns * rows).max(1)).enumerate() {
-        let [x, y] =
-            [inner.right() - width - (index / rows) as f64 * side, top + (index % rows) as f64 * side].map(number);
+    for (index, stream) in
+        layer.queue.iter().step_by(layer.queue.len().div_ceil(columns * rows).max(1)).enumerate()
+    {
+        let [x, y] = [
+            inner.right() - width - (index / rows) as f64 * side,
+            top + (index % rows) as f64 * side,
+        ]
+        .map(number);
         let path = &mut paths[stream.map_or(layer.streams.len(), usize::from)];
         let _ = write!(path, "M{x} {y}h{length}v{length}h-{length}z");
         if stream.is_none() {
@@ -95,9 +128,12 @@ pub fn draw_queue_labels(svg: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, a
         let swatch = Area::new(area.x, y - 10.0, 11.0, 11.0);
         let count = abandoned.to_string();
         svg.rect(swatch, 0.0, Style::fill(Colour::Strong).fill_opacity(0.4));
-        svg.line([swatch.x, swatch.bottom(), swatch.right(), swatch.y], Style::line(Colour::Strong, 1.0));
-        let [long, short] =
-            [Text::RequestsAbandonedLong, Text::RequestsAbandoned].map(|template| canvas.fill(template, &[&count]));
+        svg.line(
+            [swatch.x, swatch.bottom(), swatch.right(), swatch.y],
+            Style::line(Colour::Strong, 1.0),
+        );
+        let [long, short] = [Text::RequestsAbandonedLong, Text::RequestsAbandoned]
+            .map(|template| canvas.fill(template, &[&count]));
         let text = if text_width(small_style(), &long) <= area.width - 16.0 { long } else { short };
         keyed_group(svg, &format!("abandoned-{}", layer.depth), (0.0, 0.0), |svg| {
             label(svg, (area.x + 16.0, y), small_style(), area.width - 16.0, &text);
@@ -111,12 +147,19 @@ pub fn draw_queue_labels(svg: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, a
         svg.text(x, y, small_style(), &note);
     }
     let max_size = if area.height >= 80.0 { 24.0 } else { (area.height / 2.0).clamp(12.0, 15.0) };
-    let size = (max_size * area.width / (Font::bold(max_size).width(&text) + 1.0)).clamp(11.0, max_size);
+    let size =
+        (max_size * area.width / (Font::bold(max_size).width(&text) + 1.0)).clamp(11.0, max_size);
     keyed_group(svg, &format!("waiting-{}", layer.depth), (0.0, 0.0), |svg| {
         label(svg, (area.x, y), TextStyle::new(size, Colour::Text).bold(), area.width, &text);
     });
     if area.height >= 80.0 {
-        label(svg, (area.x, y - 30.0), heading_style(), area.width, canvas.translate(Text::RequestsQueue));
+        label(
+            svg,
+            (area.x, y - 30.0),
+            heading_style(),
+            area.width,
+            canvas.translate(Text::RequestsQueue),
+        );
     }
 }
 
@@ -139,11 +182,16 @@ pub fn draw_servers(svg: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: 
     let rows = count.div_ceil(columns).min((area.height / 18.0) as usize).clamp(1, 3);
     let shown = if count > columns * rows { columns * rows - 1 } else { count };
     let has_priority = |worker: &&WorkerView| shown == count || fault_label(worker).is_some();
-    for (index, worker) in
-        workers().filter(has_priority).chain(workers().filter(|worker| !has_priority(worker))).take(shown).enumerate()
+    for (index, worker) in workers()
+        .filter(has_priority)
+        .chain(workers().filter(|worker| !has_priority(worker)))
+        .take(shown)
+        .enumerate()
     {
         let tile = area.cell(index, [columns, rows], 2.0);
-        button(svg, ClickAction::Worker(worker.id), &worker.name, |svg| draw_server(svg, canvas, layer, worker, tile));
+        button(svg, ClickAction::Worker(worker.id), &worker.name, |svg| {
+            draw_server(svg, canvas, layer, worker, tile)
+        });
     }
     if shown < count {
         let tile = area.cell(shown, [columns, rows], 2.0);
@@ -152,7 +200,13 @@ pub fn draw_servers(svg: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: 
     }
 }
 
-fn draw_server(svg: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, worker: &WorkerView, area: Area) {
+fn draw_server(
+    svg: &mut SvgBuilder,
+    canvas: &Canvas,
+    layer: &Layer,
+    worker: &WorkerView,
+    area: Area,
+) {
     let fault_label = fault_label(worker);
     let is_busy = !worker.running.is_empty();
     let style = match fault_label {
@@ -161,12 +215,19 @@ fn draw_server(svg: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, worker: &Wo
         None => Style::fill(Colour::Panel).edge(Colour::Strong, 1.0),
     };
     svg.rect(area.inset(0.5, 0.5), 8.0, style);
-    let title =
-        (TextStyle::new(if area.height < 60.0 { 12.0 } else { 15.0 }, Colour::Text).bold(), worker.name.as_str());
+    let title = (
+        TextStyle::new(if area.height < 60.0 { 12.0 } else { 15.0 }, Colour::Text).bold(),
+        worker.name.as_str(),
+    );
     let value_size: f64 = if area.height < 80.0 { 12.0 } else { 24.0 };
-    let state = canvas.translate(fault_label.unwrap_or(if is_busy { Text::HeatBusy } else { Text::Idle }));
+    let state =
+        canvas.translate(fault_label.unwrap_or(if is_busy { Text::HeatBusy } else { Text::Idle }));
     let state = (
-        if fault_label.is_some() { TextStyle::new(value_size.min(16.0), Colour::Bad).bold() } else { small_style() },
+        if fault_label.is_some() {
+            TextStyle::new(value_size.min(16.0), Colour::Bad).bold()
+        } else {
+            small_style()
+        },
         state,
     );
     let rate = format_per_second(layer.served);

@@ -58,12 +58,15 @@ fn queue_matches_the_queues_of_the_workers() {
             let queued: usize = model.layers.iter().map(|layer| layer.queue.len()).sum();
             assert_eq!(queued as u64, frame.view.tally.waiting, "{key}");
             // A view does not list the tasks that have arrived at a paused worker.
-            for layer in
-                model.layers.iter().filter(|_| frame.view.workers.iter().all(|worker| worker.health == Health::Up))
+            for layer in model
+                .layers
+                .iter()
+                .filter(|_| frame.view.workers.iter().all(|worker| worker.health == Health::Up))
             {
                 let queues = layer.nodes.iter().map(|node| &frame.worker(*node).unwrap().queue);
                 let waiting: Vec<_> = queues.flat_map(|queue| &queue.tasks).collect();
-                let abandoned_count = waiting.iter().filter(|task| abandoned.contains(&task.id)).count();
+                let abandoned_count =
+                    waiting.iter().filter(|task| abandoned.contains(&task.id)).count();
                 assert_eq!(
                     texts(frame, &format!("waiting-{}", layer.depth)),
                     format!("{} waiting", waiting.len()),
@@ -80,7 +83,13 @@ fn rates_are_the_growth_of_the_counts() {
     for key in ["retry-budget", "token-bucket", "retry-layers"] {
         let mut player = player(key);
         for millis in [13_000, 8_500, 6_000] {
-            let before = frame_at(&mut player, millis - 2_000).view.metrics.clients().unwrap().layers.clone();
+            let before = frame_at(&mut player, millis - 2_000)
+                .view
+                .metrics
+                .clients()
+                .unwrap()
+                .layers
+                .clone();
             let frame = frame_at(&mut player, millis);
             let model = Model::from_frame(&frame, Lang::En);
             let after = &frame.view.metrics.clients().unwrap().layers;
@@ -97,7 +106,9 @@ fn rates_are_the_growth_of_the_counts() {
                     "{key}"
                 );
             }
-            assert!(texts(&frame, "goodput").contains(&format_per_second(model.layers[0].answered)));
+            assert!(
+                texts(&frame, "goodput").contains(&format_per_second(model.layers[0].answered))
+            );
         }
     }
 }
@@ -124,7 +135,10 @@ fn a_budget_that_refuses_is_empty() {
         player.seek(Time::NEVER);
         let end = player.frame();
         let failures = &end.view.metrics.clients().unwrap().failures;
-        for count in failures.iter().filter(|count| count.reason == switchyard::failure::Failure::BudgetSpent) {
+        for count in failures
+            .iter()
+            .filter(|count| count.reason == switchyard::failure::Failure::BudgetSpent)
+        {
             let time = end.trace().get(count.last.unwrap()).unwrap().at;
             player.seek(time);
             let model = Model::from_frame(&player.frame(), Lang::En);
@@ -151,7 +165,8 @@ fn work_on_forgotten_tasks_counts_as_served() {
 
 #[test]
 fn each_knob_changes_the_result() {
-    let scenarios = builtin::SCENARIOS.iter().map(|(key, _)| (*key, builtin::scenario(key).unwrap()));
+    let scenarios =
+        builtin::SCENARIOS.iter().map(|(key, _)| (*key, builtin::scenario(key).unwrap()));
     // `retry-storm` has no fault, so the choice of protection makes no difference there.
     for (key, scenario) in scenarios.filter(|(key, scenario)| {
         PictureKind::from_scenario(scenario) == PictureKind::Requests && *key != "retry-storm"
@@ -164,7 +179,10 @@ fn each_knob_changes_the_result() {
         let knob = (PICTURE.knob)(&scenario, Lang::En).unwrap();
         let baseline = result(&knob.choices[knob.chosen]);
         assert!(
-            knob.choices.iter().filter(|choice| !choice.overrides.is_empty()).any(|choice| result(choice) != baseline),
+            knob.choices
+                .iter()
+                .filter(|choice| !choice.overrides.is_empty())
+                .any(|choice| result(choice) != baseline),
             "{key}"
         );
     }

@@ -14,7 +14,12 @@ use switchyard::view::{DataFigures, Health};
 use switchyard_diagram::svg::Colour;
 
 /// Returns the colour of the headline metric, and its value, name and note.
-pub fn main_metric(frame: &Frame, lang: Lang, owners: &Owners, recent: &RecentPicks) -> (Colour, [String; 3]) {
+pub fn main_metric(
+    frame: &Frame,
+    lang: Lang,
+    owners: &Owners,
+    recent: &RecentPicks,
+) -> (Colour, [String; 3]) {
     let noun = lang.translate(owners.noun);
     let share = |share| lang.fill(Text::BalancePercent, &[&format_percent(share)]);
     let method = if owners.has_ring() {
@@ -24,33 +29,59 @@ pub fn main_metric(frame: &Frame, lang: Lang, owners: &Owners, recent: &RecentPi
     };
     if owners.has_changed() {
         let ideal_note = lang.fill(Text::RingEven, &[&format_percent(owners.moved_share_min())]);
-        (MOVED, [share(owners.share(RingItem::has_moved)), lang.fill(Text::RingChange, &[noun]), ideal_note])
+        (
+            MOVED,
+            [
+                share(owners.share(RingItem::has_moved)),
+                lang.fill(Text::RingChange, &[noun]),
+                ideal_note,
+            ],
+        )
     } else if owners.is_bounded() && !recent.picks.is_empty() {
         let overflow_share = overflow_count(frame, recent) as f64 / recent.picks.len() as f64;
         (MOVED, [share(overflow_share), lang.translate(Text::RingOverflow).to_owned(), method])
     } else {
         (
             Colour::Text,
-            [owners.total.to_string(), fill_text(lang, Text::RingOnNodes, &[&noun, &owners.members[1].len()]), method],
+            [
+                owners.total.to_string(),
+                fill_text(lang, Text::RingOnNodes, &[&noun, &owners.members[1].len()]),
+                method,
+            ],
         )
     }
 }
 
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
-    let Some(owners) = super::owners_of(frame) else { return (balance::PICTURE.caption)(frame, lang) };
-    let caption = if frame.view.over { result(frame, lang, &owners) } else { event_caption(frame, lang, &owners) };
+    let Some(owners) = super::owners_of(frame) else {
+        return (balance::PICTURE.caption)(frame, lang);
+    };
+    let caption = if frame.view.over {
+        result(frame, lang, &owners)
+    } else {
+        event_caption(frame, lang, &owners)
+    };
     StageCaption { text: truncate_caption(&caption.text), ..caption }
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
-    let Some(owners) = super::owners_of(frame) else { return (balance::PICTURE.describe)(frame, lang) };
+    let Some(owners) = super::owners_of(frame) else {
+        return (balance::PICTURE.describe)(frame, lang);
+    };
     let StageCaption { text: sentence, detail } = event_caption(frame, lang, &owners);
     let describe_node = |node: &NodeId| {
         let [before, after] = owners.counts(*node);
-        fill_text(lang, Text::RingOwns, &[&frame.node_name(*node), &after, &lang.translate(owners.noun), &before])
+        fill_text(
+            lang,
+            Text::RingOwns,
+            &[&frame.node_name(*node), &after, &lang.translate(owners.noun), &before],
+        )
     };
     let method = owners.method.name(lang).to_owned() + lang.translate(Text::FullStop);
-    [method, sentence, detail].into_iter().chain(owners.members[1].iter().take(24).map(describe_node)).collect()
+    [method, sentence, detail]
+        .into_iter()
+        .chain(owners.members[1].iter().take(24).map(describe_node))
+        .collect()
 }
 
 /// Returns the number of recent picks that overflowed. A bounded-load balancer considers a second node only when the first is full.
@@ -64,11 +95,16 @@ fn data(frame: &Frame) -> Option<DataFigures> {
 
 fn event_caption(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
     let fill = |text, values: &[&dyn ToString]| fill_text(lang, text, values);
-    let down =
-        owners.members[1].iter().filter_map(|node| frame.worker(*node)).find(|worker| worker.health == Health::Crashed);
-    let copying = data(frame).filter(|data| data.pending > 0).map(|data| fill(Text::RingCopying, &[&data.pending]));
+    let down = owners.members[1]
+        .iter()
+        .filter_map(|node| frame.worker(*node))
+        .find(|worker| worker.health == Health::Crashed);
+    let copying = data(frame)
+        .filter(|data| data.pending > 0)
+        .map(|data| fill(Text::RingCopying, &[&data.pending]));
     if let Some((down, data)) = down.zip(data(frame)) {
-        let sentence = fill(Text::RingHolderDown, &[&down.name, &data.under_replicated, &data.lost]);
+        let sentence =
+            fill(Text::RingHolderDown, &[&down.name, &data.under_replicated, &data.lost]);
         return StageCaption {
             text: sentence,
             detail: copying.unwrap_or_else(|| describe_spread(frame, lang, owners)),
@@ -76,23 +112,33 @@ fn event_caption(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
     }
     if owners.has_changed() {
         let changed = owners.left_and_joined().concat();
-        let needless =
-            owners.share(|item| item.has_moved() && !changed.contains(&item.from) && !changed.contains(&item.to));
+        let needless = owners.share(|item| {
+            item.has_moved() && !changed.contains(&item.from) && !changed.contains(&item.to)
+        });
         let detail = copying.unwrap_or_else(|| {
-            fill(Text::RingNeedless, &[&format_percent(owners.moved_share_min()), &format_percent(needless)])
+            fill(
+                Text::RingNeedless,
+                &[&format_percent(owners.moved_share_min()), &format_percent(needless)],
+            )
         });
         return StageCaption { text: describe_change(frame, lang, owners), detail };
     }
     let recent = RecentPicks::from_frame(frame);
-    let last = recent.shown_pick(frame).and_then(|pick| Some((pick, owners.item_of(frame, pick.task)?)));
-    let sentence = match last.map(|(pick, item)| (pick, item, owners.name_of(lang, item), frame.node_name(item.to))) {
+    let last =
+        recent.shown_pick(frame).and_then(|pick| Some((pick, owners.item_of(frame, pick.task)?)));
+    let sentence = match last
+        .map(|(pick, item)| (pick, item, owners.name_of(lang, item), frame.node_name(item.to)))
+    {
         Some((pick, item, key, owner)) if pick.node == item.to && owners.noun == Text::RingKeys => {
             fill(Text::RingHashed, &[&key, &owner])
         }
         Some((pick, _, key, owner)) if owners.is_bounded() => {
             fill(Text::RingOverflowed, &[&key, &owner, &frame.node_name(pick.node)])
         }
-        _ => fill(Text::RingOwners, &[&owners.total, &lang.translate(owners.noun), &owners.members[1].len()]),
+        _ => fill(
+            Text::RingOwners,
+            &[&owners.total, &lang.translate(owners.noun), &owners.members[1].len()],
+        ),
     };
     let detail = if owners.is_bounded() && !recent.picks.is_empty() {
         fill(Text::RingBounded, &[&overflow_count(frame, &recent), &recent.picks.len()])
@@ -109,17 +155,27 @@ fn describe_change(frame: &Frame, lang: Lang, owners: &Owners) -> String {
         .zip([Text::RingLeft, Text::RingJoined])
         .filter(|(nodes, _)| !nodes.is_empty());
     let changes = changes.map(|(nodes, text)| {
-        let is_down = nodes.iter().all(|node| frame.worker(*node).is_some_and(|worker| worker.suspected));
+        let is_down =
+            nodes.iter().all(|node| frame.worker(*node).is_some_and(|worker| worker.suspected));
         let text = if text == Text::RingLeft && is_down { Text::RingGivenUp } else { text };
         let mut names: Vec<_> = nodes.iter().take(2).map(|node| frame.node_name(*node)).collect();
-        names.extend((nodes.len() > 2).then(|| fill_text(lang, Text::PictureMore, &[&(nodes.len() - 2)])));
+        names.extend(
+            (nodes.len() > 2).then(|| fill_text(lang, Text::PictureMore, &[&(nodes.len() - 2)])),
+        );
         lang.fill(text, &[&lang.list(&names)])
     });
     let changes_text = changes.collect::<Vec<_>>().join(lang.translate(Text::ListComma));
-    let [moved, alternative] = [owners.share(RingItem::has_moved), owners.alternative_share()].map(format_percent);
+    let [moved, alternative] =
+        [owners.share(RingItem::has_moved), owners.alternative_share()].map(format_percent);
     lang.fill(
         Text::RingMoved,
-        &[&changes_text, &moved, lang.translate(owners.noun), owners.alternative.0.name(lang), &alternative],
+        &[
+            &changes_text,
+            &moved,
+            lang.translate(owners.noun),
+            owners.alternative.0.name(lang),
+            &alternative,
+        ],
     )
 }
 
@@ -135,7 +191,13 @@ fn describe_spread(frame: &Frame, lang: Lang, owners: &Owners) -> String {
     fill_text(
         lang,
         Text::RingSpread,
-        &[&frame.node_name(largest_owner), &noun, &max_count, &frame.node_name(smallest_owner), &min_count],
+        &[
+            &frame.node_name(largest_owner),
+            &noun,
+            &max_count,
+            &frame.node_name(smallest_owner),
+            &min_count,
+        ],
     )
 }
 
@@ -143,13 +205,25 @@ fn result(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
     let tally = &frame.view.tally;
     let data = data(frame);
     let sentence = match data {
-        Some(data) => {
-            fill_text(lang, Text::RingEndData, &[&format_percent(data.moved_share), &data.lost, &data.failed_reads])
-        }
+        Some(data) => fill_text(
+            lang,
+            Text::RingEndData,
+            &[&format_percent(data.moved_share), &data.lost, &data.failed_reads],
+        ),
         None => fill_text(lang, Text::RingEndKeys, &[&tally.moved, &tally.arrived]),
     };
-    let copying = data.filter(|data| data.pending > 0).map(|data| fill_text(lang, Text::RingCopying, &[&data.pending]));
-    let fallback =
-        || if owners.has_changed() { describe_change(frame, lang, owners) } else { latency_text(frame, lang) };
-    StageCaption { text: sentence, detail: unfinished_caption(frame, lang).or(copying).unwrap_or_else(fallback) }
+    let copying = data
+        .filter(|data| data.pending > 0)
+        .map(|data| fill_text(lang, Text::RingCopying, &[&data.pending]));
+    let fallback = || {
+        if owners.has_changed() {
+            describe_change(frame, lang, owners)
+        } else {
+            latency_text(frame, lang)
+        }
+    };
+    StageCaption {
+        text: sentence,
+        detail: unfinished_caption(frame, lang).or(copying).unwrap_or_else(fallback),
+    }
 }

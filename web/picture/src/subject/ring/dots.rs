@@ -18,10 +18,14 @@ struct DotGroup {
 
 impl Dots {
     pub fn add(&mut self, (x, y): (f64, f64), colour: Colour, size: u8) {
-        let index = self.0.iter().position(|group| group.colour == colour && group.size == size).unwrap_or_else(|| {
-            self.0.push(DotGroup { colour, size, path: String::new() });
-            self.0.len() - 1
-        });
+        let index = self
+            .0
+            .iter()
+            .position(|group| group.colour == colour && group.size == size)
+            .unwrap_or_else(|| {
+                self.0.push(DotGroup { colour, size, path: String::new() });
+                self.0.len() - 1
+            });
         let _ = write!(self.0[index].path, "M{} {}h.01", number(x), number(y));
     }
 
@@ -48,7 +52,9 @@ impl Dots {
     pub fn draw(self, svg: &mut SvgBuilder, pitch: f64) {
         svg.within(Element::new("g").with("stroke-linecap", "round"), |svg| {
             for size in (0..=100).rev() {
-                for DotGroup { colour, path, .. } in self.0.iter().filter(|group| group.size == size) {
+                for DotGroup { colour, path, .. } in
+                    self.0.iter().filter(|group| group.size == size)
+                {
                     svg.path(path, Style::line(*colour, pitch * f64::from(size) / 100.0));
                 }
             }
@@ -66,9 +72,11 @@ pub struct Grid {
 impl Grid {
     pub fn new(area: Area, count: usize, max_pitch: f64) -> Self {
         let count = count.max(1);
-        let pitch =
-            |rows: usize| (area.width / count.div_ceil(rows) as f64).min(area.height / rows as f64).min(max_pitch);
-        let rows = (2..=count.min(60)).fold(1, |best, rows| if pitch(rows) > pitch(best) { rows } else { best });
+        let pitch = |rows: usize| {
+            (area.width / count.div_ceil(rows) as f64).min(area.height / rows as f64).min(max_pitch)
+        };
+        let rows = (2..=count.min(60))
+            .fold(1, |best, rows| if pitch(rows) > pitch(best) { rows } else { best });
         Self { pitch: pitch(rows), columns: count.div_ceil(rows), rows }
     }
 
@@ -76,7 +84,10 @@ impl Grid {
     pub fn cell_centre(&self, area: Area, index: usize) -> (f64, f64) {
         let column = (index % self.columns) as f64;
         let row = (index / self.columns) as f64;
-        (area.x + self.pitch * (column + 0.5), area.middle().1 + self.pitch * (row + 0.5 - self.rows as f64 / 2.0))
+        (
+            area.x + self.pitch * (column + 0.5),
+            area.middle().1 + self.pitch * (row + 0.5 - self.rows as f64 / 2.0),
+        )
     }
 
     pub fn width(&self) -> f64 {

@@ -16,8 +16,15 @@ use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 const TILES_MAX: usize = 24;
 
 /// Draws the items by owner as a grid, for methods that have no hash ring.
-pub fn draw_owner_grid(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &RecentPicks, area: Area) {
-    let (colour, [value, metric_name, note]) = main_metric(canvas.frame, canvas.lang, owners, recent);
+pub fn draw_owner_grid(
+    svg: &mut SvgBuilder,
+    canvas: &Canvas,
+    owners: &Owners,
+    recent: &RecentPicks,
+    area: Area,
+) {
+    let (colour, [value, metric_name, note]) =
+        main_metric(canvas.frame, canvas.lang, owners, recent);
     let (value_style, style) = if area.width < 400.0 {
         (TextStyle::new(30.0, colour).bold(), TextStyle::new(12.0, Colour::Text))
     } else {
@@ -41,7 +48,8 @@ pub fn draw_owner_grid(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, r
         &note,
     );
     let rest = area.split_top(below, style.size).1;
-    let last_requested = recent.shown_pick(canvas.frame).and_then(|pick| owners.item_of(canvas.frame, pick.task));
+    let last_requested =
+        recent.shown_pick(canvas.frame).and_then(|pick| owners.item_of(canvas.frame, pick.task));
     if owners.items.len() <= TILES_MAX {
         return draw_tiles(svg, canvas, owners, last_requested, rest);
     }
@@ -49,15 +57,25 @@ pub fn draw_owner_grid(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, r
     let grid = Grid::new(grid_area, owners.items.len(), 60.0);
     let mut dots = Dots::default();
     let grid_area = grid_area.inset((grid_area.width - grid.width()) / 2.0, 0.0);
-    owners.items.iter().enumerate().for_each(|(index, item)| dots.add_item(grid.cell_centre(grid_area, index), item));
+    owners
+        .items
+        .iter()
+        .enumerate()
+        .for_each(|(index, item)| dots.add_item(grid.cell_centre(grid_area, index), item));
     dots.draw(svg, grid.pitch);
-    if let Some(index) = last_requested
-        .and_then(|last_requested| owners.items.iter().position(|item| item.number == last_requested.number))
-    {
+    if let Some(index) = last_requested.and_then(|last_requested| {
+        owners.items.iter().position(|item| item.number == last_requested.number)
+    }) {
         let (x, y) = grid.cell_centre(grid_area, index);
         svg.circle(x, y, grid.pitch * 0.55, Style::line(Colour::Text, 2.0));
     }
-    label(svg, (foot.x, foot.bottom() - 3.0), small_style(), foot.width, &legend(canvas, owners, foot.width));
+    label(
+        svg,
+        (foot.x, foot.bottom() - 3.0),
+        small_style(),
+        foot.width,
+        &legend(canvas, owners, foot.width),
+    );
 }
 
 /// Returns the legend of the dot styles in use, rarest first, with as many entries as fit.
@@ -69,21 +87,32 @@ fn legend(canvas: &Canvas, owners: &Owners, max_width: f64) -> String {
         (has(RingItem::has_moved), Text::RingDotMoved),
         (true, Text::RingDotEach),
     ];
-    let mut parts: Vec<_> = entries.iter().filter(|entry| entry.0).map(|entry| canvas.translate(entry.1)).collect();
+    let mut parts: Vec<_> =
+        entries.iter().filter(|entry| entry.0).map(|entry| canvas.translate(entry.1)).collect();
     while parts.len() > 1 && text_width(small_style(), &parts.join(" · ")) > max_width {
         parts.pop();
     }
     parts.join(" · ")
 }
 
-fn draw_tiles(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, last_requested: Option<&RingItem>, area: Area) {
+fn draw_tiles(
+    svg: &mut SvgBuilder,
+    canvas: &Canvas,
+    owners: &Owners,
+    last_requested: Option<&RingItem>,
+    area: Area,
+) {
     let count = owners.items.len();
-    let columns =
-        ((count as f64 * area.width / area.height.max(1.0) / 1.3).sqrt().round() as usize).clamp(1, count.max(1));
+    let columns = ((count as f64 * area.width / area.height.max(1.0) / 1.3).sqrt().round()
+        as usize)
+        .clamp(1, count.max(1));
     for (index, item) in owners.items.iter().enumerate() {
-        let tile = area.inset(2.0, 2.0).cell(index, [columns, count.div_ceil(columns)], area.width / 60.0);
-        let is_last = last_requested.is_some_and(|last_requested| last_requested.number == item.number);
-        let style = Style::fill(if item.state == State::Lost { Colour::Bad } else { colour(item.to) });
+        let tile =
+            area.inset(2.0, 2.0).cell(index, [columns, count.div_ceil(columns)], area.width / 60.0);
+        let is_last =
+            last_requested.is_some_and(|last_requested| last_requested.number == item.number);
+        let style =
+            Style::fill(if item.state == State::Lost { Colour::Bad } else { colour(item.to) });
         let style = style.fill_opacity(if item.state == State::Missing {
             0.04
         } else if is_last {
@@ -91,16 +120,33 @@ fn draw_tiles(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, last_reque
         } else {
             0.16
         });
-        svg.rect(tile, 8.0, if item.has_moved() { style.edge(MOVED, 3.0) } else { style.edge(colour(item.to), 1.0) });
+        svg.rect(
+            tile,
+            8.0,
+            if item.has_moved() {
+                style.edge(MOVED, 3.0)
+            } else {
+                style.edge(colour(item.to), 1.0)
+            },
+        );
         let to = canvas.frame.node_name(item.to);
         let size = (tile.height / 4.0).min(tile.width / 5.0).clamp(11.0, 26.0);
-        let moved =
-            if item.has_moved() { format!("{} → {to}", canvas.frame.node_name(item.from)) } else { to.clone() };
+        let moved = if item.has_moved() {
+            format!("{} → {to}", canvas.frame.node_name(item.from))
+        } else {
+            to.clone()
+        };
         let (upper, lower) = tile.inset(0.0, tile.height / 10.0).split_top(tile.height * 0.36, 0.0);
         keyed_group(svg, &format!("thing-{index}"), (0.0, 0.0), |svg| {
             let names = [owners.name_of(canvas.lang, item), item.number.to_string()];
-            centred_label(svg, upper, TextStyle::new((size * 0.6).max(11.0), Colour::Text), &[&names[0], &names[1]]);
-            let style = TextStyle::new(size, if item.has_moved() { MOVED } else { colour(item.to) }).bold();
+            centred_label(
+                svg,
+                upper,
+                TextStyle::new((size * 0.6).max(11.0), Colour::Text),
+                &[&names[0], &names[1]],
+            );
+            let style =
+                TextStyle::new(size, if item.has_moved() { MOVED } else { colour(item.to) }).bold();
             centred_label(svg, lower, style, &[&moved, &to]);
         });
     }
@@ -116,7 +162,8 @@ pub fn draw_comparison(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, a
         (&owners.alternative.0, &owners.alternative.1, owners.alternative_share()),
     ];
     for (side, (method, moves, share)) in methods.into_iter().enumerate() {
-        let half = area.inset(0.0, 3.0).cell(side, if area.width > 440.0 { [2, 1] } else { [1, 2] }, 12.0);
+        let half =
+            area.inset(0.0, 3.0).cell(side, if area.width > 440.0 { [2, 1] } else { [1, 2] }, 12.0);
         let (grid_area, label_area) = half.split_left(half.width - 128.0, 10.0);
         let grid = Grid::new(grid_area, moves.len(), 40.0);
         let mut dots = Dots::default();
@@ -133,7 +180,12 @@ pub fn draw_comparison(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, a
             if label_area.height > 90.0 { 3 } else { 1 },
         );
         for (line, text) in (0..).zip(lines.iter().rev()) {
-            svg.text(x, y - 8.0 - 14.0 * f64::from(line), TextStyle::new(12.0, Colour::Text).bold(), text);
+            svg.text(
+                x,
+                y - 8.0 - 14.0 * f64::from(line),
+                TextStyle::new(12.0, Colour::Text).bold(),
+                text,
+            );
         }
         let share = canvas.fill(Text::BalancePercent, &[&format_percent(share)]);
         keyed_group(svg, &format!("method-{side}"), (x, y), |svg| {

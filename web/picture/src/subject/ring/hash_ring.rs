@@ -25,7 +25,13 @@ struct Wheel {
     radius: f64,
 }
 
-pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &RecentPicks, area: Area) {
+pub fn draw(
+    svg: &mut SvgBuilder,
+    canvas: &Canvas,
+    owners: &Owners,
+    recent: &RecentPicks,
+    area: Area,
+) {
     let outer = area.width.min(area.height) / 2.0;
     let band = (outer / 14.0).clamp(7.0, 18.0);
     let wheel = Wheel { centre: area.middle(), radius: outer - 1.35 * band - 1.0 };
@@ -35,24 +41,32 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &Rec
     wheel.draw_arcs(svg, wheel.radius + band, band * 0.7, &changed);
     let mut dots = Dots::default();
     let pitch = band * if owners.items.len() > 120 { 0.55 } else { 0.8 };
-    let lanes = if owners.items.len() > 120 { 3 } else { 1 + usize::from(owners.noun == Text::RingCopies) };
+    let lanes =
+        if owners.items.len() > 120 { 3 } else { 1 + usize::from(owners.noun == Text::RingCopies) };
     for (index, item) in owners.items.iter().enumerate() {
         dots.add_item(
-            wheel.point_at(item.position, wheel.radius - band * 0.6 - pitch * (0.7 + (index % lanes) as f64)),
+            wheel.point_at(
+                item.position,
+                wheel.radius - band * 0.6 - pitch * (0.7 + (index % lanes) as f64),
+            ),
             item,
         );
     }
     dots.draw(svg, pitch);
-    for (position, node) in owners.points[1].iter().filter(|_| owners.points[1].len() <= MARKED_POINTS_MAX) {
+    for (position, node) in
+        owners.points[1].iter().filter(|_| owners.points[1].len() <= MARKED_POINTS_MAX)
+    {
         let at = wheel.point_at(*position, wheel.radius);
         svg.circle(at.0, at.1, band * 0.9, Style::fill(colour(*node)).edge(Colour::Panel, 2.0));
     }
     let inner_radius = wheel.radius - band - pitch * lanes as f64;
-    let last_requested = recent.shown_pick(canvas.frame).and_then(|pick| owners.item_of(canvas.frame, pick.task));
+    let last_requested =
+        recent.shown_pick(canvas.frame).and_then(|pick| owners.item_of(canvas.frame, pick.task));
     let hot = hot_key(canvas, owners);
-    for (item, style) in
-        [(hot, Style::fill(Colour::Bad).edge(Colour::Panel, 2.0)), (last_requested, Style::line(Colour::Text, 2.0))]
-    {
+    for (item, style) in [
+        (hot, Style::fill(Colour::Bad).edge(Colour::Panel, 2.0)),
+        (last_requested, Style::line(Colour::Text, 2.0)),
+    ] {
         if let Some(at) = item.map(|item| wheel.point_at(item.position, wheel.radius)) {
             svg.circle(at.0, at.1, band * 0.8, style);
         }
@@ -64,7 +78,11 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &Rec
             canvas,
             owners,
             item,
-            Area::around((wheel.centre.0, wheel.centre.1 + inner_radius * 0.36), inner_radius * 1.3, 80.0),
+            Area::around(
+                (wheel.centre.0, wheel.centre.1 + inner_radius * 0.36),
+                inner_radius * 1.3,
+                80.0,
+            ),
         );
     }
     if let Some(hot) = hot.filter(|_| outer >= 110.0) {
@@ -76,36 +94,58 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &Rec
 
 /// Returns the most popular key if key popularity is skewed.
 fn hot_key<'a>(canvas: &Canvas, owners: &'a Owners) -> Option<&'a RingItem> {
-    let is_skewed =
-        canvas.frame.session().scenario().workload.iter().flat_map(|source| &source.keys).any(|keys| keys.skew > 0.0);
+    let is_skewed = canvas
+        .frame
+        .session()
+        .scenario()
+        .workload
+        .iter()
+        .flat_map(|source| &source.keys)
+        .any(|keys| keys.skew > 0.0);
     owners.items.first().filter(|_| is_skewed && owners.noun == Text::RingKeys)
 }
 
 /// Returns the owner of each step of the ring, which is the node of the next point clockwise.
 fn owners_by_step(points: &[(f64, NodeId)]) -> Vec<NodeId> {
-    let next = |step: usize| points.partition_point(|point| point.0 < (step as f64 + 0.5) / STEPS as f64);
+    let next =
+        |step: usize| points.partition_point(|point| point.0 < (step as f64 + 0.5) / STEPS as f64);
     (0..STEPS).filter_map(|step| Some(points.get(next(step)).or(points.first())?.1)).collect()
 }
 
 impl Wheel {
     fn point_at(self, turn: f64, radius: f64) -> (f64, f64) {
-        (self.centre.0 + radius * libm::sin(turn * TAU), self.centre.1 - radius * libm::cos(turn * TAU))
+        (
+            self.centre.0 + radius * libm::sin(turn * TAU),
+            self.centre.1 - radius * libm::cos(turn * TAU),
+        )
     }
 
     /// Draws the ring's arcs with one path per colour. Arcs are split at every quarter, because an SVG arc cannot be a full circle.
-    fn draw_arcs(self, svg: &mut SvgBuilder, radius: f64, thickness: f64, colour_at: &dyn Fn(usize) -> Option<Colour>) {
+    fn draw_arcs(
+        self,
+        svg: &mut SvgBuilder,
+        radius: f64,
+        thickness: f64,
+        colour_at: &dyn Fn(usize) -> Option<Colour>,
+    ) {
         let mut paths: Vec<(Colour, String)> = Vec::new();
         let mut start = 0;
         let radius_text = number(radius);
-        for end in (1..=STEPS).filter(|end| end % (STEPS / 4) == 0 || colour_at(*end) != colour_at(end - 1)) {
+        for end in (1..=STEPS)
+            .filter(|end| end % (STEPS / 4) == 0 || colour_at(*end) != colour_at(end - 1))
+        {
             if let Some(colour) = colour_at(start) {
                 let index = paths.iter().position(|path| path.0 == colour).unwrap_or_else(|| {
                     paths.push((colour, String::new()));
                     paths.len() - 1
                 });
-                let ends = [start, end].map(|step| self.point_at(step as f64 / STEPS as f64, radius));
+                let ends =
+                    [start, end].map(|step| self.point_at(step as f64 / STEPS as f64, radius));
                 let [[x, y], [to_x, to_y]] = ends.map(|(x, y)| [number(x), number(y)]);
-                let _ = write!(paths[index].1, "M{x} {y}A{radius_text} {radius_text} 0 0 1 {to_x} {to_y}");
+                let _ = write!(
+                    paths[index].1,
+                    "M{x} {y}A{radius_text} {radius_text} 0 0 1 {to_x} {to_y}"
+                );
             }
             start = end;
         }
@@ -121,7 +161,8 @@ impl Wheel {
         recent: &RecentPicks,
         inner_radius: f64,
     ) {
-        let (colour, [value, metric_name, note]) = main_metric(canvas.frame, canvas.lang, owners, recent);
+        let (colour, [value, metric_name, note]) =
+            main_metric(canvas.frame, canvas.lang, owners, recent);
         let size = (inner_radius * 0.3).clamp(20.0, 56.0);
         let is_large = inner_radius >= 120.0;
         let x = self.centre.0;
@@ -149,7 +190,13 @@ impl Wheel {
 }
 
 /// Draws the ring's points around `item` evenly spaced on a straight line.
-fn draw_close_up(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, item: &RingItem, area: Area) {
+fn draw_close_up(
+    svg: &mut SvgBuilder,
+    canvas: &Canvas,
+    owners: &Owners,
+    item: &RingItem,
+    area: Area,
+) {
     let points = &owners.points[1];
     let next = points.partition_point(|point| point.0 < item.position);
     let count = if area.width < 240.0 { 3 } else { 4 };
@@ -163,7 +210,8 @@ fn draw_close_up(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, item: &
         svg.rect(
             badge,
             11.0,
-            Style::fill(colour(node)).edge(if index == 1 { Colour::Text } else { Colour::Panel }, 2.0),
+            Style::fill(colour(node))
+                .edge(if index == 1 { Colour::Text } else { Colour::Panel }, 2.0),
         );
         let name = Font::bold(11.0).truncate(&canvas.frame.node_name(node), badge.width - 4.0);
         centred_label(svg, badge, TextStyle::new(11.0, Colour::OnClass).bold(), &[&name]);
@@ -171,7 +219,12 @@ fn draw_close_up(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, item: &
     let x = area.x + spacing;
     svg.circle(x, y - 19.0, 5.0, Style::line(Colour::Text, 2.0));
     arrow(svg, (x + 7.0, y - 19.0), (x + spacing / 2.0, y - 14.0), Colour::Text);
-    svg.text(x - 9.0, y - 15.0, TextStyle::new(12.0, Colour::Text).bold().end(), &owners.name_of(canvas.lang, item));
+    svg.text(
+        x - 9.0,
+        y - 15.0,
+        TextStyle::new(12.0, Colour::Text).bold().end(),
+        &owners.name_of(canvas.lang, item),
+    );
     label(
         svg,
         (area.middle().0, y + 28.0),

@@ -36,11 +36,17 @@ pub fn owners(frame: &Frame) -> Option<Rc<Owners>> {
     let view = &frame.view.balance_policy;
     let mut policy = BalancePolicy::new(view.key).filter(|_| METHODS.contains(&view.key))?;
     view.params.iter().try_for_each(|(key, value)| policy.set(key, value.clone())).ok()?;
-    let keys =
-        frame.session().scenario().workload.iter().filter_map(|source| Some(source.keys.as_ref()?.count)).max()?;
+    let keys = frame
+        .session()
+        .scenario()
+        .workload
+        .iter()
+        .filter_map(|source| Some(source.keys.as_ref()?.count))
+        .max()?;
     let now = nodes(frame);
     now.iter().find(|node| node.eligible)?;
-    let before = nodes_before_change(frame, now.clone()).filter(|nodes| nodes.iter().any(|node| node.eligible));
+    let before = nodes_before_change(frame, now.clone())
+        .filter(|nodes| nodes.iter().any(|node| node.eligible));
     let query = OwnersQuery { policy, keys, nodes: [before.unwrap_or_else(|| now.clone()), now] };
     CACHE.with_borrow_mut(|cache| {
         if let Some((_, cached)) = cache.iter().find(|(cached_query, _)| *cached_query == query) {
@@ -57,7 +63,12 @@ fn nodes(frame: &Frame) -> Vec<NodeState> {
     let states = frame.view.workers.iter().map(|worker| {
         let removed = worker.health == Health::Removed;
         let up = !removed && !worker.suspected && !worker.cordoned && !is_ejected(frame, worker.id);
-        NodeState { removed, up, eligible: up, ..NodeState::idle(worker.id, worker.name.as_str(), worker.weight) }
+        NodeState {
+            removed,
+            up,
+            eligible: up,
+            ..NodeState::idle(worker.id, worker.name.as_str(), worker.weight)
+        }
     });
     states.collect()
 }
@@ -91,11 +102,13 @@ impl OwnersQuery {
         // Limit the number of keys, because rendezvous hashing hashes every key with every node.
         let count = (*keys).min((60_000 / nodes[1].len()).clamp(50, ITEMS_MAX) as u32);
         let other = BalancePolicy::new(METHODS[usize::from(policy.key() == METHODS[0])])?;
-        let [[from, to], [other_from, other_to]] =
-            [policy, &other].map(|policy| nodes.each_ref().map(|nodes| picks(policy, nodes, count)));
+        let [[from, to], [other_from, other_to]] = [policy, &other]
+            .map(|policy| nodes.each_ref().map(|nodes| picks(policy, nodes, count)));
         let circles = nodes.each_ref().map(|nodes| Circle::from_policy(policy, nodes));
         let to_item = |(number, (from, to))| {
-            let position = circles[1].as_ref().map_or(0.0, |circle| circle.key_position(Key::Numbered(number)));
+            let position = circles[1]
+                .as_ref()
+                .map_or(0.0, |circle| circle.key_position(Key::Numbered(number)));
             RingItem { number, position, from, to, state: State::Present }
         };
         let on_ring = |side: usize| {
@@ -104,13 +117,16 @@ impl OwnersQuery {
         };
         Some(Owners {
             method: Method::Balancer(policy.clone()),
-            alternative: (Method::Balancer(other), other_from.iter().zip(&other_to).map(|(a, b)| a != b).collect()),
+            alternative: (
+                Method::Balancer(other),
+                other_from.iter().zip(&other_to).map(|(a, b)| a != b).collect(),
+            ),
             items: (0..).zip(from.into_iter().zip(to)).map(to_item).collect(),
             total: *keys as usize,
             noun: Text::RingKeys,
-            members: nodes
-                .each_ref()
-                .map(|states| states.iter().filter(|node| node.eligible).map(|node| node.id).collect()),
+            members: nodes.each_ref().map(|states| {
+                states.iter().filter(|node| node.eligible).map(|node| node.id).collect()
+            }),
             points: [0, 1].map(on_ring),
             transfers: Vec::new(),
         })
@@ -121,8 +137,13 @@ impl OwnersQuery {
 fn picks(policy: &BalancePolicy, nodes: &[NodeState], count: u32) -> Vec<NodeId> {
     let mut balancer = policy.build();
     let rng = &mut Rng::at(0, [0, 0]);
-    let mut cx =
-        Context { now: Time::ZERO, rng, distance: &|_, _| Duration::ZERO, kilometres: &|_, _| None, why: None };
+    let mut cx = Context {
+        now: Time::ZERO,
+        rng,
+        distance: &|_, _| Duration::ZERO,
+        kilometres: &|_, _| None,
+        why: None,
+    };
     let request = |number| Request {
         task: TaskId(0),
         vertex: None,
@@ -132,5 +153,7 @@ fn picks(policy: &BalancePolicy, nodes: &[NodeState], count: u32) -> Vec<NodeId>
         demand: Resources::default(),
         weight: 1,
     };
-    (0..count).map(|number| balancer.pick(&mut cx, &request(number), nodes).unwrap_or_default()).collect()
+    (0..count)
+        .map(|number| balancer.pick(&mut cx, &request(number), nodes).unwrap_or_default())
+        .collect()
 }

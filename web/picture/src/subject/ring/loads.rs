@@ -19,21 +19,32 @@ const TASKS_MAX: usize = 10;
 
 pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) {
     let note = if owners.is_bounded() { canvas.translate(Text::RingLoadsKeys) } else { "" };
-    let style = if area.width < 400.0 { TextStyle { size: 12.0, ..heading_style() } } else { name_style() };
+    let style =
+        if area.width < 400.0 { TextStyle { size: 12.0, ..heading_style() } } else { name_style() };
     let area = title_row(svg, area, style, canvas.translate(Text::RingLoads), note);
     let workers = visible_workers(canvas.frame, COLUMNS_MAX, |_| false);
     let bounds: Vec<_> = workers.iter().map(|worker| bound_of(canvas, owners, worker)).collect();
-    let max_load =
-        workers.iter().map(|worker| load(worker)).chain(bounds.iter().flatten().map(|bound| bound + 1)).max();
+    let max_load = workers
+        .iter()
+        .map(|worker| load(worker))
+        .chain(bounds.iter().flatten().map(|bound| bound + 1))
+        .max();
     let floor = area.bottom() - 16.0;
     let max_load = max_load.unwrap_or(0).max(4);
     let task_height = (area.height - 20.0)
-        / if max_load <= TASKS_MAX { max_load.next_multiple_of(2) as f64 } else { ticks::axis_max(max_load as f64) };
+        / if max_load <= TASKS_MAX {
+            max_load.next_multiple_of(2) as f64
+        } else {
+            ticks::axis_max(max_load as f64)
+        };
     for (index, worker) in workers.iter().enumerate() {
         let column = area.cell(index, [workers.len(), 1], 0.0);
         let x = column.middle().0;
         let width = (column.width * 0.8).min(80.0);
-        svg.line([x - width / 2.0, floor, x + width / 2.0, floor], Style::line(colour(worker.id), 3.0));
+        svg.line(
+            [x - width / 2.0, floor, x + width / 2.0, floor],
+            Style::line(colour(worker.id), 3.0),
+        );
         let digits = worker.name.trim_start_matches(|ch: char| !ch.is_ascii_digit());
         let foot = Area::new(column.x, floor + 3.0, column.width, 13.0);
         centred_label(svg, foot, TextStyle::new(11.0, Colour::Text), &[&worker.name, digits]);
@@ -46,7 +57,8 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) 
     }
     if let Some(bound) = bounds.iter().flatten().max() {
         // A node may hold more than the bound, which falls as tasks end.
-        let above = workers.iter().rev().take(3).map(|worker| load(worker)).fold(*bound, usize::max);
+        let above =
+            workers.iter().rev().take(3).map(|worker| load(worker)).fold(*bound, usize::max);
         let style = TextStyle::new(11.0, Colour::Bad).bold().end();
         let y = floor - 7.0 - task_height * above as f64;
         if y > area.y + 6.0 {
@@ -80,9 +92,19 @@ fn draw_stack(
     [width, task_height]: [f64; 2],
 ) {
     if load(worker) > TASKS_MAX || task_height < 4.0 {
-        let bar = Area::new(-width / 2.0, -task_height * load(worker) as f64, width, task_height * load(worker) as f64);
+        let bar = Area::new(
+            -width / 2.0,
+            -task_height * load(worker) as f64,
+            width,
+            task_height * load(worker) as f64,
+        );
         svg.rect(bar, 2.0, Style::fill(colour(worker.id)));
-        return centred_label(svg, bar, TextStyle::new(11.0, Colour::OnClass).bold(), &[&load(worker).to_string()]);
+        return centred_label(
+            svg,
+            bar,
+            TextStyle::new(11.0, Colour::OnClass).bold(),
+            &[&load(worker).to_string()],
+        );
     }
     for (index, task) in worker.running.iter().chain(&worker.queue.tasks).enumerate() {
         let block = Area::new(-width / 2.0, -task_height * (index + 1) as f64, width, task_height)
@@ -90,10 +112,23 @@ fn draw_stack(
         let item = owners.item_of(canvas.frame, task.id);
         let owner = item.filter(|_| owners.is_bounded()).map_or(worker.id, |item| item.to);
         let style = Style::fill(colour(owner));
-        svg.rect(block, 3.0, if owner == worker.id { style } else { style.edge(MOVED, (task_height / 8.0).min(3.5)) });
+        svg.rect(
+            block,
+            3.0,
+            if owner == worker.id {
+                style
+            } else {
+                style.edge(MOVED, (task_height / 8.0).min(3.5))
+            },
+        );
         if let Some(item) = item {
             let names = [owners.name_of(canvas.lang, item), item.number.to_string()];
-            centred_label(svg, block, TextStyle::new(11.0, Colour::OnClass).bold(), &[&names[0], &names[1]]);
+            centred_label(
+                svg,
+                block,
+                TextStyle::new(11.0, Colour::OnClass).bold(),
+                &[&names[0], &names[1]],
+            );
         }
     }
 }

@@ -81,25 +81,30 @@ impl Owners {
 
     /// Returns the nodes that left and the nodes that joined.
     pub fn left_and_joined(&self) -> [Vec<NodeId>; 2] {
-        let only_in =
-            |side: usize| self.members[side].iter().filter(move |node| !self.members[1 - side].contains(node));
+        let only_in = |side: usize| {
+            self.members[side].iter().filter(move |node| !self.members[1 - side].contains(node))
+        };
         [0, 1].map(|side| only_in(side).copied().collect())
     }
 
     /// Returns the fraction of items that satisfy `predicate`.
     pub fn share(&self, predicate: impl Fn(&RingItem) -> bool) -> f64 {
-        self.items.iter().filter(|item| predicate(item)).count() as f64 / self.items.len().max(1) as f64
+        self.items.iter().filter(|item| predicate(item)).count() as f64
+            / self.items.len().max(1) as f64
     }
 
     /// Returns the fraction of items that would move under the alternative method.
     pub fn alternative_share(&self) -> f64 {
-        self.alternative.1.iter().filter(|moves| **moves).count() as f64 / self.alternative.1.len().max(1) as f64
+        self.alternative.1.iter().filter(|moves| **moves).count() as f64
+            / self.alternative.1.len().max(1) as f64
     }
 
     /// Returns the minimum fraction of items that must move to keep an even distribution. Hashing distributes items randomly, so fewer may actually move.
     pub fn moved_share_min(&self) -> f64 {
         let shares = self.left_and_joined().into_iter().zip(&self.members);
-        shares.map(|(changed, members)| changed.len() as f64 / members.len().max(1) as f64).fold(0.0, f64::max)
+        shares
+            .map(|(changed, members)| changed.len() as f64 / members.len().max(1) as f64)
+            .fold(0.0, f64::max)
     }
 
     /// Returns the number of items that `node` owns before and after the change.
@@ -116,7 +121,9 @@ impl Owners {
             Some(data) => switchyard::partition::shard_of(&key, data.shards),
             None => key.strip_prefix("key-")?.parse().ok()?,
         };
-        self.items.get(self.items.partition_point(|item| item.number < number)).filter(|item| item.number == number)
+        self.items
+            .get(self.items.partition_point(|item| item.number < number))
+            .filter(|item| item.number == number)
     }
 
     pub fn name_of(&self, lang: Lang, item: &RingItem) -> String {
@@ -146,7 +153,12 @@ pub fn points(ring_points: impl Iterator<Item = (f64, NodeId)>) -> Vec<(f64, Nod
 /// Calls `query` with the `World` of the branch that `frame` shows.
 pub fn with_world<T>(frame: &Frame, query: impl FnOnce(&World) -> T) -> T {
     let session = frame.session();
-    query(session.compared_world().filter(|_| frame.side == StageSide::Compared).unwrap_or(session.world()))
+    query(
+        session
+            .compared_world()
+            .filter(|_| frame.side == StageSide::Compared)
+            .unwrap_or(session.world()),
+    )
 }
 
 pub fn colour(node: NodeId) -> Colour {
@@ -173,6 +185,7 @@ pub const PARTITIONERS: [(Partitioner, &str, Text); 5] = [
 ];
 
 pub fn key_and_label(partitioner: Partitioner) -> (&'static str, Text) {
-    let (_, key, name) = PARTITIONERS.into_iter().find(|entry| entry.0 == partitioner).unwrap_or(PARTITIONERS[0]);
+    let (_, key, name) =
+        PARTITIONERS.into_iter().find(|entry| entry.0 == partitioner).unwrap_or(PARTITIONERS[0]);
     (key, name)
 }

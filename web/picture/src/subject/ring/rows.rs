@@ -21,7 +21,8 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) 
     let max_rows = ROWS_MAX.min(((area.height - 20.0) / ROW_HEIGHT_MIN) as usize);
     let workers = visible_workers(canvas.frame, max_rows, |worker| changed.contains(&worker.id));
     let area = draw_heading(svg, canvas, owners, area, workers.len());
-    let names_width = workers.iter().map(|worker| Font::bold(11.0).width(&worker.name)).fold(0.0, f64::max);
+    let names_width =
+        workers.iter().map(|worker| Font::bold(11.0).width(&worker.name)).fold(0.0, f64::max);
     let left_width = (names_width + 12.0).clamp(26.0, area.width * 0.3);
     let is_tight = area.width < 240.0;
     let right_width = if owners.has_changed() && !is_tight { 76.0 } else { 30.0 };
@@ -35,7 +36,8 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) 
         }
         .inset(0.0, 1.5)
     };
-    let items_of = |node| owners.items.iter().filter(move |item| item.from == node || item.to == node);
+    let items_of =
+        |node| owners.items.iter().filter(move |item| item.from == node || item.to == node);
     let longest = workers.iter().map(|worker| items_of(worker.id).count()).max().unwrap_or(0);
     let grid = Grid::new(dots_area(0).inset(0.0, dots_area(0).height * 0.08), longest, 26.0);
     let mut dots = Dots::default();
@@ -46,16 +48,23 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) 
         let owned = || items_of(worker.id).filter(|item| item.to == worker.id);
         let node = worker.id;
         let unmoved = owned().filter(|item| !item.has_moved());
-        let row_items =
-            unmoved.chain(owned().filter(|item| item.has_moved())).chain(items_of(node).filter(|item| item.to != node));
+        let row_items = unmoved
+            .chain(owned().filter(|item| item.has_moved()))
+            .chain(items_of(node).filter(|item| item.to != node));
         for (cell, item) in row_items.enumerate() {
             let at = grid.cell_centre(dots_area(index), cell);
-            if item.to == node { dots.add_item(at, item) } else { dots.add_hollow(at, Colour::Strong, 52) }
+            if item.to == node {
+                dots.add_item(at, item)
+            } else {
+                dots.add_hollow(at, Colour::Strong, 52)
+            }
         }
         draw_row_labels(svg, canvas, owners, worker, row(index), [left_width, right_width]);
     }
     dots.draw(svg, grid.pitch);
-    let y = |node: NodeId| workers.iter().position(|worker| worker.id == node).map(|index| row(index).middle().1);
+    let y = |node: NodeId| {
+        workers.iter().position(|worker| worker.id == node).map(|index| row(index).middle().1)
+    };
     let x = dots_area(0).x + grid.width() + 4.0;
     draw_flows(
         svg,
@@ -66,7 +75,13 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) 
     );
 }
 
-fn draw_heading(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area, rows: usize) -> Area {
+fn draw_heading(
+    svg: &mut SvgBuilder,
+    canvas: &Canvas,
+    owners: &Owners,
+    area: Area,
+    rows: usize,
+) -> Area {
     let hidden = owners.members[1].len().saturating_sub(rows);
     let note = if hidden > 0 {
         canvas.fill(Text::PictureMore, &[&hidden.to_string()])
@@ -77,8 +92,15 @@ fn draw_heading(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Ar
     } else {
         String::new()
     };
-    let style = if area.width < 400.0 { TextStyle { size: 12.0, ..heading_style() } } else { name_style() };
-    title_row(svg, area, style, &canvas.fill(Text::RingRows, &[canvas.translate(owners.noun)]), &note)
+    let style =
+        if area.width < 400.0 { TextStyle { size: 12.0, ..heading_style() } } else { name_style() };
+    title_row(
+        svg,
+        area,
+        style,
+        &canvas.fill(Text::RingRows, &[canvas.translate(owners.noun)]),
+        &note,
+    )
 }
 
 /// Draws a node's name at the left of its row and its item counts at the right.
@@ -93,28 +115,36 @@ fn draw_row_labels(
     let [before, after] = owners.counts(worker.id);
     let unavailable = unavailable_reason(canvas.frame, worker);
     keyed_group(svg, &format!("node-{}", worker.id.0), (row.x, row.middle().1), |svg| {
-        button(svg, ClickAction::Worker(worker.id), &worker_label(canvas.frame, canvas.lang, worker), |svg| {
-            let has_state = unavailable.is_some() && row.height >= 38.0;
-            let badge = Area::around(
-                (left_width / 2.0, if has_state { -6.0 } else { 0.0 }),
-                left_width,
-                (row.height - 1.5).min(22.0),
-            );
-            let (style, text_colour) = match unavailable {
-                Some(_) => (Style::fill(Colour::BadWash).edge(Colour::Bad, 1.0).dash("3 2"), Colour::Bad),
-                None => (Style::fill(colour(worker.id)), Colour::OnClass),
-            };
-            svg.rect(badge, badge.height / 2.0, style);
-            centred_label(
-                svg,
-                badge,
-                TextStyle::new(11.0, text_colour).bold(),
-                &[&Font::bold(11.0).truncate(&worker.name, left_width - 5.0)],
-            );
-            if let Some(state) = unavailable.filter(|_| has_state) {
-                svg.text(0.0, 17.0, TextStyle::new(11.0, Colour::Bad), canvas.translate(state));
-            }
-        });
+        button(
+            svg,
+            ClickAction::Worker(worker.id),
+            &worker_label(canvas.frame, canvas.lang, worker),
+            |svg| {
+                let has_state = unavailable.is_some() && row.height >= 38.0;
+                let badge = Area::around(
+                    (left_width / 2.0, if has_state { -6.0 } else { 0.0 }),
+                    left_width,
+                    (row.height - 1.5).min(22.0),
+                );
+                let (style, text_colour) = match unavailable {
+                    Some(_) => (
+                        Style::fill(Colour::BadWash).edge(Colour::Bad, 1.0).dash("3 2"),
+                        Colour::Bad,
+                    ),
+                    None => (Style::fill(colour(worker.id)), Colour::OnClass),
+                };
+                svg.rect(badge, badge.height / 2.0, style);
+                centred_label(
+                    svg,
+                    badge,
+                    TextStyle::new(11.0, text_colour).bold(),
+                    &[&Font::bold(11.0).truncate(&worker.name, left_width - 5.0)],
+                );
+                if let Some(state) = unavailable.filter(|_| has_state) {
+                    svg.text(0.0, 17.0, TextStyle::new(11.0, Colour::Bad), canvas.translate(state));
+                }
+            },
+        );
         let style = TextStyle::new(row.height.min(14.0) - 1.0, Colour::Text).bold().end();
         let after = after.to_string();
         svg.text(row.width, 4.5, style, &after);
@@ -138,15 +168,19 @@ fn draw_flows(
         let control_x = area.x + area.width * (0.55 + 0.8 * (end - start).abs() / area.height);
         Some([(area.x, start), (control_x, start), (control_x, end), (area.x + 7.0, end)])
     };
-    for (from, to) in workers.iter().flat_map(|from| workers.iter().map(move |to| (from.id, to.id))) {
-        let share = if from == to { 0.0 } else { owners.share(|item| (item.from, item.to) == (from, to)) };
+    for (from, to) in workers.iter().flat_map(|from| workers.iter().map(move |to| (from.id, to.id)))
+    {
+        let share =
+            if from == to { 0.0 } else { owners.share(|item| (item.from, item.to) == (from, to)) };
         if let Some(curve) = curve(from, to).filter(|_| share > 0.0) {
             svg.curve(curve, Style::line(MOVED, (0.6 + share * 30.0).min(4.0)).opacity(0.6));
             svg.arrowhead(curve[2], (area.x, curve[3].1), MOVED);
         }
     }
-    for (curve, progress) in
-        owners.transfers.iter().filter_map(|(from, to, progress)| Some((curve(*from, *to)?, *progress)))
+    for (curve, progress) in owners
+        .transfers
+        .iter()
+        .filter_map(|(from, to, progress)| Some((curve(*from, *to)?, *progress)))
     {
         let rest = 1.0 - progress;
         // Evaluate the cubic Bézier curve at `progress`.
@@ -156,9 +190,16 @@ fn draw_flows(
             3.0 * rest * progress * progress,
             progress * progress * progress,
         ];
-        let (x, y) =
-            curve.iter().zip(weights).fold((0.0, 0.0), |(x, y), (at, weight)| (x + at.0 * weight, y + at.1 * weight));
+        let (x, y) = curve
+            .iter()
+            .zip(weights)
+            .fold((0.0, 0.0), |(x, y), (at, weight)| (x + at.0 * weight, y + at.1 * weight));
         svg.curve(curve, Style::line(MOVED, 1.5));
-        svg.circle(x, y, (area.width / 12.0).clamp(4.0, 8.0), Style::fill(MOVED).edge(Colour::Panel, 2.0));
+        svg.circle(
+            x,
+            y,
+            (area.width / 12.0).clamp(4.0, 8.0),
+            Style::fill(MOVED).edge(Colour::Panel, 2.0),
+        );
     }
 }

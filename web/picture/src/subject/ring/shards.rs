@@ -17,23 +17,29 @@ pub fn owners(frame: &Frame) -> Option<Owners> {
         let replicas = usize::from(data.replicas);
         let layouts = [sharding.previous().unwrap_or(sharding.layout()), sharding.layout()];
         let members = layouts.map(|layout| layout.members().to_vec());
-        let count =
-            u64::from(data.shards).min((ITEMS_MAX.min(HASHES_MAX.checked_div(members[1].len())?) / replicas) as u64);
+        let count = u64::from(data.shards)
+            .min((ITEMS_MAX.min(HASHES_MAX.checked_div(members[1].len())?) / replicas) as u64);
         let sample = || (0..count).map(|index| (index * u64::from(data.shards) / count) as u32);
         let to_item = |(number, [from, to]): (u32, [NodeId; 2])| {
             let state = if sharding.has(to, number) { State::Present } else { State::Missing };
             let state = if sharding.is_lost(number) { State::Lost } else { state };
             RingItem { number, position: layouts[1].ring_position(number), from, to, state }
         };
-        let alternative =
-            if data.partitioner == Partitioner::Modulo { Partitioner::Rendezvous } else { Partitioner::Modulo };
-        let alternative_layouts =
-            members.clone().map(|members| Layout::new(alternative, [data.shards, 0], seed, members));
-        let alternative_moves = sample().flat_map(|shard| moves(alternative_layouts.each_ref(), shard, replicas));
+        let alternative = if data.partitioner == Partitioner::Modulo {
+            Partitioner::Rendezvous
+        } else {
+            Partitioner::Modulo
+        };
+        let alternative_layouts = members
+            .clone()
+            .map(|members| Layout::new(alternative, [data.shards, 0], seed, members));
+        let alternative_moves =
+            sample().flat_map(|shard| moves(alternative_layouts.each_ref(), shard, replicas));
         let transfer = |to: &NodeId| {
             let (_, from, start_seq) = sharding.incoming(*to)?;
-            let elapsed =
-                start_seq.and_then(|seq| Some(frame.view.now.since(frame.trace().get(seq)?.at))).unwrap_or_default();
+            let elapsed = start_seq
+                .and_then(|seq| Some(frame.view.now.since(frame.trace().get(seq)?.at)))
+                .unwrap_or_default();
             Some((from, *to, (elapsed.as_secs_f64() * data.rate / data.size).min(1.0)))
         };
         Some(Owners {
@@ -42,7 +48,10 @@ pub fn owners(frame: &Frame) -> Option<Owners> {
                 Method::Partitioner(alternative),
                 alternative_moves.map(|(_, [from, to])| from != to).collect(),
             ),
-            items: sample().flat_map(|shard| moves(layouts, shard, replicas)).map(to_item).collect(),
+            items: sample()
+                .flat_map(|shard| moves(layouts, shard, replicas))
+                .map(to_item)
+                .collect(),
             total: data.shards as usize * replicas.min(members[1].len()),
             noun: if replicas > 1 { Text::RingCopies } else { Text::RingShards },
             points: layouts.map(|layout| points(layout.points())),
@@ -56,7 +65,8 @@ pub fn owners(frame: &Frame) -> Option<Owners> {
 fn moves(layouts: [&Layout; 2], shard: u32, replicas: usize) -> Vec<(u32, [NodeId; 2])> {
     let [before, after] = layouts.map(|layout| layout.holders(shard, replicas));
     let mut dropped = before.iter().filter(|node| !after.contains(node));
-    let mut from =
-        |to: &NodeId| if before.contains(to) { *to } else { *dropped.next().or(before.first()).unwrap_or(to) };
+    let mut from = |to: &NodeId| {
+        if before.contains(to) { *to } else { *dropped.next().or(before.first()).unwrap_or(to) }
+    };
     after.iter().map(|to| (shard, [from(to), *to])).collect()
 }

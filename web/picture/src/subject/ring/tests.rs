@@ -13,11 +13,14 @@ use switchyard::trace::{Adjustment, EventKind, Incident};
 fn picture_is_legible_for_every_scenario() {
     let tasks = "until: 3s\nversion: 1\nworkload: [{arrivals: {poisson: {rate: 9}}, service: {fixed: 1s}, keys: {count: 9999}}]";
     let removals = "script: [{at: 1s, remove_node: w1}, {at: 2s, remove_node: w2}]";
-    let long_name = "<b>a name that goes on and on, well beyond the room of any row & any caption</b>";
+    let long_name =
+        "<b>a name that goes on and on, well beyond the room of any row & any caption</b>";
     let edge_cases = [
         format!("nodes: [{{count: 1000}}]\npolicies: {{balance: jump_hash}}\n{removals}\n{tasks}"),
         format!("nodes: [{{count: 2}}]\npolicies: {{balance: ketama}}\n{removals}\n{tasks}"),
-        format!("nodes: [{{name: '{long_name}', count: 3}}]\npolicies: {{balance: bounded_load}}\n{tasks}"),
+        format!(
+            "nodes: [{{name: '{long_name}', count: 3}}]\npolicies: {{balance: bounded_load}}\n{tasks}"
+        ),
         format!("nodes: [{{count: 3}}]\npolicies: {{balance: round_robin}}\n{tasks}"),
         format!(
             "nodes: [{{count: 2}}]\ndata: {{shards: 9, size: 1, rate: 1, partitioner: ring, points: 3}}\n{removals}\n{tasks}"
@@ -31,7 +34,14 @@ fn picture_is_legible_for_every_scenario() {
 
 #[test]
 fn tasks_go_to_the_owner_that_is_drawn() {
-    for key in ["sessions-modulo", "sessions-ketama", "sessions-ring", "sessions-maglev", "sessions-jump", "hot-key"] {
+    for key in [
+        "sessions-modulo",
+        "sessions-ketama",
+        "sessions-ring",
+        "sessions-maglev",
+        "sessions-jump",
+        "hot-key",
+    ] {
         let mut seen = 0;
         for_each_frame(&mut player(key), 4, |frame| {
             let owners = super::owners_of(frame).unwrap();
@@ -54,7 +64,9 @@ fn the_keys_of_a_node_that_leaves_move_and_no_others() {
     let mut player = player("few-keys");
     player.seek(Time::NEVER);
     assert_eq!(player.frame().view.tally.moved, 4);
-    for (seconds, metric, row) in [(40, "33 %", &["B", "removed", "0", "4 →"][..]), (20, "12", &["B", "4"])] {
+    for (seconds, metric, row) in
+        [(40, "33 %", &["B", "removed", "0", "4 →"][..]), (20, "12", &["B", "4"])]
+    {
         player.seek(Time(seconds * SECOND));
         let drawn = Drawn::render(&player.frame(), Lang::En, DESKTOP_SIZE);
         assert_eq!(drawn.texts_of("figure"), vec![metric]);
@@ -78,7 +90,9 @@ fn shard_transfers_match_the_trace() {
         for event in frame.trace().until(frame.view.next) {
             let EventKind::Resilience(incident) = &event.kind else { continue };
             match **incident {
-                Incident::Elastic(Adjustment::RebalancePlanned { copies, .. }) => planned = copies as usize,
+                Incident::Elastic(Adjustment::RebalancePlanned { copies, .. }) => {
+                    planned = copies as usize
+                }
                 Incident::Elastic(Adjustment::ShardCopying { .. }) => begun += 1,
                 Incident::Elastic(Adjustment::ShardMoved { .. }) => arrived += 1,
                 _ => {}
@@ -90,7 +104,10 @@ fn shard_transfers_match_the_trace() {
         assert_eq!(owners.transfers.len(), begun - arrived);
         let drawn = Drawn::render(frame, Lang::En, DESKTOP_SIZE);
         assert!(planned == 0 || drawn.texts_of("node-4") == ["w5", &planned.to_string(), "0 →"]);
-        assert_eq!((PICTURE.caption)(frame, Lang::En).detail.contains(&format!("to move: {missing}.")), missing > 0);
+        assert_eq!(
+            (PICTURE.caption)(frame, Lang::En).detail.contains(&format!("to move: {missing}.")),
+            missing > 0
+        );
         transfers_seen += owners.transfers.len();
     });
     assert!(transfers_seen > 0);

@@ -61,8 +61,16 @@ const SKIPPED_TEXTS: [&str; 19] = [
     "{name} (built)",
 ];
 /// Functions and macros whose messages report bugs in the program and are not translated.
-const PANICS: [&str; 8] =
-    ["expect", "panic!", "assert!", "assert_eq!", "assert_ne!", "debug_assert!", "debug_assert_eq!", "unreachable!"];
+const PANICS: [&str; 8] = [
+    "expect",
+    "panic!",
+    "assert!",
+    "assert_eq!",
+    "assert_ne!",
+    "debug_assert!",
+    "debug_assert_eq!",
+    "unreachable!",
+];
 
 /// Returns the string literals in `source` outside comments, tests, panics and citations.
 fn string_literals(source: &str) -> Vec<String> {
@@ -123,15 +131,20 @@ fn parse_literal(source: &str) -> (String, usize) {
 /// Returns whether `text` looks like a message: several words, with no initial capital and no full stop. Help texts have both, and keys are single words.
 fn is_message(text: &str) -> bool {
     let literal_text = normalise_template(text).replace("{:?}", "").replace("{}", "");
-    let has_words = literal_text.as_bytes().windows(2).any(|pair| pair.iter().all(u8::is_ascii_lowercase));
-    has_words && text.trim().contains(' ') && !text.starts_with(char::is_uppercase) && !text.ends_with('.')
+    let has_words =
+        literal_text.as_bytes().windows(2).any(|pair| pair.iter().all(u8::is_ascii_lowercase));
+    has_words
+        && text.trim().contains(' ')
+        && !text.starts_with(char::is_uppercase)
+        && !text.ends_with('.')
 }
 
 /// Removes the placeholders' names from `template`, so that templates that match the same messages compare equal.
 fn normalise_template(template: &str) -> String {
     let (placeholders, end) = parse_template(template);
-    let placeholders =
-        placeholders.into_iter().map(|(text, name)| text + if name.ends_with(":?") { "{:?}" } else { "{}" });
+    let placeholders = placeholders
+        .into_iter()
+        .map(|(text, name)| text + if name.ends_with(":?") { "{:?}" } else { "{}" });
     placeholders.collect::<String>() + &end
 }
 
@@ -145,20 +158,24 @@ fn collect_files(folder: &Path, found: &mut Vec<PathBuf>) {
 #[test]
 fn every_core_message_has_a_chinese_translation() {
     let core = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../core");
-    let translated: BTreeSet<_> = [WRAPPERS, run::LINES, file::LINES, script::LINES, notes::LINES, PHRASES]
-        .into_iter()
-        .flatten()
-        .map(|(english, _)| normalise_template(english))
-        .collect();
+    let translated: BTreeSet<_> =
+        [WRAPPERS, run::LINES, file::LINES, script::LINES, notes::LINES, PHRASES]
+            .into_iter()
+            .flatten()
+            .map(|(english, _)| normalise_template(english))
+            .collect();
     let mut paths = Vec::new();
     for folder in fs::read_dir(&core).expect("the core lies beside the page") {
         let folder = folder.expect("a listed folder").path();
-        if folder.join("Cargo.toml").is_file() && !SKIPPED_CRATES.iter().any(|name| folder.ends_with(name)) {
+        if folder.join("Cargo.toml").is_file()
+            && !SKIPPED_CRATES.iter().any(|name| folder.ends_with(name))
+        {
             collect_files(&folder.join("src"), &mut paths);
         }
     }
     paths.extend(
-        ["src/embed.rs", "../src/state/saved/file.rs"].map(|name| Path::new(env!("CARGO_MANIFEST_DIR")).join(name)),
+        ["src/embed.rs", "../src/state/saved/file.rs"]
+            .map(|name| Path::new(env!("CARGO_MANIFEST_DIR")).join(name)),
     );
     let mut missing = BTreeSet::new();
     let mut seen = 0;
@@ -175,7 +192,10 @@ fn every_core_message_has_a_chinese_translation() {
             continue;
         }
         for text in string_literals(&fs::read_to_string(&path).expect("source in UTF-8")) {
-            if is_message(&text) && !text.starts_with(" (did you mean") && !SKIPPED_TEXTS.contains(&text.as_str()) {
+            if is_message(&text)
+                && !text.starts_with(" (did you mean")
+                && !SKIPPED_TEXTS.contains(&text.as_str())
+            {
                 seen += 1;
                 // The text may not be a format string, so also try it with its braces escaped.
                 let literal = text.replace('{', "{{").replace('}', "}}");
@@ -189,12 +209,15 @@ fn every_core_message_has_a_chinese_translation() {
     }
     assert!(seen > 400, "{seen} messages");
     let missing: Vec<_> = missing.into_iter().collect();
-    assert!(missing.is_empty(), "lines for run.rs or file.rs that want Chinese:\n{}", missing.join("\n"));
+    assert!(
+        missing.is_empty(),
+        "lines for run.rs or file.rs that want Chinese:\n{}",
+        missing.join("\n")
+    );
 }
 
 #[test]
 fn literal_scan_skips_comments_chars_and_panics() {
-    let source =
-        "// \"no\"\nlet a = '\"'; f(\"one {b:?} \\\"two\\\" \\\n    three\").expect(\"not this\"); g::<'a>(\"four\")";
+    let source = "// \"no\"\nlet a = '\"'; f(\"one {b:?} \\\"two\\\" \\\n    three\").expect(\"not this\"); g::<'a>(\"four\")";
     assert_eq!(string_literals(source), ["one {b:?} \"two\" three", "four"]);
 }

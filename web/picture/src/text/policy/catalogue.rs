@@ -43,16 +43,26 @@ fn is_one_sentence(summary: &str) -> bool {
 }
 
 fn check<F: Slot>(gaps: &mut Gaps) {
-    let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../core/policies/src").join(F::NAME);
+    let directory =
+        Path::new(env!("CARGO_MANIFEST_DIR")).join("../../core/policies/src").join(F::NAME);
     for (index, entry) in F::TABLE.iter().enumerate() {
         let Entry { key, summary, source, .. } = *entry;
-        let module_source = fs::read_to_string(directory.join(format!("{key}.rs"))).unwrap_or_default();
+        let module_source =
+            fs::read_to_string(directory.join(format!("{key}.rs"))).unwrap_or_default();
         let docs = docs(&module_source);
         let author = source.split(|c: char| !c.is_alphanumeric()).next().unwrap_or_default();
-        gaps.require(!author.is_empty() && docs.contains(author), key, "its docs do not name its source");
+        gaps.require(
+            !author.is_empty() && docs.contains(author),
+            key,
+            "its docs do not name its source",
+        );
         gaps.require(docs.split(". ").count() > 2, key, "its docs do not say what it does");
         let tests = module_source.split_once("#[cfg(test)]").map_or("", |(_, tests)| tests);
-        gaps.require(tests.contains("#[test]") && tests.contains("assert"), key, "it has no case of its own");
+        gaps.require(
+            tests.contains("#[test]") && tests.contains("assert"),
+            key,
+            "it has no case of its own",
+        );
         gaps.require(is_one_sentence(summary), key, "its summary is not one sentence");
         let name = policy_name::<F>(Lang::Zh, entry);
         let chinese_summary = policy_summary::<F>(Lang::Zh, entry);
@@ -61,7 +71,11 @@ fn check<F: Slot>(gaps: &mut Gaps) {
         let names = SCENARIOS.iter().map(|(name, _)| *name).filter(has_chinese_title);
         let neighbour_keys: Vec<_> = neighbours::<F>(index).map(|entry| entry.key).collect();
         let mut demonstrating = names.filter(|name| shows::<F>(name, key, &neighbour_keys));
-        gaps.require(demonstrating.next().is_some(), key, "no built-in scenario would notice one of its neighbours");
+        gaps.require(
+            demonstrating.next().is_some(),
+            key,
+            "no built-in scenario would notice one of its neighbours",
+        );
     }
 }
 

@@ -213,7 +213,12 @@ pub(super) const LINES: &[ScenarioEntry] = &[
         "隔离有毒任务",
         "一个任务会弄垮每个运行它的节点。弄垮第二个之后它不再被分配，其余两个节点得以幸免。",
     ),
-    ("replace-node", Text::GroupHealing, "更换节点", "一个工作节点彻底坏了。判定宕机五秒后，一个新节点顶替了它。"),
+    (
+        "replace-node",
+        Text::GroupHealing,
+        "更换节点",
+        "一个工作节点彻底坏了。判定宕机五秒后，一个新节点顶替了它。",
+    ),
     (
         "migration",
         Text::GroupHealing,

@@ -64,11 +64,14 @@ fn player(key: &str) -> Player {
 #[test]
 fn safety_violation_stays_in_the_caption() {
     let mut player = player("lying-disk");
-    for (at, is_in_first_line) in [(Time(6_400_000), true), (Time(12_000_000), false), (Time::NEVER, true)] {
+    for (at, is_in_first_line) in
+        [(Time(6_400_000), true), (Time(12_000_000), false), (Time::NEVER, true)]
+    {
         player.seek(at);
         let StageCaption { text, detail } = caption(&player.frame(), Lang::En);
         assert!(
-            if is_in_first_line { &text } else { &detail }.starts_with("Safety violated: leader completeness"),
+            if is_in_first_line { &text } else { &detail }
+                .starts_with("Safety violated: leader completeness"),
             "{text}"
         );
     }
@@ -80,7 +83,10 @@ fn final_caption_reports_the_main_metric_of_the_scenario() {
         ("convoy-fcfs", "3 of 3 tasks done in 30 s, with a mean wait of 17 s."),
         ("split-vote", "n2 leads in term 2. The run had 1 leader, and 919 ms without one."),
         ("reads-index", "0 reads returned stale data."),
-        ("start-order", "All containers have stopped. web was the last service to become ready, after 14.2 s."),
+        (
+            "start-order",
+            "All containers have stopped. web was the last service to become ready, after 14.2 s.",
+        ),
         ("drain-blocked", "Drains evicted 6 containers."),
     ] {
         let mut player = player(key);
@@ -92,30 +98,44 @@ fn final_caption_reports_the_main_metric_of_the_scenario() {
 /// Returns whether `node` is running and can communicate with a majority, judging by node health and network cuts.
 fn has_quorum(view: &View, node: &ControlView) -> bool {
     let site = |node: &ControlView| Site::Control(node.id);
-    let is_linked = |other| !view.cuts.iter().any(|cut| [(site(node), other), (other, site(node))].contains(cut));
-    let works = |node: &ControlView| ![Health::Crashed, Health::Paused, Health::Removed].contains(&node.health);
+    let is_linked = |other| {
+        !view.cuts.iter().any(|cut| [(site(node), other), (other, site(node))].contains(cut))
+    };
+    let works = |node: &ControlView| {
+        ![Health::Crashed, Health::Paused, Health::Removed].contains(&node.health)
+    };
     works(node)
-        && view.control.iter().filter(|peer| works(peer) && is_linked(site(peer))).count() > view.control.len() / 2
+        && view.control.iter().filter(|peer| works(peer) && is_linked(site(peer))).count()
+            > view.control.len() / 2
 }
 
 /// Returns the phrases of `caption` that contradict the state in `frame`.
 fn contradictions(frame: &Frame, caption: &str) -> Vec<String> {
     let view = &frame.view;
-    let leads = |node: &ControlView| node.replica.role == Role::Leader && node.health != Health::Crashed;
+    let leads =
+        |node: &ControlView| node.replica.role == Role::Leader && node.health != Health::Crashed;
     let mut claims = vec![
-        ("A majority is left".to_owned(), view.control.iter().any(|node| leads(node) && has_quorum(view, node))),
+        (
+            "A majority is left".to_owned(),
+            view.control.iter().any(|node| leads(node) && has_quorum(view, node)),
+        ),
         ("No node leads".to_owned(), !view.control.iter().any(leads)),
         ("The others notice".to_owned(), !view.control.iter().any(leads)),
-        ("No node reaches a majority".to_owned(), !view.control.iter().any(|node| has_quorum(view, node))),
+        (
+            "No node reaches a majority".to_owned(),
+            !view.control.iter().any(|node| has_quorum(view, node)),
+        ),
         ("The run begins".to_owned(), view.tally.arrived == 0),
         ("The network is partitioned".to_owned(), !view.cuts.is_empty()),
         ("The network has healed".to_owned(), view.cuts.is_empty()),
     ];
     for node in &view.control {
-        let is_candidate =
-            matches!(node.replica.role, Role::Candidate | Role::PreCandidate) && node.health == Health::Up;
-        let has_no_reachable_leader =
-            !view.control.iter().any(|peer| leads(peer) && peer.health == Health::Up && view.cuts.is_empty());
+        let is_candidate = matches!(node.replica.role, Role::Candidate | Role::PreCandidate)
+            && node.health == Health::Up;
+        let has_no_reachable_leader = !view
+            .control
+            .iter()
+            .any(|peer| leads(peer) && peer.health == Health::Up && view.cuts.is_empty());
         let node_claims = [
             ("leads:", leads(node) && !node.stale && has_quorum(view, node)),
             ("leads in", leads(node) && !node.stale && node.health != Health::Paused),
@@ -124,19 +144,27 @@ fn contradictions(frame: &Frame, caption: &str) -> Vec<String> {
             ("asks for votes", is_candidate),
             ("heard nothing", is_candidate && has_no_reachable_leader),
         ];
-        claims.extend(node_claims.map(|(phrase, holds)| (format!("{} {phrase}", node.name), holds)));
+        claims
+            .extend(node_claims.map(|(phrase, holds)| (format!("{} {phrase}", node.name), holds)));
     }
     for worker in &view.workers {
         let down = ["is down", "crashes"].map(|phrase| format!("{} {phrase}", worker.name));
         claims.extend(down.map(|phrase| (phrase, worker.health == Health::Crashed)));
     }
-    claims.into_iter().filter(|(phrase, holds)| !holds && caption.contains(phrase)).map(|(phrase, _)| phrase).collect()
+    claims
+        .into_iter()
+        .filter(|(phrase, holds)| !holds && caption.contains(phrase))
+        .map(|(phrase, _)| phrase)
+        .collect()
 }
 
 /// Returns the times to check: evenly spaced over the run, and shortly after each script step.
 fn sample_times(scenario: &Scenario) -> Vec<Time> {
     let end = scenario.until.unwrap().0;
-    let steps = scenario.script.iter().flat_map(|step| [1_000, 200_000, 400_000].map(|after| step.at.0 + after));
+    let steps = scenario
+        .script
+        .iter()
+        .flat_map(|step| [1_000, 200_000, 400_000].map(|after| step.at.0 + after));
     let mut times: Vec<_> = (0..16).map(|part| end / 16 * part).chain(steps).map(Time).collect();
     times.sort();
     times.dedup();
@@ -159,12 +187,18 @@ fn cluster_captions_match_the_state_and_final_captions_are_unique() {
             let StageCaption { text, detail } = caption(&frame, Lang::En);
             let false_claims = contradictions(&frame, &format!("{text} {detail}"));
             failures.extend(
-                false_claims.into_iter().map(|phrase| format!("{key} at {at}: {phrase:?} in {text:?} {detail:?}")),
+                false_claims
+                    .into_iter()
+                    .map(|phrase| format!("{key} at {at}: {phrase:?} in {text:?} {detail:?}")),
             );
         }
         for ending in [Lang::En, Lang::Zh].map(|lang| caption(&player.frame(), lang)) {
-            let has_number = ending.text.split(' ').any(|word| word.starts_with(|ch: char| ch.is_ascii_digit()));
-            failures.extend((!has_number || endings.contains(&ending)).then(|| format!("{key} ends with {ending:?}")));
+            let has_number =
+                ending.text.split(' ').any(|word| word.starts_with(|ch: char| ch.is_ascii_digit()));
+            failures.extend(
+                (!has_number || endings.contains(&ending))
+                    .then(|| format!("{key} ends with {ending:?}")),
+            );
             endings.push(ending);
         }
     }

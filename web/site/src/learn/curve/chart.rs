@@ -29,15 +29,24 @@ pub struct Axis<'a> {
 
 impl Axis<'_> {
     fn format(&self, value: f64) -> String {
-        if self.is_percentage { format_trimmed(value * 100.0, 3) + "%" } else { format_trimmed(value, 4) }
+        if self.is_percentage {
+            format_trimmed(value * 100.0, 3) + "%"
+        } else {
+            format_trimmed(value, 4)
+        }
     }
 
     /// Returns labelled ticks at round numbers that span `values` in about 5 steps.
     fn ticks(&self, values: impl Iterator<Item = f64>) -> Vec<(f64, String)> {
-        let (min, max) = values.fold((f64::MAX, 1e-9), |(min, max), value| (value.min(min), value.max(max)));
+        let (min, max) =
+            values.fold((f64::MAX, 1e-9), |(min, max), value| (value.min(min), value.max(max)));
         let step = switchyard_picture::ticks::axis_max((max - min) / 6.0);
-        let [first, last] = [(min / step).floor(), (max / step - 1e-6).ceil().max(1.0)].map(|steps| steps as i32);
-        (first..=last).map(|steps| f64::from(steps) * step).map(|value| (value, self.format(value))).collect()
+        let [first, last] =
+            [(min / step).floor(), (max / step - 1e-6).ceil().max(1.0)].map(|steps| steps as i32);
+        (first..=last)
+            .map(|steps| f64::from(steps) * step)
+            .map(|value| (value, self.format(value)))
+            .collect()
     }
 }
 
@@ -49,8 +58,14 @@ impl Chart<'_> {
         let ys = self.y.ticks(points().map(|point| point.1).chain([0.0]));
         let series: Vec<_> = (0..self.series.len()).map(|index| self.line(index)).collect();
         let span = (xs[0].0, xs[xs.len() - 1].0);
-        let chart =
-            LineChart { title: self.y.label, series: &series, span, x_ticks: &xs, x_name: self.x.label, y_ticks: ys };
+        let chart = LineChart {
+            title: self.y.label,
+            series: &series,
+            span,
+            x_ticks: &xs,
+            x_name: self.x.label,
+            y_ticks: ys,
+        };
         let size = [f64::from(width), (f64::from(width) * 0.32).max(230.0).ceil() + 100.0];
         let mut svg = SvgBuilder::new(ColourScheme::Light);
         chart.draw(&mut svg, Area::new(0.0, 0.0, size[0], size[1]).inset(10.0, 8.0));
@@ -61,7 +76,9 @@ impl Chart<'_> {
     fn line(&self, index: usize) -> line::Series<'_, f64> {
         let series = &self.series[index];
         let colour = Colour::class(index as u16);
-        let style = match index.checked_sub(self.series.iter().filter(|series| series.is_measured).count()) {
+        let style = match index
+            .checked_sub(self.series.iter().filter(|series| series.is_measured).count())
+        {
             Some(formula) => Style::line(colour, 2.0).dash(DASHES[formula % DASHES.len()]),
             None => Style::line(colour, 1.5).opacity(0.45),
         };

@@ -42,11 +42,16 @@ pub(super) struct Case {
 
 impl Case {
     pub fn open(source: Source<'_>) -> Result<Self> {
-        let file =
-            |extension| fs::read_to_string(lessons_folder().join(format!("histories/{}.{extension}", source.history)));
-        let text = file("csv").or_else(|_| file("yaml")).unwrap_or_else(|_| source.history.to_owned());
+        let file = |extension| {
+            fs::read_to_string(
+                lessons_folder().join(format!("histories/{}.{extension}", source.history)),
+            )
+        };
+        let text =
+            file("csv").or_else(|_| file("yaml")).unwrap_or_else(|_| source.history.to_owned());
         let values = (1..).zip(source.values.split(';'));
-        let text = values.fold(text, |text, (number, value)| text.replace(&format!("${number}"), value.trim()));
+        let text = values
+            .fold(text, |text, (number, value)| text.replace(&format!("${number}"), value.trim()));
         let (recording, facts, headline) = match text.split(':').next() {
             Some("clock") => clocks::run(&text)?,
             Some("participants") => commit::run(&text)?,
@@ -54,25 +59,48 @@ impl Case {
         };
         let judged = judge(recording, "")?;
         let headline = Some(headline);
-        Ok(Self { judged, view: View::Messages, facts, headline, consistency: String::new(), link: None })
+        Ok(Self {
+            judged,
+            view: View::Messages,
+            facts,
+            headline,
+            consistency: String::new(),
+            link: None,
+        })
     }
 
     fn from_lab_input(text: &str, source: Source<'_>) -> Result<Self> {
         let subject = LabInput::open(text).map_err(Error::msg)?;
-        let recording = subject.recording().map_err(Error::msg)?.context("it is a scenario of the scheduler")?;
+        let recording = subject
+            .recording()
+            .map_err(Error::msg)?
+            .context("it is a scenario of the scheduler")?;
         let judged = judge(recording, source.consistency)?;
         let Recording { history, broken: violation, question, .. } = &judged.recording;
         // For such a run (a security threat, for example), the checker's explanation has no verdict and its headline only counts messages.
         let has_no_violation = history.is_none() && violation.is_none() && question.is_some();
-        let headline = has_no_violation
-            .then(|| Text { en: judged.caption(Lang::En).summary, zh: judged.caption(Lang::Zh).summary });
+        let headline = has_no_violation.then(|| Text {
+            en: judged.caption(Lang::En).summary,
+            zh: judged.caption(Lang::Zh).summary,
+        });
         let holds = has_no_violation.then_some(true).or(judged.caption(Lang::En).holds);
-        let mut facts = Facts::from([("yes".to_owned(), holds == Some(true)), ("no".to_owned(), holds == Some(false))]);
+        let mut facts = Facts::from([
+            ("yes".to_owned(), holds == Some(true)),
+            ("no".to_owned(), holds == Some(false)),
+        ]);
         if let Some(history) = &judged.recording.history {
-            let is_answered = history.operations.iter().all(|operation| matches!(operation.outcome, Outcome::Ok(_)));
+            let is_answered = history
+                .operations
+                .iter()
+                .all(|operation| matches!(operation.outcome, Outcome::Ok(_)));
             facts.insert("answered".to_owned(), is_answered);
         }
-        let view = judged.views().first().copied().filter(|_| source.view != "messages").unwrap_or(View::Messages);
+        let view = judged
+            .views()
+            .first()
+            .copied()
+            .filter(|_| source.view != "messages")
+            .unwrap_or(View::Messages);
         Ok(Self {
             judged,
             view,
@@ -94,9 +122,14 @@ impl Case {
     fn fact(&self, claim: &str) -> Result<bool> {
         let recording = &self.judged.recording;
         if let Some(value) = claim.strip_prefix("last returns ") {
-            let last =
-                recording.history.as_ref().and_then(|history| history.operations.last()).context("no operations")?;
-            return Ok(matches!(&last.outcome, Outcome::Ok(returned) if returned.to_string() == value));
+            let last = recording
+                .history
+                .as_ref()
+                .and_then(|history| history.operations.last())
+                .context("no operations")?;
+            return Ok(
+                matches!(&last.outcome, Outcome::Ok(returned) if returned.to_string() == value),
+            );
         }
         if let Some(phrase) = claim.strip_prefix("says ") {
             let explanation = self.judged.caption(Lang::En);
@@ -108,12 +141,19 @@ impl Case {
         }
         match self.facts.get(claim) {
             Some(is_true) => Ok(*is_true),
-            None => judge(recording.clone(), claim)?.caption(Lang::En).holds.context("the checker cannot tell"),
+            None => judge(recording.clone(), claim)?
+                .caption(Lang::En)
+                .holds
+                .context("the checker cannot tell"),
         }
     }
 
     pub fn ensure_claims(&self, claims: &str) -> Result<()> {
-        ensure!(self.claims_hold(claims)?, "expected {claims:?}, but the checker says: {}", self.headline(Lang::En));
+        ensure!(
+            self.claims_hold(claims)?,
+            "expected {claims:?}, but the checker says: {}",
+            self.headline(Lang::En)
+        );
         Ok(())
     }
 
@@ -122,9 +162,10 @@ impl Case {
     }
 
     fn headline(&self, lang: Lang) -> String {
-        self.headline
-            .as_ref()
-            .map_or_else(|| self.judged.caption(lang).headline, |headline| headline.get(lang).to_owned())
+        self.headline.as_ref().map_or_else(
+            || self.judged.caption(lang).headline,
+            |headline| headline.get(lang).to_owned(),
+        )
     }
 
     pub fn verdict(&self, lang: Lang) -> String {
@@ -141,10 +182,15 @@ impl Case {
 
     /// Returns the reasons for the verdict as HTML. They refer to operation bars, so they are omitted for a space-time diagram.
     pub fn reasons(&self, lang: Lang) -> String {
-        let reasons = self.judged.caption(lang).reasons.into_iter().filter(|_| self.view == View::Operations);
+        let reasons =
+            self.judged.caption(lang).reasons.into_iter().filter(|_| self.view == View::Operations);
         reasons
             .map(|(question, answer)| {
-                format!("<p class=\"reason\"><b>{}</b> {}</p>", escaped(&question), escaped(&answer))
+                format!(
+                    "<p class=\"reason\"><b>{}</b> {}</p>",
+                    escaped(&question),
+                    escaped(&answer)
+                )
             })
             .collect()
     }
@@ -153,15 +199,20 @@ impl Case {
         let Drawing { stops, legend, .. } = self.draw(WIDE_WIDTH, lang);
         // In a clock figure, the legend would wrongly describe the compared events as successes.
         let legend = if self.link.is_some() { legend } else { String::new() };
-        let stops: String = stops.iter().map(|stop| format!("<li>{}</li>", escaped(&stop.sentence))).collect();
+        let stops: String =
+            stops.iter().map(|stop| format!("<li>{}</li>", escaped(&stop.sentence))).collect();
         let title = lang.pick("The picture in words", "图的文字版");
         let legend = escaped(&legend);
-        format!("<details class=\"transcript\"><summary>{title}</summary><p>{legend}</p><ol>{stops}</ol></details>")
+        format!(
+            "<details class=\"transcript\"><summary>{title}</summary><p>{legend}</p><ol>{stops}</ol></details>"
+        )
     }
 }
 
 fn judge(recording: Recording, model: &str) -> Result<Judged> {
-    let parse_model = |model| Consistency::named(model).with_context(|| format!("there is no fact or model {model:?}"));
+    let parse_model = |model| {
+        Consistency::named(model).with_context(|| format!("there is no fact or model {model:?}"))
+    };
     let consistency = Some(model).filter(|model| !model.is_empty()).map(parse_model).transpose()?;
     Judged::new(recording, consistency).map_err(|error| Error::msg(error.to_string()))
 }
@@ -172,8 +223,14 @@ mod tests {
 
     #[test]
     fn a_threat_has_a_verdict_whether_or_not_the_attack_succeeds() {
-        let open = |values| Case::open(Source { history: "security-replay", values, ..Source::default() }).unwrap();
-        assert!(open("tokens").claims_hold("no, says takes effect twice, not says it is refused").unwrap());
+        let open = |values| {
+            Case::open(Source { history: "security-replay", values, ..Source::default() }).unwrap()
+        };
+        assert!(
+            open("tokens")
+                .claims_hold("no, says takes effect twice, not says it is refused")
+                .unwrap()
+        );
         let signed = open("signatures");
         assert!(signed.claims_hold("yes, says it is refused").unwrap());
         assert_eq!(signed.headline(Lang::En), "No property is violated in this run.");

@@ -46,7 +46,8 @@ struct Event<'a> {
 
 impl Event<'_> {
     fn is_before(&self, other: &Self) -> bool {
-        self.vector != other.vector && self.vector.iter().zip(&other.vector).all(|(local, other)| local <= other)
+        self.vector != other.vector
+            && self.vector.iter().zip(&other.vector).all(|(local, other)| local <= other)
     }
 
     fn entries(&self) -> String {
@@ -78,13 +79,19 @@ impl Event<'_> {
 pub(super) fn run(text: &str) -> Result<(Recording, Facts, Text)> {
     let spec: ClocksSpec = from_text(text).map_err(|error| anyhow!("{error}"))?;
     let event_index = |name: &String| {
-        spec.events.iter().position(|(candidate, _)| candidate == name).with_context(|| format!("no event {name:?}"))
+        spec.events
+            .iter()
+            .position(|(candidate, _)| candidate == name)
+            .with_context(|| format!("no event {name:?}"))
     };
     let mut messages = Vec::new();
     for endpoints in &spec.messages {
         let sent = event_index(endpoints.first().context("a message is sent")?)?;
         let received = endpoints.get(1).map(event_index).transpose()?;
-        ensure!(received.is_none_or(|received| sent < received), "a message is received after it is sent");
+        ensure!(
+            received.is_none_or(|received| sent < received),
+            "a message is received after it is sent"
+        );
         messages.push((sent, received));
     }
     let events = stamp_events(&spec, &messages)?;
@@ -100,7 +107,8 @@ pub(super) fn run(text: &str) -> Result<(Recording, Facts, Text)> {
     };
     let message = |&(sent, received): &(usize, Option<usize>)| {
         let from = events[sent].lane;
-        let to = received.map_or((from + 1) % spec.processes.len(), |received| events[received].lane);
+        let to =
+            received.map_or((from + 1) % spec.processes.len(), |received| events[received].lane);
         Message {
             from,
             to,
@@ -116,19 +124,36 @@ pub(super) fn run(text: &str) -> Result<(Recording, Facts, Text)> {
         messages: messages.iter().map(message).collect(),
         ..Recording::default()
     };
-    Ok((recording, facts(&events, spec.clock), headline(compared.map(|index| &events[index]), spec.clock)))
+    Ok((
+        recording,
+        facts(&events, spec.clock),
+        headline(compared.map(|index| &events[index]), spec.clock),
+    ))
 }
 
-fn stamp_events<'a>(spec: &'a ClocksSpec, messages: &[(usize, Option<usize>)]) -> Result<Vec<Event<'a>>> {
+fn stamp_events<'a>(
+    spec: &'a ClocksSpec,
+    messages: &[(usize, Option<usize>)],
+) -> Result<Vec<Event<'a>>> {
     let mut events: Vec<Event<'_>> = Vec::new();
     for (index, (name, process)) in spec.events.iter().enumerate() {
-        let lane = spec.processes.iter().position(|(candidate, _)| candidate == process).context("no such process")?;
-        let received = messages.iter().filter(|(_, received)| *received == Some(index)).map(|(sent, _)| &events[*sent]);
+        let lane = spec
+            .processes
+            .iter()
+            .position(|(candidate, _)| candidate == process)
+            .context("no such process")?;
+        let received = messages
+            .iter()
+            .filter(|(_, received)| *received == Some(index))
+            .map(|(sent, _)| &events[*sent]);
         let mut lamport = 0;
         let mut vector = vec![0; spec.processes.len()];
         for cause in received.chain(events.iter().rfind(|event| event.lane == lane)) {
             lamport = cause.lamport.max(lamport);
-            vector.iter_mut().zip(&cause.vector).for_each(|(local, incoming)| *local = (*local).max(*incoming));
+            vector
+                .iter_mut()
+                .zip(&cause.vector)
+                .for_each(|(local, incoming)| *local = (*local).max(*incoming));
         }
         vector[lane] += 1;
         let physical_ms = spec.processes[lane].1 + GAP_MS * (index as i64 + 1);
@@ -138,8 +163,13 @@ fn stamp_events<'a>(spec: &'a ClocksSpec, messages: &[(usize, Option<usize>)]) -
 }
 
 fn facts(events: &[Event<'_>], clock: Clock) -> Facts {
-    let stamp = |event: &Event<'_>| if clock == Clock::Physical { event.physical_ms } else { event.lamport };
-    let pairs = events.iter().flat_map(|a| events.iter().map(move |b| (a, b))).filter(|(a, b)| a.name != b.name);
+    let stamp = |event: &Event<'_>| {
+        if clock == Clock::Physical { event.physical_ms } else { event.lamport }
+    };
+    let pairs = events
+        .iter()
+        .flat_map(|a| events.iter().map(move |b| (a, b)))
+        .filter(|(a, b)| a.name != b.name);
     let facts = pairs.flat_map(|(a, b)| {
         let is_concurrent = !a.is_before(b) && !b.is_before(a);
         [("before", a.is_before(b)), ("concurrent", is_concurrent), ("lower", stamp(a) < stamp(b))]
@@ -154,7 +184,10 @@ fn headline([left, right]: [&Event<'_>; 2], clock: Clock) -> Text {
     if !first.is_before(second) {
         text!("{a} and {b} are concurrent.", "{a} 与 {b} 并发。")
     } else if clock == Clock::Physical && first.physical_ms > second.physical_ms {
-        text!("{a} happens before {b}, yet {b} has the earlier timestamp.", "{a} 先发生于 {b}，{b} 的时间戳却更早。")
+        text!(
+            "{a} happens before {b}, yet {b} has the earlier timestamp.",
+            "{a} 先发生于 {b}，{b} 的时间戳却更早。"
+        )
     } else {
         text!("{a} happens before {b}.", "{a} 先发生于 {b}。")
     }

@@ -33,7 +33,8 @@ type Disks = Vec<Option<Record>>;
 
 /// Returns every reachable state with its disk contents. States are opaque, so the contents are derived from the steps that lead to them.
 fn reachable(model: &TwoPhaseCommit) -> BTreeMap<State, Disks> {
-    let record = |decision| if decision == Decision::Commit { Record::Commit } else { Record::Abort };
+    let record =
+        |decision| if decision == Decision::Commit { Record::Commit } else { Record::Abort };
     let mut seen = BTreeMap::new();
     let mut pending = vec![(model.start(), vec![None; model.lanes().len()])];
     while let Some((state, disks)) = pending.pop() {
@@ -58,21 +59,31 @@ fn reachable(model: &TwoPhaseCommit) -> BTreeMap<State, Disks> {
 }
 
 fn is_atomic(disks: &Disks) -> bool {
-    ![Record::Commit, Record::Abort].iter().all(|outcome| disks[COORDINATOR + 1..].contains(&Some(*outcome)))
+    ![Record::Commit, Record::Abort]
+        .iter()
+        .all(|outcome| disks[COORDINATOR + 1..].contains(&Some(*outcome)))
 }
 
 pub(super) fn run(text: &str) -> Result<(Recording, Facts, Text)> {
-    let CommitSpec { participants, steps, hasty, explore } = from_text(text).map_err(|error| anyhow!("{error}"))?;
+    let CommitSpec { participants, steps, hasty, explore } =
+        from_text(text).map_err(|error| anyhow!("{error}"))?;
     let model = TwoPhaseCommit { managers: participants, hasty, ..TwoPhaseCommit::default() };
     let Protocol { nodes, recording, .. } = Protocol::run(model.lanes(), hasty, &steps)?;
     let reachable_states = reachable(&model);
     let disks: Disks = nodes.iter().map(|node| node.disk).collect();
-    ensure!(reachable_states.values().any(|other| *other == disks), "the model has no state {disks:?}");
+    ensure!(
+        reachable_states.values().any(|other| *other == disks),
+        "the model has no state {disks:?}"
+    );
 
-    let matches_survivors =
-        |other: &&Disks| nodes.iter().zip(*other).all(|(node, disk)| node.is_down || node.disk == *disk);
+    let matches_survivors = |other: &&Disks| {
+        nodes.iter().zip(*other).all(|(node, disk)| node.is_down || node.disk == *disk)
+    };
     let [may_have_committed, may_have_aborted] = [Record::Commit, Record::Abort].map(|decision| {
-        reachable_states.values().filter(matches_survivors).any(|other| other[COORDINATOR] == Some(decision))
+        reachable_states
+            .values()
+            .filter(matches_survivors)
+            .any(|other| other[COORDINATOR] == Some(decision))
     });
     let states = reachable_states.len();
     let violations = reachable_states.values().filter(|other| !is_atomic(other)).count();
@@ -87,10 +98,19 @@ pub(super) fn run(text: &str) -> Result<(Recording, Facts, Text)> {
         ("locks held", is_locked),
         (&format!("{messages} messages"), true),
     ];
-    let mut facts: Facts = verdicts.into_iter().map(|(claim, holds)| (claim.to_owned(), holds)).collect();
+    let mut facts: Facts =
+        verdicts.into_iter().map(|(claim, holds)| (claim.to_owned(), holds)).collect();
     for (name, disk) in recording.lanes.iter().zip(&disks).skip(1) {
-        let state_names = [("prepared", Record::Prepared), ("committed", Record::Commit), ("aborted", Record::Abort)];
-        facts.extend(state_names.map(|(state_name, record)| (format!("{name} {state_name}"), *disk == Some(record))));
+        let state_names = [
+            ("prepared", Record::Prepared),
+            ("committed", Record::Commit),
+            ("aborted", Record::Abort),
+        ];
+        facts.extend(
+            state_names.map(|(state_name, record)| {
+                (format!("{name} {state_name}"), *disk == Some(record))
+            }),
+        );
     }
     let headline = match (may_have_committed, may_have_aborted) {
         _ if explore && violations == 0 => text!(
@@ -103,9 +123,15 @@ pub(super) fn run(text: &str) -> Result<(Recording, Facts, Text)> {
         ),
         _ if !nodes[COORDINATOR].is_down => match disks[COORDINATOR] {
             Some(Record::Commit) => {
-                text!("The transaction commits, with {messages} messages.", "事务提交，共 {messages} 条消息。")
+                text!(
+                    "The transaction commits, with {messages} messages.",
+                    "事务提交，共 {messages} 条消息。"
+                )
             }
-            Some(_) => text!("The transaction aborts, with {messages} messages.", "事务中止，共 {messages} 条消息。"),
+            Some(_) => text!(
+                "The transaction aborts, with {messages} messages.",
+                "事务中止，共 {messages} 条消息。"
+            ),
             None => text!("TM has not decided yet.", "TM 尚未决定。"),
         },
         (true, true) => text!(
@@ -113,7 +139,10 @@ pub(super) fn run(text: &str) -> Result<(Recording, Facts, Text)> {
             "阻塞：就存活的参与者所知，TM 的两种决定都有可能。"
         ),
         (true, false) => {
-            text!("The survivors can commit: TM has decided so.", "存活的参与者可以提交：TM 已经决定提交。")
+            text!(
+                "The survivors can commit: TM has decided so.",
+                "存活的参与者可以提交：TM 已经决定提交。"
+            )
         }
         (false, _) => text!(
             "The survivors can abort: TM cannot have decided to commit.",
@@ -132,9 +161,12 @@ mod tests {
     }
 
     #[test]
-    fn a_commit_takes_four_messages_for_each_participant_and_holds_locks_until_the_decision_arrives() {
-        let (recording, facts, _) = run_script(3, false, "deliver, deliver, decide, deliver, deliver").unwrap();
-        let labels: Vec<_> = recording.messages.iter().map(|message| message.label.as_str()).collect();
+    fn a_commit_takes_four_messages_for_each_participant_and_holds_locks_until_the_decision_arrives()
+     {
+        let (recording, facts, _) =
+            run_script(3, false, "deliver, deliver, decide, deliver, deliver").unwrap();
+        let labels: Vec<_> =
+            recording.messages.iter().map(|message| message.label.as_str()).collect();
         assert_eq!(labels, ["Prepare", "Yes", "Commit", "Ack"].map(|label| [label; 3]).concat());
         let decision_arrival = recording.messages[6].arrived.unwrap();
         assert_eq!(
@@ -171,10 +203,15 @@ mod tests {
             for crash_step in 0..=steps.len() {
                 let before = steps[..crash_step].join(",");
                 let after = "deliver, deliver, decide, timeout, deliver, deliver";
-                let (_, facts, _) =
-                    run_script(2, false, &format!("{before}, crash {node}, restart {node}, {after}")).unwrap();
+                let (_, facts, _) = run_script(
+                    2,
+                    false,
+                    &format!("{before}, crash {node}, restart {node}, {after}"),
+                )
+                .unwrap();
                 let outcome = if crash_step >= commits_from { "committed" } else { "aborted" };
-                let all_agree = facts[&format!("RM1 {outcome}")] && facts[&format!("RM2 {outcome}")];
+                let all_agree =
+                    facts[&format!("RM1 {outcome}")] && facts[&format!("RM2 {outcome}")];
                 assert!(all_agree, "{node} at {crash_step}: {facts:?}");
                 assert!(!facts["locks held"], "{node} at {crash_step}: {facts:?}");
             }
@@ -184,14 +221,17 @@ mod tests {
     #[test]
     fn a_commit_on_the_first_yes_breaks_atomicity() {
         for hasty in [false, true] {
-            let (_, facts, _) = run_script(2, hasty, "fail RM2, deliver, deliver RM1, decide, deliver").unwrap();
+            let (_, facts, _) =
+                run_script(2, hasty, "fail RM2, deliver, deliver RM1, decide, deliver").unwrap();
             assert_eq!([facts["atomic"], facts["safe"]], [!hasty; 2]);
         }
     }
 
     #[test]
     fn a_step_that_cannot_be_taken_is_an_error() {
-        for steps in ["commit", "crash RM3", "crash TM, decide", "restart RM1", "crash TM, crash TM"] {
+        for steps in
+            ["commit", "crash RM3", "crash TM, decide", "restart RM1", "crash TM, crash TM"]
+        {
             assert!(run_script(2, false, steps).is_err(), "{steps}");
         }
     }

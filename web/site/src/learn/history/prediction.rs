@@ -74,9 +74,14 @@ impl Prediction {
             bail!("{} choices are right", correct_choices.len())
         };
         let before = self.before.as_deref().map(|values| self.case(values)).transpose()?;
-        let before = before.map(|case| case.stills(lang) + &case.transcript(lang)).unwrap_or_default();
+        let before =
+            before.map(|case| case.stills(lang) + &case.transcript(lang)).unwrap_or_default();
         // Do not repeat the picture in the answer if it is already shown above the question.
-        let after = if self.before.as_ref() == Some(&self.values) { String::new() } else { case.stills(lang) };
+        let after = if self.before.as_ref() == Some(&self.values) {
+            String::new()
+        } else {
+            case.stills(lang)
+        };
         Ok(format!(
             "<section class=\"question judged\" data-place=\"{question_id}\"><p class=\"kind\">{}</p>{before}\
              <fieldset><legend>{}</legend>{}</fieldset><details data-right=\"{correct_index}\"><summary>{}</summary>\
@@ -101,8 +106,9 @@ mod tests {
     #[test]
     fn the_checker_picks_the_one_right_choice() {
         let html = |second: &str| {
-            let block =
-                format!("{{history: stale, choices: [{{say: a, when: linearizable}}, {{say: b, when: {second}}}]}}");
+            let block = format!(
+                "{{history: stale, choices: [{{say: a, when: linearizable}}, {{say: b, when: {second}}}]}}"
+            );
             Prediction::parse(&block)?.html("q", Lang::En)
         };
         assert!(html("sequential").unwrap().contains("data-right=\"1\""));

@@ -54,26 +54,41 @@ pub fn check(key: &str) -> Result<()> {
 }
 
 fn judge_all(key: &str) -> Result<(PuzzleSpec, Vec<Attempt>)> {
-    let text = fs::read_to_string(lessons_folder().join(format!("puzzles/{key}.yaml"))).context("no file")?;
+    let text = fs::read_to_string(lessons_folder().join(format!("puzzles/{key}.yaml")))
+        .context("no file")?;
     let spec: PuzzleSpec = from_text(&text).map_err(|error| anyhow!("{error}"))?;
     let combinations = spec.choices.iter().fold(vec![Vec::new()], |prefixes, choice| {
-        let extend = |prefix: Vec<u8>| (0..choice.options.len() as u8).map(move |last| [&prefix[..], &[last]].concat());
+        let extend = |prefix: Vec<u8>| {
+            (0..choice.options.len() as u8).map(move |last| [&prefix[..], &[last]].concat())
+        };
         prefixes.into_iter().flat_map(extend).collect()
     });
-    let attempts: Vec<_> = combinations.into_iter().map(|chosen| spec.attempt(chosen)).collect::<Result<_>>()?;
-    let solved: Vec<_> =
-        attempts.iter().filter(|attempt| !attempt.met.contains(&false)).map(|attempt| &attempt.chosen[..]).collect();
-    ensure!(Some(&solved[..]) == puzzle::solutions(key), "the checkers find other solutions of {key}: {solved:?}");
+    let attempts: Vec<_> =
+        combinations.into_iter().map(|chosen| spec.attempt(chosen)).collect::<Result<_>>()?;
+    let solved: Vec<_> = attempts
+        .iter()
+        .filter(|attempt| !attempt.met.contains(&false))
+        .map(|attempt| &attempt.chosen[..])
+        .collect();
+    ensure!(
+        Some(&solved[..]) == puzzle::solutions(key),
+        "the checkers find other solutions of {key}: {solved:?}"
+    );
     ensure!(attempts[0].met.contains(&false), "doing nothing solves it");
     Ok((spec, attempts))
 }
 
 impl PuzzleSpec {
     fn attempt(&self, chosen: Vec<u8>) -> Result<Attempt> {
-        let values = self.choices.iter().zip(&chosen).map(|(choice, index)| &*choice.options[usize::from(*index)].0);
+        let values = self
+            .choices
+            .iter()
+            .zip(&chosen)
+            .map(|(choice, index)| &*choice.options[usize::from(*index)].0);
         let values = &values.collect::<Vec<_>>().join(";");
         let case = Case::open(Source { history: &self.history, values, ..Source::default() })?;
-        let met = self.goals.iter().map(|goal| case.claims_hold(&goal.when)).collect::<Result<_>>()?;
+        let met =
+            self.goals.iter().map(|goal| case.claims_hold(&goal.when)).collect::<Result<_>>()?;
         Ok(Attempt { chosen, case, met })
     }
 }
@@ -112,10 +127,23 @@ pub fn html(key: &str, lang: Lang) -> Result<String> {
     let mut pictures = String::new();
     for (number, Attempt { chosen, case, met }) in attempts.iter().enumerate() {
         let indices: Vec<_> = chosen.iter().map(u8::to_string).collect();
-        let attributes = format!("data-chosen=\"{}\"{}", indices.join(","), if number == 0 { "" } else { " hidden" });
-        let code = puzzle::code(key, chosen).map(|code| format!(" data-code=\"{code}\"")).unwrap_or_default();
-        goals += &format!("<ul {attributes}{code}>{}</ul>", spec.goals.iter().zip(met).map(goal).collect::<String>());
-        pictures += &format!("<div {attributes}>{}{}</div>", case.verdict(lang), case.draw(PHONE_WIDTH, lang).svg);
+        let attributes = format!(
+            "data-chosen=\"{}\"{}",
+            indices.join(","),
+            if number == 0 { "" } else { " hidden" }
+        );
+        let code = puzzle::code(key, chosen)
+            .map(|code| format!(" data-code=\"{code}\""))
+            .unwrap_or_default();
+        goals += &format!(
+            "<ul {attributes}{code}>{}</ul>",
+            spec.goals.iter().zip(met).map(goal).collect::<String>()
+        );
+        pictures += &format!(
+            "<div {attributes}>{}{}</div>",
+            case.verdict(lang),
+            case.draw(PHONE_WIDTH, lang).svg
+        );
     }
     let html = format!(
         "<section class=\"exercise puzzle\" id=\"exercise\" data-exercise=\"{key}\"><p class=\"kind\">{}</p><p>{}</p>\
@@ -140,7 +168,8 @@ mod tests {
     fn page_has_a_valid_code_for_every_solution() {
         for key in puzzle::keys() {
             let html = html(key, Lang::En).unwrap();
-            let codes = html.split("data-code=\"").skip(1).filter_map(|rest| rest.split('"').next());
+            let codes =
+                html.split("data-code=\"").skip(1).filter_map(|rest| rest.split('"').next());
             let verified: Vec<_> = codes.map(puzzle::verify).collect();
             assert_eq!(verified, vec![Ok(key); puzzle::solutions(key).unwrap().len()]);
         }

@@ -79,7 +79,12 @@ fn stickiness_no_vote_while_a_leader_is_heard() {
     cluster.settle();
     assert_eq!(cluster.term(id(1)), 1);
     assert_eq!(cluster.role(id(0)), Role::Leader);
-    assert!(cluster.notes.iter().any(|(_, reason)| matches!(reason, Why::Voted { rule: VoteRule::LeaderAlive, .. })));
+    assert!(
+        cluster
+            .notes
+            .iter()
+            .any(|(_, reason)| matches!(reason, Why::Voted { rule: VoteRule::LeaderAlive, .. }))
+    );
     // Once the leader is silent for the shortest timeout, votes are given again.
     cluster.fire(id(1), Timer::Stickiness);
     cluster.time_out(id(2));
@@ -95,7 +100,12 @@ fn transfer_the_target_is_brought_up_to_date_and_leads() {
     cluster.propose(id(0), 1);
     cluster.settle_among(&[0, 1]);
     assert!(matches!(cluster.transfer(id(0), id(2)), Some(Response::Transferring { .. })));
-    assert!(!cluster.network.iter().any(|envelope| matches!(envelope.message, Message::TimeoutNow { .. })));
+    assert!(
+        !cluster
+            .network
+            .iter()
+            .any(|envelope| matches!(envelope.message, Message::TimeoutNow { .. }))
+    );
     cluster.fire(id(0), Timer::Heartbeat);
     cluster.settle();
     assert_eq!(cluster.leader(), Some(id(2)));
@@ -126,7 +136,10 @@ fn transfer_to_a_learner_is_refused() {
     cluster.settle();
     for target in [learner, id(0), id(9)] {
         let answer = cluster.transfer(id(0), target);
-        assert!(matches!(answer, Some(Response::Refused { reason: Refusal::NotAVoter, .. })), "{target}");
+        assert!(
+            matches!(answer, Some(Response::Refused { reason: Refusal::NotAVoter, .. })),
+            "{target}"
+        );
     }
 }
 
@@ -262,8 +275,11 @@ fn batching_commands_that_come_together_travel_together() {
     assert_eq!(cluster.commit(id(0)), 10);
     assert_eq!(cluster.machine(id(0)).done.len(), 9);
     // `ProposeAll` also sends one batch, but responds to each proposal.
-    let proposal =
-        |serial| Proposal { id: RequestId(80 + u64::from(serial)), stamp: Cluster::stamp(1, serial), command: serial };
+    let proposal = |serial| Proposal {
+        id: RequestId(80 + u64::from(serial)),
+        stamp: Cluster::stamp(1, serial),
+        command: serial,
+    };
     cluster.request(id(0), Request::ProposeAll((10..=12).map(proposal).collect()));
     assert_eq!(cluster.network.len(), 2);
     for (request, expected_index) in [(90, 11), (91, 12), (92, 13)] {

@@ -26,7 +26,8 @@ fn terms_only_grow_also_across_crashes() {
 /// "If one server's current term is smaller than the other's, then it updates its current term to the larger value."
 #[test]
 fn the_larger_term_is_taken_over() {
-    let mut cluster = Cluster::with_disks(vec![disk(4, &[]), disk(1, &[]), disk(1, &[])], Params::paper());
+    let mut cluster =
+        Cluster::with_disks(vec![disk(4, &[]), disk(1, &[]), disk(1, &[])], Params::paper());
     cluster.time_out(id(0));
     cluster.settle();
     assert_eq!(cluster.ids().map(|id| cluster.term(id)).collect::<Vec<_>>(), [5, 5, 5]);

@@ -21,12 +21,9 @@ fn a_heartbeat_sets_the_election_timer_anew() {
     cluster.fire(id(0), Timer::Heartbeat);
     cluster.settle();
     for follower in [id(1), id(2)] {
-        assert!(
-            cluster
-                .timer_changes
-                .iter()
-                .any(|(id, timer, range)| { (*id, *timer, range.is_some()) == (follower, Timer::Election, true) })
-        );
+        assert!(cluster.timer_changes.iter().any(|(id, timer, range)| {
+            (*id, *timer, range.is_some()) == (follower, Timer::Election, true)
+        }));
     }
 }
 
@@ -41,7 +38,10 @@ fn a_candidate_increments_its_term_votes_for_itself_and_asks_all() {
     assert_eq!(view.current_term.0, 1);
     assert_eq!(view.voted_for, Some(id(2)));
     assert_eq!(view.votes.granted, set(&[2]));
-    assert_eq!(cluster.network.iter().map(|envelope| envelope.to).collect::<Vec<_>>(), [id(0), id(1), id(3), id(4)]);
+    assert_eq!(
+        cluster.network.iter().map(|envelope| envelope.to).collect::<Vec<_>>(),
+        [id(0), id(1), id(3), id(4)]
+    );
 }
 
 /// "A candidate wins an election if it receives votes from a majority of the servers in the full cluster for the same
@@ -65,7 +65,9 @@ fn the_first_candidate_gets_the_vote() {
     cluster.time_out(id(1));
     cluster.settle_if(|envelope| envelope.to != id(0) && envelope.to != id(1));
     let rules = cluster.notes.iter().filter_map(|(voter, reason)| match reason {
-        Why::Voted { candidate, granted, rule, .. } if *voter == id(2) => Some((*candidate, *granted, *rule)),
+        Why::Voted { candidate, granted, rule, .. } if *voter == id(2) => {
+            Some((*candidate, *granted, *rule))
+        }
         _ => None,
     });
     let expected = [(id(0), true, VoteRule::FirstCome), (id(1), false, VoteRule::AlreadyVoted)];
@@ -109,8 +111,14 @@ fn a_new_leader_is_heard_by_all_at_once() {
         let envelope = cluster.network.remove(0);
         cluster.deliver(envelope);
     }
-    let appends = cluster.network.iter().filter(|envelope| matches!(envelope.message, Message::AppendEntries { .. }));
-    assert_eq!(appends.map(|envelope| envelope.to).collect::<Vec<_>>(), [id(1), id(2), id(3), id(4)]);
+    let appends = cluster
+        .network
+        .iter()
+        .filter(|envelope| matches!(envelope.message, Message::AppendEntries { .. }));
+    assert_eq!(
+        appends.map(|envelope| envelope.to).collect::<Vec<_>>(),
+        [id(1), id(2), id(3), id(4)]
+    );
 }
 
 /// "If the leader's term is at least as large as the candidate's current term, then the candidate recognizes the leader

@@ -58,7 +58,10 @@ fn the_leader_retries_until_a_follower_has_everything() {
 /// "This also commits all preceding entries in the leader's log, including entries created by previous leaders."
 #[test]
 fn committing_an_entry_commits_all_earlier_entries() {
-    let mut cluster = Cluster::with_disks(vec![disk(2, &[1, 2, 2]), disk(2, &[1]), disk(2, &[1])], Params::paper());
+    let mut cluster = Cluster::with_disks(
+        vec![disk(2, &[1, 2, 2]), disk(2, &[1]), disk(2, &[1])],
+        Params::paper(),
+    );
     cluster.time_out(id(0));
     cluster.settle();
     assert_eq!(cluster.log(id(0)), vec![1, 2, 2, 3]);
@@ -68,13 +71,17 @@ fn committing_an_entry_commits_all_earlier_entries() {
 /// "If the follower does not find an entry in its log with the same index and term, then it refuses the new entries."
 #[test]
 fn consistency_check_rejects_an_append_without_a_matching_previous_entry() {
-    for (follower, rule) in [(vec![1], AppendRule::LogTooShort), (vec![1, 1, 1], AppendRule::TermDiffers)] {
+    for (follower, rule) in
+        [(vec![1], AppendRule::LogTooShort), (vec![1, 1, 1], AppendRule::TermDiffers)]
+    {
         let disks = vec![disk(2, &[1, 2, 2]), disk(2, &follower), disk(2, &[])];
         let mut cluster = Cluster::with_disks(disks, Params::paper());
         cluster.time_out(id(0));
         cluster.settle();
         let refused = cluster.notes.iter().find_map(|(replica, reason)| match reason {
-            Why::AppendRejected { rule, prev_log_index, .. } if *replica == id(1) => Some((*rule, prev_log_index.0)),
+            Why::AppendRejected { rule, prev_log_index, .. } if *replica == id(1) => {
+                Some((*rule, prev_log_index.0))
+            }
             _ => None,
         });
         assert_eq!(refused, Some((rule, 3)));
@@ -96,13 +103,17 @@ fn figure_7_every_follower_comes_to_the_leaders_log() {
     ];
     for fast_backtracking in [false, true] {
         let params = Params { fast_backtracking, ..Params::paper() };
-        let disks = [disk(7, &leader)].into_iter().chain(followers.map(|terms| disk(7, terms))).collect();
+        let disks =
+            [disk(7, &leader)].into_iter().chain(followers.map(|terms| disk(7, terms))).collect();
         let mut cluster = Cluster::with_disks(disks, params);
         cluster.time_out(id(0));
         cluster.settle();
         // (a), (b), (e) and (f) are enough for a majority; (c) and (d) have better logs and refuse.
-        let refused =
-            cluster.notes.iter().filter(|(_, reason)| matches!(reason, Why::Voted { granted: false, .. })).count();
+        let refused = cluster
+            .notes
+            .iter()
+            .filter(|(_, reason)| matches!(reason, Why::Voted { granted: false, .. }))
+            .count();
         assert_eq!(cluster.role(id(0)), Role::Leader);
         assert_eq!(cluster.term(id(0)), 8);
         assert_eq!(refused, 2);
@@ -120,12 +131,14 @@ fn fast_backtracking_needs_one_message_per_term_instead_of_per_entry() {
         let follower: Vec<u64> = [vec![1], vec![2; 10], vec![3; 10], vec![4; 10]].concat();
         let leader: Vec<u64> = [vec![1], vec![5; 30]].concat();
         let disks = vec![disk(5, &leader), disk(5, &follower), disk(5, &[])];
-        let mut cluster = Cluster::with_disks(disks, Params { fast_backtracking, ..Params::paper() });
+        let mut cluster =
+            Cluster::with_disks(disks, Params { fast_backtracking, ..Params::paper() });
         cluster.time_out(id(0));
         cluster.settle();
         assert_eq!(cluster.log(id(1)), cluster.log(id(0)));
-        let is_rejection_by_follower =
-            |(replica, reason): &&_| *replica == id(1) && matches!(reason, Why::AppendRejected { .. });
+        let is_rejection_by_follower = |(replica, reason): &&_| {
+            *replica == id(1) && matches!(reason, Why::AppendRejected { .. })
+        };
         cluster.notes.iter().filter(is_rejection_by_follower).count()
     };
     assert_eq!(rejections(false), 30);

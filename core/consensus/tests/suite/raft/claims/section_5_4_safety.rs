@@ -16,7 +16,8 @@ fn voter_with_a_more_up_to_date_log_denies_its_vote() {
         (vec![1, 1, 1], vec![2], false),
         (vec![], vec![1], false),
     ] {
-        let mut cluster = Cluster::with_disks(vec![disk(2, &candidate), disk(2, &voter)], Params::paper());
+        let mut cluster =
+            Cluster::with_disks(vec![disk(2, &candidate), disk(2, &voter)], Params::paper());
         cluster.time_out(id(0));
         cluster.settle();
         assert_eq!(cluster.role(id(0)) == Role::Leader, granted, "{candidate:?} {voter:?}");
@@ -53,10 +54,12 @@ fn every_later_leader_has_every_committed_entry() {
 fn figure_8() -> Cluster {
     let params = Params { append_entries_max: 1, pipelining: false, ..Params::paper() };
     let voted = |terms: &[u64]| Storage { voted_for: Some(id(0)), ..disk(4, terms) };
-    let disks = vec![voted(&[1, 2, 4]), voted(&[1, 2]), voted(&[1]), disk(3, &[1]), disk(3, &[1, 3])];
+    let disks =
+        vec![voted(&[1, 2, 4]), voted(&[1, 2]), voted(&[1]), disk(3, &[1]), disk(3, &[1, 3])];
     let mut cluster = Cluster::with_disks(disks, params);
     cluster.crash(id(4), 0);
-    let leader_role = SettingRole::Leader { matched: vec![(id(1), Index(2))], next: vec![(id(2), Index(2))] };
+    let leader_role =
+        SettingRole::Leader { matched: vec![(id(1), Index(2))], next: vec![(id(2), Index(2))] };
     cluster.preset(id(0), leader_role, 0);
     cluster.fire(id(0), Timer::Heartbeat);
     cluster.settle_if(|envelope| {

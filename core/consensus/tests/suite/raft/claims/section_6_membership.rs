@@ -49,7 +49,9 @@ fn a_configuration_counts_from_when_it_is_in_the_log() {
 /// configurations."
 #[test]
 fn joint_consensus_commits_by_both_majorities() {
-    for (connected, commits) in [(vec![0, 1, 2], false), (vec![0, 2, 3, 4], true), (vec![0, 3, 4], false)] {
+    for (connected, commits) in
+        [(vec![0, 1, 2], false), (vec![0, 2, 3, 4], true), (vec![0, 3, 4], false)]
+    {
         let mut cluster = cluster_with_spares(2, Params::paper());
         let before = cluster.commit(id(0));
         cluster.change(id(0), joint(&[2, 3, 4]));
@@ -64,11 +66,16 @@ fn joint_consensus_commits_by_both_majorities() {
 /// A candidate with C-old,new in its log needs a majority of both configurations.
 #[test]
 fn joint_consensus_elects_by_both_majorities() {
-    let membership = Membership { voters: set(&[2, 3, 4]), outgoing: set(&[0, 1, 2]), learners: ReplicaSet::EMPTY };
+    let membership = Membership {
+        voters: set(&[2, 3, 4]),
+        outgoing: set(&[0, 1, 2]),
+        learners: ReplicaSet::EMPTY,
+    };
     let mut joint = disk(1, &[1]);
     let entry = Entry { term: Term(1), payload: Payload::Membership(membership) };
     joint.write(Write::Append { previous: Index(1), entries: Entries::one(entry) });
-    for (votes, wins) in [(vec![0, 1, 2], false), (vec![1, 2, 3, 4], true), (vec![2, 3, 4], false)] {
+    for (votes, wins) in [(vec![0, 1, 2], false), (vec![1, 2, 3, 4], true), (vec![2, 3, 4], false)]
+    {
         let mut cluster = Cluster::with_disks(vec![joint.clone(); 5], Params::paper());
         cluster.time_out(id(2));
         cluster.settle_among(&votes);
@@ -166,7 +173,10 @@ fn a_removed_server_disturbs_nobody() {
 fn one_change_at_a_time() {
     let mut cluster = cluster_with_spares(2, Params::paper());
     assert_eq!(refusal(cluster.change(id(0), Change::AddVoter(id(3)))), None);
-    assert_eq!(refusal(cluster.change(id(0), Change::AddVoter(id(4)))), Some(Refusal::ChangeInProgress));
+    assert_eq!(
+        refusal(cluster.change(id(0), Change::AddVoter(id(4)))),
+        Some(Refusal::ChangeInProgress)
+    );
     cluster.settle();
     heartbeat(&mut cluster, id(0));
     assert_eq!(refusal(cluster.change(id(0), Change::AddVoter(id(4)))), None);
@@ -189,11 +199,18 @@ fn no_change_before_the_leader_has_committed_in_its_term() {
 /// elections, as it might still be needed until the C-new entry is committed". It does not count its own vote.
 #[test]
 fn a_server_outside_its_latest_configuration_still_campaigns_until_that_is_committed() {
-    let joint = Membership { voters: set(&[3, 4, 5]), outgoing: set(&[0, 1, 2]), learners: ReplicaSet::EMPTY };
+    let joint = Membership {
+        voters: set(&[3, 4, 5]),
+        outgoing: set(&[0, 1, 2]),
+        learners: ReplicaSet::EMPTY,
+    };
     let mut settled = disk(1, &[1]);
     let mut append = |membership| {
         let entry = Entry { term: Term(1), payload: Payload::Membership(membership) };
-        settled.write(Write::Append { previous: settled.log.last_index(), entries: Entries::one(entry) });
+        settled.write(Write::Append {
+            previous: settled.log.last_index(),
+            entries: Entries::one(entry),
+        });
         settled.clone()
     };
     let (joint, settled) = (append(joint), append(joint.settled()));
@@ -230,7 +247,9 @@ fn a_configuration_that_is_overwritten_is_reverted() {
     let view = cluster.view(id(0));
     assert_eq!(view.membership.voters, set(&[0, 1, 2]));
     assert!(!view.membership.is_joint());
-    assert!(cluster.notes.iter().any(|(_, reason)| matches!(reason, Why::MembershipReverted { .. })));
+    assert!(
+        cluster.notes.iter().any(|(_, reason)| matches!(reason, Why::MembershipReverted { .. }))
+    );
 }
 
 /// Changes that make no sense are refused.

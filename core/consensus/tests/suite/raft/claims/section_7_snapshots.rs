@@ -60,7 +60,9 @@ fn a_lagging_follower_gets_the_snapshot_in_chunks() {
         cluster.settle();
     }
     let offsets = cluster.notes.iter().filter_map(|(_, reason)| match reason {
-        Why::SnapshotSent { peer, offset, length, .. } if *peer == id(2) => Some((*offset, *length)),
+        Why::SnapshotSent { peer, offset, length, .. } if *peer == id(2) => {
+            Some((*offset, *length))
+        }
         _ => None,
     });
     assert_eq!(offsets.collect::<Vec<_>>(), [(0, 30), (30, 30), (60, 30), (90, 10)]);
@@ -108,10 +110,16 @@ fn entries_after_the_snapshot_are_retained() {
         state: Some((std::sync::Arc::new(cluster.machine(id(0)).clone()), SNAPSHOT_BYTES)),
         round: 0,
     };
-    for (log, retained) in [(vec![1; 12], 2), (vec![1; 5], 0), ([vec![1; 8], vec![0; 4]].concat(), 0)] {
+    for (log, retained) in
+        [(vec![1; 12], 2), (vec![1; 5], 0), ([vec![1; 8], vec![0; 4]].concat(), 0)]
+    {
         let mut other = Cluster::with_disks(vec![disk(1, &[]), disk(1, &log)], snapshot_params(0));
         // The snapshot's state comes from another cluster, so only the log is checked.
-        other.deliver(crate::raft::cluster::Envelope { from: id(0), to: id(1), message: snapshot.clone() });
+        other.deliver(crate::raft::cluster::Envelope {
+            from: id(0),
+            to: id(1),
+            message: snapshot.clone(),
+        });
         let view = other.view(id(1));
         assert_eq!(view.snapshot, Some((Index(10), Term(1))));
         assert_eq!(view.commit_index, Index(10));
@@ -184,11 +192,14 @@ fn a_snapshot_has_the_members() {
 #[test]
 fn trailing_entries_spare_a_snapshot() {
     for (trailing_entries, sent) in [(0, true), (30, false)] {
-        let mut cluster = cluster_with_commits(25, Params { trailing_entries, ..snapshot_params(10) });
+        let mut cluster =
+            cluster_with_commits(25, Params { trailing_entries, ..snapshot_params(10) });
         cluster.restart(id(2));
         cluster.fire(id(0), Timer::Heartbeat);
         let flows = |cluster: &Cluster| cluster.view(id(0)).peers[1].flow;
-        cluster.settle_if(|envelope| !matches!(envelope.message, Message::InstallSnapshotReply { .. }));
+        cluster.settle_if(|envelope| {
+            !matches!(envelope.message, Message::InstallSnapshotReply { .. })
+        });
         assert_eq!(matches!(flows(&cluster), Flow::Snapshot { .. }), sent);
     }
 }

@@ -7,7 +7,8 @@ use switchyard_consensus::{Index, Refusal, Response, Role, Term};
 /// "Raft handles this by having each leader commit a blank no-op entry into the log at the start of its term": from then on the leader knows all committed entries, and emits `Effect::Lead`.
 #[test]
 fn leader_is_ready_once_an_entry_of_its_term_is_committed() {
-    let mut cluster = Cluster::with_disks(vec![disk(1, &[1]), disk(1, &[1]), disk(1, &[1])], Params::paper());
+    let mut cluster =
+        Cluster::with_disks(vec![disk(1, &[1]), disk(1, &[1]), disk(1, &[1])], Params::paper());
     cluster.time_out(id(0));
     cluster.settle_if(|envelope| !matches!(envelope.message, Message::AppendEntries { .. }));
     assert_eq!(cluster.role(id(0)), Role::Leader);
@@ -26,7 +27,9 @@ fn a_follower_names_the_leader() {
     assert!(matches!(cluster.propose(id(1), 1), Some(Response::NotLeader { leader: None, .. })));
     cluster.elect(id(0));
     let leader = Some(id(0));
-    assert!(matches!(cluster.propose(id(1), 1), Some(Response::NotLeader { leader: named, .. }) if named == leader));
+    assert!(
+        matches!(cluster.propose(id(1), 1), Some(Response::NotLeader { leader: named, .. }) if named == leader)
+    );
 }
 
 /// "Clients assign unique serial numbers to every command. [...] If it receives a command whose serial number has already

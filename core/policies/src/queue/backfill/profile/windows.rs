@@ -36,7 +36,9 @@ impl WindowBounds {
 
     /// Updates the bounds when `block` absorbs the next block.
     pub fn merge(&mut self, block: usize) {
-        self.0.iter_mut().for_each(|(_, bounds)| bounds[block] = bounds[block].max(bounds[block + 1]));
+        self.0
+            .iter_mut()
+            .for_each(|(_, bounds)| bounds[block] = bounds[block].max(bounds[block + 1]));
     }
 
     pub fn remove(&mut self, blocks: std::ops::Range<usize>) {
@@ -80,7 +82,9 @@ impl AvailabilityProfile {
         let last = self.index_at(latest);
         let mut bounds = std::mem::take(&mut self.bounds);
         let search = Search { profile: self, need, length, reserved_from };
-        let start = search.up_to(last, bounds.for_need(need, self.blocks.len())).or_else(|| search.around(last));
+        let start = search
+            .up_to(last, bounds.for_need(need, self.blocks.len()))
+            .or_else(|| search.around(last));
         self.bounds = bounds;
         start
     }
@@ -95,8 +99,14 @@ impl Search<'_> {
         let mut longest = Duration::ZERO;
         loop {
             let skipped = match &bounds {
-                Some(bounds) => bounds.get(next.block..blocks.len())?.iter().position(|bound| *bound >= self.length),
-                None => blocks.get(next.block..)?.iter().position(|block| fits(&block.range().max, self.need)),
+                Some(bounds) => bounds
+                    .get(next.block..blocks.len())?
+                    .iter()
+                    .position(|bound| *bound >= self.length),
+                None => blocks
+                    .get(next.block..)?
+                    .iter()
+                    .position(|block| fits(&block.range().max, self.need)),
             }?;
             if skipped > 0 {
                 next = StepIndex { block: next.block + skipped, step: 0 };
@@ -105,7 +115,9 @@ impl Search<'_> {
             let block = next.block;
             let mut carried = Duration::ZERO;
             while next.block == block {
-                let Some(skipped) = blocks[block].steps[next.step..].iter().position(|step| self.fits(step)) else {
+                let Some(skipped) =
+                    blocks[block].steps[next.step..].iter().position(|step| self.fits(step))
+                else {
                     next = StepIndex { block: block + 1, step: 0 };
                     break;
                 };
@@ -164,8 +176,9 @@ impl Search<'_> {
                 return None;
             }
             if contents.range.get().is_none_or(|range| !fits(&range.min, self.need))
-                && let Some(skipped) =
-                    contents.steps[from..].iter().position(|step| step.at >= finish || !self.fits(step))
+                && let Some(skipped) = contents.steps[from..]
+                    .iter()
+                    .position(|step| step.at >= finish || !self.fits(step))
             {
                 let step = from + skipped;
                 return (contents.steps[step].at < finish).then_some(StepIndex { block, step });
@@ -188,7 +201,8 @@ mod tests {
         const END: u64 = 1_500;
         let mut rng = Rng::stream(seed, "course");
         let capacity = amounts.map(|amount| amount as i64);
-        let mut profile = AvailabilityProfile::new(NodeId(0), 1_000, Time(0), [capacity[0], capacity[1], 0]);
+        let mut profile =
+            AvailabilityProfile::new(NodeId(0), 1_000, Time(0), [capacity[0], capacity[1], 0]);
         let mut free = vec![[capacity[0], capacity[1], 0]; 2 * END as usize];
         let mut reserved: Vec<(u64, u64, Amounts)> = Vec::new();
         let mut max_blocks = 0;
@@ -196,28 +210,34 @@ mod tests {
             let now = round / 16;
             profile.advance(Time(now));
             // The profile grows in the first half, and shrinks in the second.
-            let (from, to, change) = if rng.below(4) < if round < 2_000 { 3 } else { 1 } || reserved.is_empty() {
-                let from = now + rng.below(END - now);
-                let need = amounts.map(|amount| rng.below(1 + amount / 2) as i64);
-                let length = if rng.below(100) == 0 { 200 } else { 12 };
-                let to = from + rng.below(length);
-                reserved.push((from, to, [need[0], need[1], 0]));
-                (from, to, [-need[0], -need[1], 0])
-            } else {
-                reserved.swap_remove(rng.below(reserved.len() as u64) as usize)
-            };
+            let (from, to, change) =
+                if rng.below(4) < if round < 2_000 { 3 } else { 1 } || reserved.is_empty() {
+                    let from = now + rng.below(END - now);
+                    let need = amounts.map(|amount| rng.below(1 + amount / 2) as i64);
+                    let length = if rng.below(100) == 0 { 200 } else { 12 };
+                    let to = from + rng.below(length);
+                    reserved.push((from, to, [need[0], need[1], 0]));
+                    (from, to, [-need[0], -need[1], 0])
+                } else {
+                    reserved.swap_remove(rng.below(reserved.len() as u64) as usize)
+                };
             profile.add_free(Time(from.max(now)), Time(to), &change);
-            free[from as usize..to as usize].iter_mut().for_each(|free| *free = zip_with(free, &change, |a, b| a + b));
+            free[from as usize..to as usize]
+                .iter_mut()
+                .for_each(|free| *free = zip_with(free, &change, |a, b| a + b));
             max_blocks = max_blocks.max(profile.blocks.len());
 
             let need = [rng.below(amounts[0]) as i64, rng.below(amounts[1]) as i64, 0];
             let length = 1 + rng.below(12) * rng.below(20);
             let latest = now + rng.below(END);
             let reserved_from = if rng.below(2) == 0 { latest } else { Time::NEVER.0 };
-            let fits_from =
-                |start: &u64| (*start..reserved_from.min(start + length)).all(|at| fits(&free[at as usize], &need));
+            let fits_from = |start: &u64| {
+                (*start..reserved_from.min(start + length))
+                    .all(|at| fits(&free[at as usize], &need))
+            };
             let expected = (now..reserved_from.min(latest + 1)).find(fits_from).map(Time);
-            let found = profile.earliest_start(&need, Duration(length), Time(latest), Time(reserved_from));
+            let found =
+                profile.earliest_start(&need, Duration(length), Time(latest), Time(reserved_from));
             assert_eq!(found, expected, "seed {seed}, turn {round}");
         }
         assert!(max_blocks > 30, "blocks are split and merged");

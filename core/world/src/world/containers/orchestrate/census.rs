@@ -50,13 +50,23 @@ impl<'a> ContainerCensus<'a> {
     /// Returns whether `service` may create containers: it has done so before, or its dependencies are met.
     pub fn may_start(&self, service: usize) -> bool {
         let has_started = self.containers.services()[service].opened;
-        has_started || self.setup[service].depends_on.iter().all(|(other, condition)| self.is_met(*other, *condition))
+        has_started
+            || self.setup[service]
+                .depends_on
+                .iter()
+                .all(|(other, condition)| self.is_met(*other, *condition))
     }
 
     /// Returns whether no dependent of `service` has a container left.
     pub fn may_stop(&self, service: usize) -> bool {
-        let depends = |other: &ServiceSetup| other.depends_on.iter().any(|(needed, _)| needed.index() == service);
-        let mut remaining = self.setup.iter().zip(&self.by_service).filter(|(_, containers)| !containers.is_empty());
+        let depends = |other: &ServiceSetup| {
+            other.depends_on.iter().any(|(needed, _)| needed.index() == service)
+        };
+        let mut remaining = self
+            .setup
+            .iter()
+            .zip(&self.by_service)
+            .filter(|(_, containers)| !containers.is_empty());
         !remaining.any(|(other, _)| depends(other))
     }
 }

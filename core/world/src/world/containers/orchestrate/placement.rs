@@ -9,7 +9,8 @@ use crate::world::containers::services::ServiceSetup;
 use crate::world::scheduler::dispatch::NodeLiveness;
 use std::collections::BTreeMap;
 use switchyard_algorithms::kube::{
-    self, Budget, Effect, Filter, Funnel, NodeVerdict, Outcome, PodId, Reason, Scheduler, TemplateId,
+    self, Budget, Effect, Filter, Funnel, NodeVerdict, Outcome, PodId, Reason, Scheduler,
+    TemplateId,
 };
 use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Resources, ServiceId};
 use switchyard_base::order::Gather as _;
@@ -50,7 +51,12 @@ pub(super) struct RoundBuilder<'a> {
 
 impl<'a> RoundBuilder<'a> {
     /// Builds a model of the cluster without the `excluded` nodes and their containers.
-    pub fn new(world: &'a World, control: ReplicaId, census: &ContainerCensus, excluded: &[NodeId]) -> Self {
+    pub fn new(
+        world: &'a World,
+        control: ReplicaId,
+        census: &ContainerCensus,
+        excluded: &[NodeId],
+    ) -> Self {
         let dispatcher = &world.control_nodes[control.index()].dispatcher;
         let included_nodes = || {
             dispatcher
@@ -66,15 +72,18 @@ impl<'a> RoundBuilder<'a> {
             .collect();
         taints.order_by(Ord::cmp);
         taints.dedup();
-        let round = PlacementRound { scheduler: Scheduler::default(), nodes: Vec::new(), attempts: 0 };
+        let round =
+            PlacementRound { scheduler: Scheduler::default(), nodes: Vec::new(), attempts: 0 };
         let templates = BTreeMap::new();
         let containers = BTreeMap::new();
         let mut builder = Self { world, round, taints, templates, containers };
         let reservations = &dispatcher.orchestrator.reservations;
         for (state, liveness) in included_nodes() {
-            let mut node = builder.kube_node(control, state.id, &state.name, &state.capacity, liveness);
+            let mut node =
+                builder.kube_node(control, state.id, &state.name, &state.capacity, liveness);
             // All tasks on a node are modelled as one extra pod, which must not count against the pod limit.
-            let has_tasks = node.pods_max.is_some() && held_by_tasks(state, reservations) != Resources::default();
+            let has_tasks = node.pods_max.is_some()
+                && held_by_tasks(state, reservations) != Resources::default();
             node.pods_max = node.pods_max.map(|max| max.saturating_add(u32::from(has_tasks)));
             builder.round.scheduler.add_node(node).expect("names differ, and amounts are small");
             builder.round.nodes.push(state.id);
@@ -82,15 +91,22 @@ impl<'a> RoundBuilder<'a> {
         for (state, _) in included_nodes() {
             let by_tasks = held_by_tasks(state, reservations);
             if by_tasks != Resources::default() {
-                let template =
-                    builder.round.scheduler.template(pod::tasks_template(&by_tasks)).expect("amounts are small");
+                let template = builder
+                    .round
+                    .scheduler
+                    .template(pod::tasks_template(&by_tasks))
+                    .expect("amounts are small");
                 builder.bind(template, state.id, 0);
             }
         }
         for (container, (node, _)) in reservations {
             let Some(record) = census.containers.get(*container) else { continue };
             let template = builder.template(census, (record.service, record.version, 0));
-            let since = world.services.container_info.get(container.index()).map_or(0, |info| info.since.0 as i64);
+            let since = world
+                .services
+                .container_info
+                .get(container.index())
+                .map_or(0, |info| info.since.0 as i64);
             let Some(pod) = builder.bind(template, *node, since) else { continue };
             builder.containers.insert(pod, *container);
             if record.stop.is_some() {
@@ -110,12 +126,20 @@ impl<'a> RoundBuilder<'a> {
     ) -> kube::Node {
         let world = self.world;
         let worker = &world.workers[node.index()];
-        let unreachable = kube::Taint { key: UNREACHABLE.into(), value: String::new(), effect: Effect::NoSchedule };
-        let pulled_images = worker.agent.images.iter().filter(|(_, pulled_at)| *pulled_at <= world.now);
+        let unreachable = kube::Taint {
+            key: UNREACHABLE.into(),
+            value: String::new(),
+            effect: Effect::NoSchedule,
+        };
+        let pulled_images =
+            worker.agent.images.iter().filter(|(_, pulled_at)| *pulled_at <= world.now);
         let services = &world.services;
         kube::Node {
             name: name.to_owned(),
-            allocatable: pod::with_extended(pod::quantities(capacity), &worker.attributes.extended_resources),
+            allocatable: pod::with_extended(
+                pod::quantities(capacity),
+                &worker.attributes.extended_resources,
+            ),
             pods_max: worker.attributes.containers_max,
             labels: worker.attributes.labels.clone(),
             taints: liveness
@@ -154,10 +178,13 @@ impl<'a> RoundBuilder<'a> {
         }
         if setup.is_daemon() {
             template.tolerations.push(pod::unschedulable_toleration());
-            let node = daemon_node.checked_sub(1).and_then(|node| self.world.workers.get(usize::from(node)));
+            let node = daemon_node
+                .checked_sub(1)
+                .and_then(|node| self.world.workers.get(usize::from(node)));
             template.node_name = node.map(|worker| worker.name.to_string());
         }
-        let template = self.round.scheduler.template(template).expect("it was checked with the scenario");
+        let template =
+            self.round.scheduler.template(template).expect("it was checked with the scenario");
         self.templates.insert(key, template);
         template
     }
@@ -167,7 +194,9 @@ impl<'a> RoundBuilder<'a> {
         let attempt = self.round.attempts as u32;
         let template = self.template(census, key);
         self.round.attempts += 1;
-        let Some(node) = self.round.scheduler.schedule(template).node else { return (None, attempt) };
+        let Some(node) = self.round.scheduler.schedule(template).node else {
+            return (None, attempt);
+        };
         let pod = self.round.scheduler.bind(template, node, self.world.now.0 as i64);
         // The pod is not added to `containers`, so it can be preempted only from the next round on.
         drop(pod);
@@ -177,7 +206,12 @@ impl<'a> RoundBuilder<'a> {
     /// Returns each node's verdict for a container with the template `key`.
     pub fn ruled_out(&mut self, census: &ContainerCensus, key: TemplateKey) -> ComparedNodes {
         let template = self.template(census, key);
-        self.round.scheduler.verdicts(template).iter().map(|verdict| self.round.candidate(verdict)).collect()
+        self.round
+            .scheduler
+            .verdicts(template)
+            .iter()
+            .map(|verdict| self.round.candidate(verdict))
+            .collect()
     }
 
     /// Returns the lower-priority containers that must be preempted so that a container with the template `key` fits.
@@ -223,7 +257,8 @@ impl PlacementRound {
     /// Returns the nodes that `attempt` compared, with the chosen one first.
     pub fn compared_nodes(&self, attempt: u32) -> ComparedNodes {
         let Some(funnel) = self.funnel(attempt) else { return ComparedNodes::new() };
-        let mut compared: ComparedNodes = funnel.nodes.iter().map(|verdict| self.candidate(verdict)).collect();
+        let mut compared: ComparedNodes =
+            funnel.nodes.iter().map(|verdict| self.candidate(verdict)).collect();
         let winner = |verdict: &NodeVerdict| Some(verdict.node) == funnel.winner;
         if let Some(index) = funnel.nodes.iter().position(winner) {
             compared[index].verdict = Verdict::Chosen;
@@ -237,14 +272,19 @@ impl PlacementRound {
         let node = self.nodes[verdict.node.0 as usize];
         match &verdict.outcome {
             Outcome::Scored { total, .. } => Candidate::node(node, *total),
-            Outcome::Rejected(rejections) => Candidate { verdict: summary(rejections), ..Candidate::node(node, 0) },
+            Outcome::Rejected(rejections) => {
+                Candidate { verdict: summary(rejections), ..Candidate::node(node, 0) }
+            }
             Outcome::NotLookedAt => Candidate::node(node, 0),
         }
     }
 }
 
 /// Returns the resources that tasks, as opposed to containers, hold on a node.
-fn held_by_tasks(state: &NodeState, reservations: &BTreeMap<ContainerId, (NodeId, Resources)>) -> Resources {
+fn held_by_tasks(
+    state: &NodeState,
+    reservations: &BTreeMap<ContainerId, (NodeId, Resources)>,
+) -> Resources {
     let mut by_tasks = state.capacity;
     by_tasks.take(&state.free);
     for (_, (_, demand)) in reservations.iter().filter(|(_, (node, _))| *node == state.id) {
@@ -265,10 +305,15 @@ fn summary(rejections: &[kube::Rejection]) -> Verdict {
         Some((Filter::NodeUnschedulable, _)) => Verdict::Cordoned,
         Some((Filter::TaintToleration, _)) => Verdict::Tainted,
         Some((Filter::NodeName | Filter::NodeAffinity, _)) => Verdict::Unmatched,
-        Some((Filter::NodeResourcesFit, _)) if rejections.iter().any(too_small) => Verdict::TooSmall,
+        Some((Filter::NodeResourcesFit, _)) if rejections.iter().any(too_small) => {
+            Verdict::TooSmall
+        }
         Some((Filter::NodeResourcesFit, _)) => Verdict::NoRoom,
         Some((Filter::PodTopologySpread, _)) => Verdict::Skewed,
-        Some((Filter::InterPodAffinity, Reason::Refused { .. } | Reason::RefusedByOthers { .. })) => Verdict::TooClose,
+        Some((
+            Filter::InterPodAffinity,
+            Reason::Refused { .. } | Reason::RefusedByOthers { .. },
+        )) => Verdict::TooClose,
         Some((Filter::InterPodAffinity, _)) => Verdict::Apart,
     }
 }

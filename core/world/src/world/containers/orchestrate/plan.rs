@@ -47,15 +47,21 @@ impl World {
         let is_member = |node: &NodeId| ledger.node(*node).boot > 0 && !ledger.node(*node).removed;
         let daemons = self.services.daemon_nodes.iter();
         census.daemons = daemons
-            .map(|(service, nodes)| (service.index(), nodes.iter().copied().filter(is_member).collect()))
+            .map(|(service, nodes)| {
+                (service.index(), nodes.iter().copied().filter(is_member).collect())
+            })
             .gather();
-        let changes = if census.containers.is_down() { stops(&census) } else { replica_changes(&census) };
+        let changes =
+            if census.containers.is_down() { stops(&census) } else { replica_changes(&census) };
         if !changes.is_empty() {
             return ReconcilePlan::from_changes(changes);
         }
         let (changes, blocked) = self.drains(control, &census);
-        let mut plan =
-            if changes.is_empty() { self.placements(control, &census) } else { ReconcilePlan::from_changes(changes) };
+        let mut plan = if changes.is_empty() {
+            self.placements(control, &census)
+        } else {
+            ReconcilePlan::from_changes(changes)
+        };
         if plan.steps.is_empty() {
             plan.steps = ReconcilePlan::from_changes(self.milestones(control, &census)).steps;
         }
@@ -64,17 +70,27 @@ impl World {
     }
 
     /// Returns the evictions from cordoned nodes that disruption budgets allow, and the containers that the budgets protect.
-    fn drains(&self, control: ReplicaId, census: &ContainerCensus) -> (Vec<ContainerCommand>, Vec<ProtectedView>) {
+    fn drains(
+        &self,
+        control: ReplicaId,
+        census: &ContainerCensus,
+    ) -> (Vec<ContainerCommand>, Vec<ProtectedView>) {
         let ledger = &self.control_nodes[control.index()].ledger;
         let mut changes = Vec::new();
         let mut blocked = Vec::new();
-        let movable = census.by_service.iter().enumerate().filter(|(index, _)| !census.setup[*index].is_daemon());
+        let movable = census
+            .by_service
+            .iter()
+            .enumerate()
+            .filter(|(index, _)| !census.setup[*index].is_daemon());
         for (index, containers) in movable {
             let spec = &census.setup[index].spec;
             let must_stay = spec.budget.map_or(0, |budget| budget.must_stay(census.desired(index)));
             let mut ready = census.count(index, |record| record.is_ready());
             for (container, record) in containers {
-                let Some(node) = record.holds().filter(|node| ledger.node(*node).cordoned) else { continue };
+                let Some(node) = record.holds().filter(|node| ledger.node(*node).cordoned) else {
+                    continue;
+                };
                 if record.stop.is_some() {
                     continue;
                 }
@@ -85,7 +101,10 @@ impl World {
                     continue;
                 }
                 ready = ready_after;
-                changes.push(ContainerCommand::Stop { container: *container, reason: StopReason::Evicted });
+                changes.push(ContainerCommand::Stop {
+                    container: *container,
+                    reason: StopReason::Evicted,
+                });
             }
         }
         (changes, blocked)
@@ -94,7 +113,9 @@ impl World {
     /// Plans the placement of pending containers, highest priority first, and preempts others for one that fits nowhere.
     fn placements(&self, control: ReplicaId, census: &ContainerCensus) -> ReconcilePlan {
         let mut waiting: Vec<_> = census.containers.iter().collect();
-        waiting.retain(|(_, record)| record.status == ContainerStatus::Pending && record.stop.is_none());
+        waiting.retain(|(_, record)| {
+            record.status == ContainerStatus::Pending && record.stop.is_none()
+        });
         let mut plan = ReconcilePlan { unplaced: Some(Vec::new()), ..ReconcilePlan::default() };
         if waiting.is_empty() {
             return plan;
@@ -105,12 +126,16 @@ impl World {
         });
         let mut builder = RoundBuilder::new(self, control, census, &[]);
         // While victims terminate, no container of lower priority may take the capacity that they free.
-        let is_preempting = census.containers.iter().any(|(_, record)| record.stop == Some(StopReason::Preempted));
+        let is_preempting =
+            census.containers.iter().any(|(_, record)| record.stop == Some(StopReason::Preempted));
         let mut victims = Vec::new();
         let mut min_priority = i32::MIN;
         for (container, record) in waiting {
             let service = record.service;
-            let group = (service, if census.setup[service.index()].is_daemon() { record.replica } else { 0 });
+            let group = (
+                service,
+                if census.setup[service.index()].is_daemon() { record.replica } else { 0 },
+            );
             let template_key = (service, record.version, group.1);
             if priority(service) < min_priority {
                 continue;
@@ -122,8 +147,10 @@ impl World {
             if !plan.ruled_out.contains_key(&group) {
                 let (chosen, attempt) = builder.choose(census, template_key);
                 if let Some(node) = chosen {
-                    plan.steps
-                        .push(Step { change: ContainerCommand::Place { container, node }, attempt: Some(attempt) });
+                    plan.steps.push(Step {
+                        change: ContainerCommand::Place { container, node },
+                        attempt: Some(attempt),
+                    });
                     continue;
                 }
                 plan.ruled_out.insert(group, (attempt, builder.ruled_out(census, template_key)));
@@ -137,19 +164,27 @@ impl World {
             plan.unplaced.get_or_insert_default().push((container, group));
         }
         let stop = |container| ContainerCommand::Stop { container, reason: StopReason::Preempted };
-        plan.steps.extend(ReconcilePlan::from_changes(victims.into_iter().map(stop).collect()).steps);
+        plan.steps
+            .extend(ReconcilePlan::from_changes(victims.into_iter().map(stop).collect()).steps);
         plan.round = Some(Arc::new(builder.into_round()));
         plan
     }
 
     /// Returns the service of each container on `nodes` for which the scheduler would find no other node.
-    pub(in crate::world) fn unplaced_services(&self, control: ReplicaId, nodes: &[NodeId]) -> Vec<ServiceId> {
-        let census =
-            ContainerCensus::new(self.control_nodes[control.index()].ledger.containers(), &self.setup.services);
+    pub(in crate::world) fn unplaced_services(
+        &self,
+        control: ReplicaId,
+        nodes: &[NodeId],
+    ) -> Vec<ServiceId> {
+        let census = ContainerCensus::new(
+            self.control_nodes[control.index()].ledger.containers(),
+            &self.setup.services,
+        );
         let mut builder = RoundBuilder::new(self, control, &census, nodes);
         let mut unplaced_services = Vec::new();
         for (_, record) in census.containers.iter() {
-            let is_movable = record.is_wanted() && !census.setup[record.service.index()].is_daemon();
+            let is_movable =
+                record.is_wanted() && !census.setup[record.service.index()].is_daemon();
             if is_movable
                 && record.holds().is_some_and(|node| nodes.contains(&node))
                 && builder.choose(&census, (record.service, record.version, 0)).0.is_none()
@@ -173,16 +208,20 @@ impl World {
                 }
             });
             let total = census.by_service[index].len();
-            let done = settled >= record.replicas && total == usize::from(record.replicas) && settled > 0;
+            let done =
+                settled >= record.replicas && total == usize::from(record.replicas) && settled > 0;
             if done && record.settled != Some(version) {
-                changes.push(ContainerCommand::Settle { service: ServiceId(index as u16), version });
+                changes
+                    .push(ContainerCommand::Settle { service: ServiceId(index as u16), version });
             }
         }
         let ledger = &self.control_nodes[control.index()].ledger;
         for node in (0..self.workers.len() as u16).map(NodeId) {
             let record = ledger.node(node);
-            let is_movable = |container: &ContainerRecord| !census.setup[container.service.index()].is_daemon();
-            let mut on_node = census.containers.iter().filter(|(_, container)| container.holds() == Some(node));
+            let is_movable =
+                |container: &ContainerRecord| !census.setup[container.service.index()].is_daemon();
+            let mut on_node =
+                census.containers.iter().filter(|(_, container)| container.holds() == Some(node));
             let mut is_empty = || !on_node.any(|(_, container)| is_movable(container));
             if record.cordoned && !record.drained && !record.removed && is_empty() {
                 changes.push(ContainerCommand::Drained { node });
@@ -195,11 +234,14 @@ impl World {
 /// Returns the next commands of a shutdown, which first stops the services without remaining dependents.
 fn stops(census: &ContainerCensus) -> Vec<ContainerCommand> {
     let mut changes = Vec::new();
-    for (_, containers) in census.by_service.iter().enumerate().filter(|(index, _)| census.may_stop(*index)) {
+    for (_, containers) in
+        census.by_service.iter().enumerate().filter(|(index, _)| census.may_stop(*index))
+    {
         let running = containers.iter().filter(|(_, record)| record.is_wanted());
-        changes.extend(
-            running.map(|(container, _)| ContainerCommand::Stop { container: *container, reason: StopReason::Down }),
-        );
+        changes.extend(running.map(|(container, _)| ContainerCommand::Stop {
+            container: *container,
+            reason: StopReason::Down,
+        }));
     }
     changes
 }

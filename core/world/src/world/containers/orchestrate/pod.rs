@@ -4,7 +4,8 @@
 
 use std::collections::BTreeMap;
 use switchyard_algorithms::kube::{
-    Container, Invalid, PodTemplate, Quantities, Requirement, Selector, Toleration, TolerationOperator,
+    Container, Invalid, PodTemplate, Quantities, Requirement, Selector, Toleration,
+    TolerationOperator,
 };
 use switchyard_base::ids::Resources;
 pub(in crate::world) use switchyard_scenario::constraints::kube_taint;
@@ -23,17 +24,25 @@ pub(in crate::world) const NAMESPACE: &str = "default";
 const TASK_NAMESPACE: &str = "tasks";
 
 /// Builds the pod template of a service. Its image is later replaced with that of a particular version.
-pub(in crate::world) fn template(spec: &ServiceSpec, demand: &Resources) -> Result<PodTemplate, Invalid> {
+pub(in crate::world) fn template(
+    spec: &ServiceSpec,
+    demand: &Resources,
+) -> Result<PodTemplate, Invalid> {
     let mut labels = spec.labels.clone();
     labels.entry(SERVICE_LABEL.to_owned()).or_insert_with(|| spec.name.clone());
     let mut requests = with_extended(quantities(demand), spec.extended());
     if spec.requests.cpu.or(spec.limits.cpu).is_none() {
         requests.remove("cpu");
     }
-    let service_selector = [Requirement::equals(SERVICE_LABEL, labels[SERVICE_LABEL].clone())].into_iter().collect();
+    let service_selector =
+        [Requirement::equals(SERVICE_LABEL, labels[SERVICE_LABEL].clone())].into_iter().collect();
     let mut pod = PodTemplate {
         namespace: NAMESPACE.to_owned(),
-        containers: vec![Container { image: spec.image.name.clone(), requests, limits: Quantities::new() }],
+        containers: vec![Container {
+            image: spec.image.name.clone(),
+            requests,
+            limits: Quantities::new(),
+        }],
         priority: spec.priority,
         never_preempts: !spec.preempts,
         labels,
@@ -47,9 +56,11 @@ pub(in crate::world) fn template(spec: &ServiceSpec, demand: &Resources) -> Resu
 pub(in crate::world) fn compares_own_labels(spec: &ServiceSpec) -> bool {
     let affinities = [&spec.affinity.pod, &spec.affinity.anti];
     let required = affinities.iter().flat_map(|affinity| &affinity.required);
-    let required = required.flat_map(|term| term.match_label_keys.iter().chain(&term.mismatch_label_keys));
+    let required =
+        required.flat_map(|term| term.match_label_keys.iter().chain(&term.mismatch_label_keys));
     let preferred = affinities.iter().flat_map(|affinity| &affinity.preferred);
-    let preferred = preferred.flat_map(|term| term.match_label_keys.iter().chain(&term.mismatch_label_keys));
+    let preferred =
+        preferred.flat_map(|term| term.match_label_keys.iter().chain(&term.mismatch_label_keys));
     let spread = spec.spread.iter().flat_map(|spread| &spread.match_label_keys);
     required.chain(preferred).chain(spread).next().is_some()
 }
@@ -65,7 +76,11 @@ pub(super) fn mark_version(pod: &mut PodTemplate, service: &str, version: u16) {
 
 /// Returns the toleration that lets a daemon run on cordoned nodes.
 pub(super) fn unschedulable_toleration() -> Toleration {
-    Toleration { key: UNSCHEDULABLE.to_owned(), operator: TolerationOperator::Exists, ..Toleration::default() }
+    Toleration {
+        key: UNSCHEDULABLE.to_owned(),
+        operator: TolerationOperator::Exists,
+        ..Toleration::default()
+    }
 }
 
 /// Returns a pod template that represents the resources `held` by all tasks on a node. The pod cannot be preempted.
@@ -85,12 +100,16 @@ pub(super) fn same_service(pod: &PodTemplate) -> Selector {
 
 /// Converts CPU, memory and disk to quantities with the names that Kubernetes manifests use.
 pub(in crate::world) fn quantities(amounts: &Resources) -> Quantities {
-    let named = [("cpu", amounts.cpu), ("memory", amounts.memory), ("ephemeral-storage", amounts.disk)];
+    let named =
+        [("cpu", amounts.cpu), ("memory", amounts.memory), ("ephemeral-storage", amounts.disk)];
     named.map(|(name, amount)| (name.to_owned(), i64::from(amount))).into()
 }
 
 /// Adds extended resources, such as GPUs, to `quantities`.
-pub(super) fn with_extended(mut quantities: Quantities, extended: &BTreeMap<String, u64>) -> Quantities {
+pub(super) fn with_extended(
+    mut quantities: Quantities,
+    extended: &BTreeMap<String, u64>,
+) -> Quantities {
     quantities.extend(extended.iter().map(|(name, amount)| (name.clone(), *amount as i64)));
     quantities
 }
@@ -107,7 +126,9 @@ pub(super) fn tolerations_for_taints(tolerations: &[Toleration], keys: &[&str]) 
     let mut restricted = Vec::new();
     for toleration in tolerations {
         match toleration.key.as_str() {
-            "" => restricted.extend(keys.iter().map(|key| Toleration { key: (*key).to_owned(), ..toleration.clone() })),
+            "" => restricted.extend(
+                keys.iter().map(|key| Toleration { key: (*key).to_owned(), ..toleration.clone() }),
+            ),
             key if keys.contains(&key) => restricted.push(toleration.clone()),
             _ => {}
         }

@@ -14,7 +14,11 @@ use switchyard_trace::trace::StopReason;
 type ContainerEntry<'a> = (ContainerId, &'a ContainerRecord);
 
 /// Returns the commands that move one service towards its desired state. `next_id` is the next unused container ID.
-pub(super) fn changes(census: &ContainerCensus, service: usize, next_id: &mut u32) -> Vec<ContainerCommand> {
+pub(super) fn changes(
+    census: &ContainerCensus,
+    service: usize,
+    next_id: &mut u32,
+) -> Vec<ContainerCommand> {
     let mut planner = RolloutPlanner { census, service, next_id, changes: Vec::new() };
     match census.setup[service].spec.kind {
         ServiceKind::Job => planner.job(),
@@ -69,7 +73,12 @@ impl<'a> RolloutPlanner<'_, 'a> {
     }
 
     /// Stops up to `count` of the `candidates`: pending ones first, then unready ones, and within each group the newest first.
-    fn stop_some(&mut self, mut candidates: Vec<ContainerEntry<'a>>, count: usize, reason: StopReason) {
+    fn stop_some(
+        &mut self,
+        mut candidates: Vec<ContainerEntry<'a>>,
+        count: usize,
+        reason: StopReason,
+    ) {
         let stop_order = |(container, record): &ContainerEntry| {
             let rank = if record.node.is_none() {
                 0
@@ -89,7 +98,8 @@ impl<'a> RolloutPlanner<'_, 'a> {
     fn rolling(&mut self) {
         let desired = self.census.desired(self.service);
         let version = self.census.containers.services()[self.service].version;
-        let (new, old): (Vec<_>, Vec<_>) = self.wanted().into_iter().partition(|(_, record)| record.version == version);
+        let (new, old): (Vec<_>, Vec<_>) =
+            self.wanted().into_iter().partition(|(_, record)| record.version == version);
         let surplus = new.len().saturating_sub(usize::from(desired));
         let missing = desired.saturating_sub(new.len() as u16);
         let outdated = self.census.count(self.service, |record| record.version != version);
@@ -174,7 +184,11 @@ impl<'a> RolloutPlanner<'_, 'a> {
     /// Returns the number of container failures of a job, according to the latest reports.
     fn failures(&self) -> u32 {
         let failed = |record: &ContainerRecord| {
-            record.restarts + u32::from(matches!(record.status, ContainerStatus::BackingOff | ContainerStatus::Failed))
+            record.restarts
+                + u32::from(matches!(
+                    record.status,
+                    ContainerStatus::BackingOff | ContainerStatus::Failed
+                ))
         };
         self.all().iter().map(|(_, record)| failed(record)).sum()
     }
@@ -182,21 +196,28 @@ impl<'a> RolloutPlanner<'_, 'a> {
     fn job(&mut self) {
         let limit = self.census.setup[self.service].spec.backoff_limit;
         if self.census.containers.services()[self.service].failed {
-            let runs = |(_, record): &ContainerEntry| record.is_wanted() && !record.status.is_over();
+            let runs =
+                |(_, record): &ContainerEntry| record.is_wanted() && !record.status.is_over();
             let running = self.all().iter().copied().filter(runs).collect();
             return self.stop_some(running, usize::MAX, StopReason::JobFailed);
         }
         let failures = self.failures();
         if limit.is_some_and(|limit| failures >= limit.max(1)) {
-            return self.changes.push(ContainerCommand::Fail { service: ServiceId(self.service as u16), failures });
+            return self.changes.push(ContainerCommand::Fail {
+                service: ServiceId(self.service as u16),
+                failures,
+            });
         }
         let desired = self.census.desired(self.service);
         let parallelism = self.census.setup[self.service].spec.parallelism.unwrap_or(u16::MAX);
         let active = self.census.count(self.service, |record| !record.status.is_over());
         let all = self.all();
-        let missing = (1..=desired).filter(|replica| all.iter().all(|(_, record)| record.replica != *replica));
-        let missing: Vec<_> = missing.take(usize::from(parallelism.saturating_sub(active))).collect();
-        let surplus = all.iter().filter(|(_, record)| record.replica > desired && record.is_wanted());
+        let missing = (1..=desired)
+            .filter(|replica| all.iter().all(|(_, record)| record.replica != *replica));
+        let missing: Vec<_> =
+            missing.take(usize::from(parallelism.saturating_sub(active))).collect();
+        let surplus =
+            all.iter().filter(|(_, record)| record.replica > desired && record.is_wanted());
         let surplus: Vec<_> = surplus.map(|(container, _)| *container).collect();
         missing.into_iter().for_each(|replica| self.create(replica));
         surplus.into_iter().for_each(|container| self.stop(container, StopReason::Scaled));

@@ -39,8 +39,10 @@ impl World {
     pub(in crate::world) fn resume_containers(&mut self, node: NodeId) {
         let now = self.now;
         let Some(frozen_at) = self.workers[node.index()].agent.frozen_since.take() else { return };
-        let postpone = |time: Time| if time == Time::NEVER { time } else { time + now.since(frozen_at) };
-        let containers: Vec<_> = self.workers[node.index()].agent.hosted.iter().map(|hosted| hosted.id).collect();
+        let postpone =
+            |time: Time| if time == Time::NEVER { time } else { time + now.since(frozen_at) };
+        let containers: Vec<_> =
+            self.workers[node.index()].agent.hosted.iter().map(|hosted| hosted.id).collect();
         for (_, pulled_at) in &mut self.workers[node.index()].agent.images {
             if *pulled_at > frozen_at {
                 *pulled_at = postpone(*pulled_at);

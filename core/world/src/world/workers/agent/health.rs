@@ -92,7 +92,8 @@ impl ContainerRun {
     pub(super) fn begin_checks(&mut self, spec: &ServiceSpec) {
         let now = self.started;
         let uptime = Duration::ZERO;
-        self.is_starting = self.serves_at > now && READINESS_GATES.iter().all(|kind| kind.settings(spec).is_none());
+        self.is_starting = self.serves_at > now
+            && READINESS_GATES.iter().all(|kind| kind.settings(spec).is_none());
         if let Some(startup) = &spec.startup {
             return self.checks[Kind::Startup as usize].begin(startup, uptime, now);
         }
@@ -128,8 +129,10 @@ impl ContainerRun {
 
     /// Returns the status of a running container according to its checks.
     pub(super) fn status(&self, spec: &ServiceSpec) -> ContainerStatus {
-        let is_satisfied = |kind: Kind| kind.settings(spec).is_none() || self.checks[kind as usize].is_passing;
-        let has_failed = |health: &Health| self.checks[Kind::Health as usize].failures >= health.retries;
+        let is_satisfied =
+            |kind: Kind| kind.settings(spec).is_none() || self.checks[kind as usize].is_passing;
+        let has_failed =
+            |health: &Health| self.checks[Kind::Health as usize].failures >= health.retries;
         if spec.health.as_ref().is_some_and(has_failed) {
             ContainerStatus::Unhealthy
         } else if !self.is_starting && READINESS_GATES.into_iter().all(is_satisfied) {
@@ -153,7 +156,11 @@ impl World {
     /// Makes a container hang, and resumes the skipped checks so that they detect it.
     pub(super) fn hang_container(&mut self, node: NodeId, container: ContainerId) {
         let now = self.now;
-        let Some(hosted) = self.workers[node.index()].agent.hosted.iter_mut().find(|hosted| hosted.id == container)
+        let Some(hosted) = self.workers[node.index()]
+            .agent
+            .hosted
+            .iter_mut()
+            .find(|hosted| hosted.id == container)
         else {
             return;
         };
@@ -165,22 +172,33 @@ impl World {
                 // Checks fall on multiples of the interval after the last one that passed.
                 let elapsed = now.since(check.last_pass_at).0;
                 let interval = health.interval.0;
-                check.next = check.last_pass_at + Duration(elapsed.div_ceil(interval).max(1) * interval);
+                check.next =
+                    check.last_pass_at + Duration(elapsed.div_ceil(interval).max(1) * interval);
             }
         }
     }
 
     /// Runs a check that is due or has timed out. Returns `false` if the caller must still set the container's timer, and `true` if it is set or the container is being stopped.
-    pub(super) fn run_health_check(&mut self, node: NodeId, container: ContainerId, sink: &mut AnySink<'_>) -> bool {
+    pub(super) fn run_health_check(
+        &mut self,
+        node: NodeId,
+        container: ContainerId,
+        sink: &mut AnySink<'_>,
+    ) -> bool {
         let now = self.now;
-        let Some(hosted) = self.workers[node.index()].agent.hosted.iter_mut().find(|hosted| hosted.id == container)
+        let Some(hosted) = self.workers[node.index()]
+            .agent
+            .hosted
+            .iter_mut()
+            .find(|hosted| hosted.id == container)
         else {
             return true;
         };
         let spec = &self.setup.services[hosted.service.index()].spec;
         let run = &mut hosted.run;
         let due = KINDS.into_iter().find(|kind| run.checks[*kind as usize].due() <= now);
-        let Some((kind, health)) = due.and_then(|kind| Some((kind, kind.settings(spec)?.clone()))) else {
+        let Some((kind, health)) = due.and_then(|kind| Some((kind, kind.settings(spec)?.clone())))
+        else {
             return false;
         };
         let check = &mut run.checks[kind as usize];
@@ -206,7 +224,11 @@ impl World {
         sink: &mut AnySink<'_>,
     ) -> bool {
         let now = self.now;
-        let Some(hosted) = self.workers[node.index()].agent.hosted.iter_mut().find(|hosted| hosted.id == container)
+        let Some(hosted) = self.workers[node.index()]
+            .agent
+            .hosted
+            .iter_mut()
+            .find(|hosted| hosted.id == container)
         else {
             return true;
         };
@@ -229,7 +251,12 @@ impl World {
         }
         let mut cause = None;
         if status == ContainerStatus::Ready {
-            cause = self.emit(sink, Site::Worker(node), None, EventKind::ContainerHealthy { container, node });
+            cause = self.emit(
+                sink,
+                Site::Worker(node),
+                None,
+                EventKind::ContainerHealthy { container, node },
+            );
         }
         self.arm_container(node, container);
         self.report_state(node, container, status, cause, sink);
@@ -244,7 +271,11 @@ impl World {
         sink: &mut AnySink<'_>,
     ) -> bool {
         let now = self.now;
-        let Some(hosted) = self.workers[node.index()].agent.hosted.iter_mut().find(|hosted| hosted.id == container)
+        let Some(hosted) = self.workers[node.index()]
+            .agent
+            .hosted
+            .iter_mut()
+            .find(|hosted| hosted.id == container)
         else {
             return true;
         };
@@ -263,7 +294,8 @@ impl World {
         check.is_passing &= !reached_threshold;
         let status = hosted.run.status(&setup.spec);
         let site = Site::Worker(node);
-        let event = EventKind::HealthCheckFailed { container, node, failures, retries: health.retries };
+        let event =
+            EventKind::HealthCheckFailed { container, node, failures, retries: health.retries };
         let cause = self.emit(sink, site, None, event);
         if !reached_threshold {
             return false;
@@ -272,7 +304,8 @@ impl World {
             if status == before {
                 return false;
             }
-            let cause = self.emit(sink, site, cause, EventKind::ContainerUnready { container, node });
+            let cause =
+                self.emit(sink, site, cause, EventKind::ContainerUnready { container, node });
             self.arm_container(node, container);
             self.report_state(node, container, status, cause, sink);
             return true;

@@ -13,7 +13,8 @@ impl Worker {
     /// Returns the remaining work of a job at `now`.
     pub(super) fn work_left(&self, hosted: &HostedContainer, now: Time) -> Duration {
         let ContainerRun { remaining, since, .. } = hosted.run;
-        let elapsed = if hosted.phase == Phase::Running { now.since(since) } else { Duration::ZERO };
+        let elapsed =
+            if hosted.phase == Phase::Running { now.since(since) } else { Duration::ZERO };
         let done = u128::from(elapsed.0) * u128::from(self.speed.0) / 1_000;
         remaining.saturating_sub(Duration(done.min(u128::from(u64::MAX)) as u64))
     }
@@ -23,7 +24,9 @@ impl World {
     /// Creates the state of a container run that begins now.
     pub(super) fn new_run(&self, hosted: &HostedContainer) -> ContainerRun {
         let now = self.now;
-        let HostedContainer { service, replica, version, attempt, restarts, total_failures, .. } = *hosted;
+        let HostedContainer {
+            service, replica, version, attempt, restarts, total_failures, ..
+        } = *hosted;
         let setup = &self.setup.services[service.index()];
         let failure_model = self
             .services
@@ -46,8 +49,15 @@ impl World {
     }
 
     /// Starts a container whose image has been pulled.
-    pub(super) fn launch(&mut self, node: NodeId, container: ContainerId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let found = self.workers[node.index()].agent.hosted.iter().find(|hosted| hosted.id == container);
+    pub(super) fn launch(
+        &mut self,
+        node: NodeId,
+        container: ContainerId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let found =
+            self.workers[node.index()].agent.hosted.iter().find(|hosted| hosted.id == container);
         let Some(hosted) = found else { return };
         let service = hosted.service;
         let restarts = hosted.restarts;
@@ -68,7 +78,9 @@ impl World {
     /// Sets the timer of a running container to whatever happens to it next.
     pub(super) fn arm_container(&mut self, node: NodeId, container: ContainerId) {
         let worker = &self.workers[node.index()];
-        let Some(hosted) = worker.agent.hosted.iter().find(|hosted| hosted.id == container) else { return };
+        let Some(hosted) = worker.agent.hosted.iter().find(|hosted| hosted.id == container) else {
+            return;
+        };
         let run = &hosted.run;
         let end = if self.setup.services[hosted.service.index()].is_job() {
             run.since + worker.host_server.time_for(run.remaining)
@@ -82,10 +94,17 @@ impl World {
     }
 
     /// Handles the timer of a running container, which completes its work, fails, finishes starting up, or is checked.
-    pub(super) fn on_running_due(&mut self, node: NodeId, container: ContainerId, sink: &mut AnySink<'_>) {
+    pub(super) fn on_running_due(
+        &mut self,
+        node: NodeId,
+        container: ContainerId,
+        sink: &mut AnySink<'_>,
+    ) {
         let now = self.now;
         let worker = &self.workers[node.index()];
-        let Some(hosted) = worker.agent.hosted.iter().find(|hosted| hosted.id == container) else { return };
+        let Some(hosted) = worker.agent.hosted.iter().find(|hosted| hosted.id == container) else {
+            return;
+        };
         let service = hosted.service;
         let version = hosted.version;
         let run = hosted.run;
@@ -94,8 +113,12 @@ impl World {
             return self.on_container_exit(node, container, Exit::Completed, sink);
         }
         if run.fails_at <= now && !run.hung {
-            let failure_mode =
-                self.services.get(service, version).failure_model.as_ref().map(|failure_model| failure_model.how);
+            let failure_mode = self
+                .services
+                .get(service, version)
+                .failure_model
+                .as_ref()
+                .map(|failure_model| failure_model.how);
             let Some(hosted) = self.hosted_container(node, container) else { return };
             hosted.total_failures += 1;
             if failure_mode == Some(Failure::Exit) {
@@ -104,8 +127,15 @@ impl World {
             self.hang_container(node, container);
             self.stop_serving(node, container, ServingState::Hung);
         } else if run.is_starting && run.serves_at <= now {
-            self.hosted_container(node, container).into_iter().for_each(|hosted| hosted.run.is_starting = false);
-            let cause = self.emit(sink, Site::Worker(node), None, EventKind::ContainerHealthy { container, node });
+            self.hosted_container(node, container)
+                .into_iter()
+                .for_each(|hosted| hosted.run.is_starting = false);
+            let cause = self.emit(
+                sink,
+                Site::Worker(node),
+                None,
+                EventKind::ContainerHealthy { container, node },
+            );
             self.arm_container(node, container);
             return self.report_state(node, container, ContainerStatus::Ready, cause, sink);
         } else if run.next_check() <= now && self.run_health_check(node, container, sink) {
@@ -132,14 +162,37 @@ impl World {
         let run = hosted.run;
         let ServiceSetup { spec, restart, .. } = &self.setup.services[service.index()];
         let policy = spec.restart.clone();
-        let gives_up = *restart == RestartPolicy::Never || policy.retries.is_some_and(|retries| restarts >= retries);
+        let gives_up = *restart == RestartPolicy::Never
+            || policy.retries.is_some_and(|retries| restarts >= retries);
         match exit {
-            Exit::Told => return self.finish_container(node, container, ContainerStatus::Pending, cause, sink),
-            Exit::Completed => return self.finish_container(node, container, ContainerStatus::Completed, cause, sink),
+            Exit::Told => {
+                return self.finish_container(
+                    node,
+                    container,
+                    ContainerStatus::Pending,
+                    cause,
+                    sink,
+                );
+            }
+            Exit::Completed => {
+                return self.finish_container(
+                    node,
+                    container,
+                    ContainerStatus::Completed,
+                    cause,
+                    sink,
+                );
+            }
             Exit::Error | Exit::Unhealthy if gives_up => {
                 let kind = EventKind::ContainerGivenUp { container, node, restarts };
                 let cause = self.emit(sink, Site::Worker(node), cause, kind);
-                return self.finish_container(node, container, ContainerStatus::Failed, cause, sink);
+                return self.finish_container(
+                    node,
+                    container,
+                    ContainerStatus::Failed,
+                    cause,
+                    sink,
+                );
             }
             Exit::Error | Exit::Unhealthy => {}
         }

@@ -63,7 +63,14 @@ impl Protocol {
     pub fn run(lanes: Vec<String>, commits_early: bool, script: &str) -> Result<Self> {
         let nodes = vec![Node::default(); lanes.len()];
         let recording = Recording { scale: Scale::Steps, lanes, ..Recording::default() };
-        let mut run = Self { nodes, recording, commits_early, replies: Vec::new(), in_flight: Vec::new(), now: 1 };
+        let mut run = Self {
+            nodes,
+            recording,
+            commits_early,
+            replies: Vec::new(),
+            in_flight: Vec::new(),
+            now: 1,
+        };
         run.participants().for_each(|lane| run.lock(lane, text!("locks its data", "给数据加锁")));
         run.now += 1;
         run.participants().for_each(|lane| run.send(COORDINATOR, lane, MessageKind::Prepare));
@@ -100,7 +107,13 @@ impl Protocol {
         let mut words = step.split_whitespace();
         // A step is empty if a placeholder in the script was replaced by nothing.
         let Some(verb) = words.next() else { return Ok(()) };
-        let lane = |name| self.recording.lanes.iter().position(|candidate| candidate == name).context("no such node");
+        let lane = |name| {
+            self.recording
+                .lanes
+                .iter()
+                .position(|candidate| candidate == name)
+                .context("no such node")
+        };
         let lanes: Vec<_> = words.map(lane).collect::<Result<_>>()?;
         let is_down = |lane: &usize| self.nodes[*lane].is_down;
         ensure!(verb != "crash" || !lanes.iter().any(is_down), "it is down already");
@@ -136,21 +149,31 @@ impl Protocol {
         let Message { from, to, .. } = self.recording.messages[message_index];
         self.recording.messages[message_index].arrived = Some(self.now);
         match kind {
-            MessageKind::Prepare if self.nodes[to].cannot_commit || self.nodes[to].disk.is_some() => {
+            MessageKind::Prepare
+                if self.nodes[to].cannot_commit || self.nodes[to].disk.is_some() =>
+            {
                 self.finish(to, Record::Abort);
                 self.send(to, COORDINATOR, MessageKind::No);
             }
             MessageKind::Prepare => {
                 self.nodes[to].disk = Some(Record::Prepared);
-                self.mark(to, text!("writes Prepared to disk", "把 Prepared 写入磁盘"), Severity::Plain);
+                self.mark(
+                    to,
+                    text!("writes Prepared to disk", "把 Prepared 写入磁盘"),
+                    Severity::Plain,
+                );
                 self.send(to, COORDINATOR, MessageKind::Yes);
             }
             MessageKind::Commit | MessageKind::Abort => {
-                self.finish(to, if kind == MessageKind::Commit { Record::Commit } else { Record::Abort });
+                self.finish(
+                    to,
+                    if kind == MessageKind::Commit { Record::Commit } else { Record::Abort },
+                );
                 self.send(to, COORDINATOR, MessageKind::Ack);
             }
             MessageKind::Ask => self.send_decision(from),
-            MessageKind::Yes | MessageKind::No | MessageKind::Ack if self.replies.contains(&(from, kind)) => {}
+            MessageKind::Yes | MessageKind::No | MessageKind::Ack
+                if self.replies.contains(&(from, kind)) => {}
             MessageKind::Yes | MessageKind::No | MessageKind::Ack => {
                 self.replies.push((from, kind));
                 if kind == MessageKind::Ack && self.count(kind) == self.participants().len() {
@@ -167,7 +190,11 @@ impl Protocol {
     fn decide(&mut self, decision: Record) {
         self.nodes[COORDINATOR].disk = Some(decision);
         let severity = if decision == Record::Commit { Severity::Good } else { Severity::Plain };
-        self.mark(COORDINATOR, text!("writes {decision:?} to disk", "把 {decision:?} 写入磁盘"), severity);
+        self.mark(
+            COORDINATOR,
+            text!("writes {decision:?} to disk", "把 {decision:?} 写入磁盘"),
+            severity,
+        );
         self.participants().for_each(|lane| self.send_decision(lane));
     }
 
@@ -188,7 +215,9 @@ impl Protocol {
         self.nodes[lane].disk = Some(outcome);
         self.unlock(lane);
         match outcome {
-            Record::Commit => self.mark(lane, text!("commits and unlocks", "提交并释放锁"), Severity::Good),
+            Record::Commit => {
+                self.mark(lane, text!("commits and unlocks", "提交并释放锁"), Severity::Good)
+            }
             _ => self.mark(lane, text!("aborts and unlocks", "中止并释放锁"), Severity::Plain),
         }
     }
@@ -211,7 +240,11 @@ impl Protocol {
         match (lane, self.nodes[lane].disk) {
             (COORDINATOR, None) => self.decide(Record::Abort),
             (COORDINATOR, Some(record)) => {
-                self.mark(COORDINATOR, text!("finds {record:?} on disk", "从磁盘读到 {record:?}"), Severity::Plain);
+                self.mark(
+                    COORDINATOR,
+                    text!("finds {record:?} on disk", "从磁盘读到 {record:?}"),
+                    Severity::Plain,
+                );
                 self.participants().for_each(|lane| self.send_decision(lane));
             }
             (_, None) => self.finish(lane, Record::Abort),
@@ -225,7 +258,13 @@ impl Protocol {
 
     fn lock(&mut self, lane: usize, text: Text) {
         self.nodes[lane].lock_span = Some(self.recording.spans.len());
-        self.recording.spans.push(Span { lane, from: self.now, to: self.now, text, tone: Severity::Plain });
+        self.recording.spans.push(Span {
+            lane,
+            from: self.now,
+            to: self.now,
+            text,
+            tone: Severity::Plain,
+        });
     }
 
     fn unlock(&mut self, lane: usize) {
@@ -238,15 +277,22 @@ impl Protocol {
         if !self.nodes[to].is_down {
             self.in_flight.push((self.recording.messages.len(), kind));
         }
-        self.recording.messages.push(Message { from, to, sent: self.now, arrived: None, label: format!("{kind:?}") });
+        self.recording.messages.push(Message {
+            from,
+            to,
+            sent: self.now,
+            arrived: None,
+            label: format!("{kind:?}"),
+        });
     }
 
     /// Removes and returns the in-flight messages from or to `lanes`, or all of them if `lanes` is empty.
     fn take_messages(&mut self, lanes: &[usize]) -> Vec<(usize, MessageKind)> {
-        let (taken, remaining) = take(&mut self.in_flight).into_iter().partition(|(message_index, _)| {
-            let Message { from, to, .. } = &self.recording.messages[*message_index];
-            lanes.is_empty() || lanes.contains(from) || lanes.contains(to)
-        });
+        let (taken, remaining) =
+            take(&mut self.in_flight).into_iter().partition(|(message_index, _)| {
+                let Message { from, to, .. } = &self.recording.messages[*message_index];
+                lanes.is_empty() || lanes.contains(from) || lanes.contains(to)
+            });
         self.in_flight = remaining;
         taken
     }
